@@ -1,10 +1,10 @@
 // Entry point of the timeline in a VS Code webview: requests trace data from the extension, and opens source files in the editor.
 
-import { setLocale, type Translations, t } from '../src/layout/translate.ts';
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import type { EditorMessage, ViewMessage } from '../src/protocol/editorMessages.ts';
 import { unpackNumbers } from '../src/protocol/jsonNumbers.ts';
 import type { LiveSource } from '../src/protocol/liveSource.ts';
+import { setLocale, type Translations, t } from '../src/text/translate.ts';
 import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';

@@ -39,12 +39,12 @@ class ClockWalk {
 
   /** Visits the thread's events up to the first whose cause was not visited yet. Returns false if it visited none. */
   advance(thread: number): boolean {
-    const { firstEvent, endEvent } = this.#trace.threads[thread]!;
-    const clock = this.#clocks[thread]!;
-    let event = this.#next[thread]!;
+    const { firstEvent, endEvent } = this.#trace.threads[thread];
+    const clock = this.#clocks[thread];
+    let event = this.#next[thread];
     const start = event;
     for (; event < endEvent; event++) {
-      const cause = this.#trace.events.cause[event]!;
+      const cause = this.#trace.events.cause[event];
       const crosses = cause >= 0 && (cause < firstEvent || cause >= endEvent);
       if (crosses && !this.#merge(clock, cause, event)) break;
       clock[thread] = event - firstEvent + 1;
@@ -60,7 +60,7 @@ class ClockWalk {
     const sent = this.#savedClocks.get(cause);
     if (sent === undefined) return false;
     for (let thread = 0; thread < clock.length; thread++) {
-      if (sent[thread]! > clock[thread]!) clock[thread] = sent[thread]!;
+      if (sent[thread] > clock[thread]) clock[thread] = sent[thread];
     }
     const remaining = this.#pendingMerges.get(cause)! - 1;
     this.#pendingMerges.set(cause, remaining);
@@ -72,8 +72,8 @@ class ClockWalk {
   breakCycle(): boolean {
     let earliest = -1;
     for (let thread = 0; thread < this.#next.length; thread++) {
-      const event = this.#next[thread]!;
-      if (event >= this.#trace.threads[thread]!.endEvent) continue;
+      const event = this.#next[thread];
+      if (event >= this.#trace.threads[thread].endEvent) continue;
       if (earliest < 0 || this.#trace.events.timeNs.at(event) < this.#trace.events.timeNs.at(earliest)) earliest = event;
     }
     if (earliest >= 0) this.#ignoredCauses.add(earliest);

@@ -14,17 +14,17 @@ export function clockProblems(trace: Trace): readonly string[] {
   const sizes = trace.threads.map((thread) => thread.endEvent - thread.firstEvent);
   trace.threads.forEach((thread, t) => {
     for (let event = thread.firstEvent; event < thread.endEvent; event++) {
-      const clock = clocks[event]!;
+      const clock = clocks[event];
       const own = event - thread.firstEvent + 1;
       const position = `thread ${t}, event ${own}`;
       if (clock[t] !== own) problems.push(`${position}: own entry is ${clock[t]}`);
       clock.forEach((value, other) => {
-        if (value > sizes[other]!) problems.push(`${position}: entry of thread ${other} is ${value}; it has ${sizes[other]} events`);
+        if (value > sizes[other]) problems.push(`${position}: entry of thread ${other} is ${value}; it has ${sizes[other]} events`);
       });
-      if (event > thread.firstEvent) requireAtLeast(clock, clocks[event - 1]!, `${position}: below the event before it`, problems);
-      const cause = trace.events.cause[event]!;
+      if (event > thread.firstEvent) requireAtLeast(clock, clocks[event - 1], `${position}: below the event before it`, problems);
+      const cause = trace.events.cause[event];
       if (cause >= trace.events.count) problems.push(`${position}: its cause ${cause} does not exist`);
-      else if (cause >= 0) requireAtLeast(clock, clocks[cause]!, `${position}: below its cause`, problems);
+      else if (cause >= 0) requireAtLeast(clock, clocks[cause], `${position}: below its cause`, problems);
     }
   });
   return problems;
@@ -32,7 +32,7 @@ export function clockProblems(trace: Trace): readonly string[] {
 
 function requireAtLeast(clock: Uint32Array, lowerBound: Uint32Array, position: string, problems: string[]): void {
   for (let thread = 0; thread < clock.length; thread++) {
-    if (clock[thread]! < lowerBound[thread]!) {
+    if (clock[thread] < lowerBound[thread]) {
       problems.push(`${position} at thread ${thread}: ${clock[thread]} < ${lowerBound[thread]}`);
       return;
     }

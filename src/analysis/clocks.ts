@@ -29,8 +29,8 @@ export function clockOf(index: ClockIndex, event: number): Uint32Array {
   const threads = trace.threads.length;
   const thread = threadOfEvent(trace, event);
   const edge = edgesUpTo(edges, thread, event) - 1;
-  const clock = edge < edges.first[thread]! ? new Uint32Array(threads) : index.edgeClocks.slice(edge * threads, (edge + 1) * threads);
-  clock[thread] = event - trace.threads[thread]!.firstEvent + 1;
+  const clock = edge < edges.first[thread] ? new Uint32Array(threads) : index.edgeClocks.slice(edge * threads, (edge + 1) * threads);
+  clock[thread] = event - trace.threads[thread].firstEvent + 1;
   return clock;
 }
 
@@ -46,11 +46,11 @@ export function walkClock({ trace, edges }: Pick<ClockIndex, 'trace' | 'edges'>,
   while (pending.length > 0) {
     const from = pending.pop()!;
     const thread = pending.pop()!;
-    const sequence = from - trace.threads[thread]!.firstEvent + 1;
-    if (sequence <= frontier[thread]!) continue;
+    const sequence = from - trace.threads[thread].firstEvent + 1;
+    if (sequence <= frontier[thread]) continue;
     frontier[thread] = sequence;
     const end = edgesUpTo(edges, thread, from);
-    for (let edge = expanded[thread]!; edge < end; edge++) pending.push(edges.fromThread[edge]!, edges.from[edge]!);
+    for (let edge = expanded[thread]; edge < end; edge++) pending.push(edges.fromThread[edge], edges.from[edge]);
     expanded[thread] = end;
   }
   return frontier;
@@ -62,7 +62,7 @@ export function happensBefore(index: ClockIndex, a: number, b: number): boolean 
   const { trace } = index;
   const thread = threadOfEvent(trace, a);
   if (thread === threadOfEvent(trace, b)) return a < b;
-  return clockOf(index, b)[thread]! >= a - trace.threads[thread]!.firstEvent + 1;
+  return clockOf(index, b)[thread] >= a - trace.threads[thread].firstEvent + 1;
 }
 
 /** Whether `a` and `b` are different events and neither happened before the other. */

@@ -22,13 +22,13 @@ type Sampled = Pick<Trace, 'counters'>;
 
 /** The value of a series in the middle of each step; 0 where the series has no data. O(samples + steps). */
 function valuesAt({ counters }: Sampled, series: number, { count, stepNs: width }: TimeGrid): Float64Array {
-  const { firstSample, endSample, endNs } = counters.series[series]!;
+  const { firstSample, endSample, endNs } = counters.series[series];
   const values = new Float64Array(count);
   let sample = firstSample - 1;
   for (let step = 0; step < count; step++) {
     const at = (step + 0.5) * width;
     while (sample + 1 < endSample && counters.fromNs.at(sample + 1) <= at) sample++;
-    if (sample >= firstSample && at < endNs) values[step] = counters.value[sample]!;
+    if (sample >= firstSample && at < endNs) values[step] = counters.value[sample];
   }
   return values;
 }
@@ -38,18 +38,18 @@ export function sumSeries(trace: Sampled, series: readonly number[], times: Time
   const sum = new Float64Array(times.count);
   for (const index of series) {
     const values = valuesAt(trace, index, times);
-    for (let step = 0; step < times.count; step++) sum[step]! += values[step]!;
+    for (let step = 0; step < times.count; step++) sum[step] += values[step];
   }
   return sum;
 }
 
 /** Integral of value × time over the series. For a series of fractions of time, the result is a time in nanoseconds. */
 export function integralOf({ counters }: Sampled, series: number): number {
-  const { firstSample, endSample, endNs } = counters.series[series]!;
+  const { firstSample, endSample, endNs } = counters.series[series];
   let sum = 0;
   for (let sample = firstSample; sample < endSample; sample++) {
     const end = sample + 1 < endSample ? counters.fromNs.at(sample + 1) : endNs;
-    sum += counters.value[sample]! * (end - counters.fromNs.at(sample));
+    sum += counters.value[sample] * (end - counters.fromNs.at(sample));
   }
   return sum;
 }
@@ -62,7 +62,7 @@ export function findSeries(
   matches: (lane: number, thread: number) => boolean = () => true,
 ): readonly number[] {
   return among.filter((index) => {
-    const series = counters.series[index]!;
+    const series = counters.series[index];
     return counterKinds[series.kind] === kind && matches(series.lane, series.thread);
   });
 }

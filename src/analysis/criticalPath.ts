@@ -31,10 +31,10 @@ export function longestPart(path: readonly PathStep[]): PathStep | null {
 function lastPosition({ tasks, slices, threads }: Trace): Position | null {
   let last: Position | null = null;
   for (let task = 0; task < tasks.count; task++) {
-    const slice = tasks.firstSlice[task + 1]! - 1;
-    if (slice < tasks.firstSlice[task]! || threads[tasks.thread[task]!]!.creator >= 0) continue;
+    const slice = tasks.firstSlice[task + 1] - 1;
+    if (slice < tasks.firstSlice[task] || threads[tasks.thread[task]].creator >= 0) continue;
     const atNs = slices.endNs.at(slice);
-    if (last === null || atNs > last.atNs) last = { task, atNs, event: threads[tasks.thread[task]!]!.endEvent - 1, ended: null };
+    if (last === null || atNs > last.atNs) last = { task, atNs, event: threads[tasks.thread[task]].endEvent - 1, ended: null };
   }
   return last;
 }

@@ -20,9 +20,9 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
   const from: number[] = [];
   const first = new Uint32Array(threads.length + 1);
   for (let t = 0; t < threads.length; t++) {
-    const { firstEvent, endEvent } = threads[t]!;
+    const { firstEvent, endEvent } = threads[t];
     for (let event = firstEvent; event < endEvent; event++) {
-      const cause = events.cause[event]!;
+      const cause = events.cause[event];
       if (cause < 0 || (cause >= firstEvent && cause < endEvent)) continue;
       into.push(event);
       from.push(cause);
@@ -35,11 +35,11 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
 
 /** End index, within `edges`, of the edges into `thread` that lead to `event` or an earlier event. O(log edges). */
 export function edgesUpTo(edges: CrossThreadEdges, thread: number, event: number): number {
-  let low = edges.first[thread]!;
-  let high = edges.first[thread + 1]!;
+  let low = edges.first[thread];
+  let high = edges.first[thread + 1];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (edges.into[middle]! <= event) low = middle + 1;
+    if (edges.into[middle] <= event) low = middle + 1;
     else high = middle;
   }
   return low;

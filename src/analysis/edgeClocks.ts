@@ -18,16 +18,16 @@ export function edgeClocks(trace: Trace, edges: CrossThreadEdges): Uint32Array |
   const next = edges.first.slice(0, -1);
   const fill = (thread: number, edge: number, follow: boolean): void => {
     const row = rows.subarray(edge * threads, (edge + 1) * threads);
-    if (edge > edges.first[thread]!) row.set(rows.subarray((edge - 1) * threads, edge * threads));
+    if (edge > edges.first[thread]) row.set(rows.subarray((edge - 1) * threads, edge * threads));
     if (follow) mergeSource(trace, edges, rows, edge, row);
-    row[thread] = edges.into[edge]! - trace.threads[thread]!.firstEvent + 1;
+    row[thread] = edges.into[edge] - trace.threads[thread].firstEvent + 1;
     next[thread] = edge + 1;
   };
   for (;;) {
     let moved = false;
     for (let thread = 0; thread < threads; thread++) {
-      for (let edge = next[thread]!; edge < edges.first[thread + 1]!; edge++) {
-        if (edgesUpTo(edges, edges.fromThread[edge]!, edges.from[edge]!) > next[edges.fromThread[edge]!]!) break;
+      for (let edge = next[thread]; edge < edges.first[thread + 1]; edge++) {
+        if (edgesUpTo(edges, edges.fromThread[edge], edges.from[edge]) > next[edges.fromThread[edge]]) break;
         fill(thread, edge, true);
         moved = true;
       }
@@ -40,13 +40,13 @@ export function edgeClocks(trace: Trace, edges: CrossThreadEdges): Uint32Array |
 }
 
 function mergeSource(trace: Trace, edges: CrossThreadEdges, rows: Uint32Array, edge: number, row: Uint32Array): void {
-  const from = edges.fromThread[edge]!;
-  const last = edgesUpTo(edges, from, edges.from[edge]!) - 1;
-  if (last >= edges.first[from]!) {
+  const from = edges.fromThread[edge];
+  const last = edgesUpTo(edges, from, edges.from[edge]) - 1;
+  if (last >= edges.first[from]) {
     const start = last * row.length;
-    for (let thread = 0; thread < row.length; thread++) row[thread] = Math.max(row[thread]!, rows[start + thread]!);
+    for (let thread = 0; thread < row.length; thread++) row[thread] = Math.max(row[thread], rows[start + thread]);
   }
-  row[from] = Math.max(row[from]!, edges.from[edge]! - trace.threads[from]!.firstEvent + 1);
+  row[from] = Math.max(row[from], edges.from[edge] - trace.threads[from].firstEvent + 1);
 }
 
 function earliestBlocked(
@@ -55,7 +55,7 @@ function earliestBlocked(
   next: Uint32Array,
 ): { readonly thread: number; readonly edge: number } | null {
   let earliest: { readonly thread: number; readonly edge: number } | null = null;
-  const timeOf = (edge: number): number => trace.events.timeNs.at(edges.into[edge]!);
+  const timeOf = (edge: number): number => trace.events.timeNs.at(edges.into[edge]);
   next.forEach((edge, thread) => {
     if (edge === edges.first[thread + 1]) return;
     if (earliest === null || timeOf(edge) < timeOf(earliest.edge)) earliest = { thread, edge };

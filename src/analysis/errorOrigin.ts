@@ -25,21 +25,21 @@ const functionCodes: ReadonlySet<number> = new Set(functionKinds.map((kind) => c
  */
 export function findOrigin(trace: Trace, task: number, place: number): ErrorOrigin {
   const location = sourceLocation(trace, place);
-  if (task < 0) return { name: trace.strings[trace.sources.name[place]!]!, location, task, isPassedOn: false };
+  if (task < 0) return { name: trace.strings[trace.sources.name[place]], location, task, isPassedOn: false };
   return location === null ? originByWaits(trace, task) : originByPlace(trace, task, place, location);
 }
 
 /** Of the tasks whose errors may have been passed on, only the one whose function contains the place has created this error. */
 function originByPlace(trace: Trace, task: number, place: number, location: SourceLocation): ErrorOrigin {
   const { strings, sources, tasks } = trace;
-  const creator = strings[sources.name[place]!]!;
+  const creator = strings[sources.name[place]];
   const chain = rejectedChain(trace, task);
   const found = creatorIn(trace, chain, creator, location);
-  if (found >= 0) return { name: strings[tasks.name[found]!]!, location, task: found, isPassedOn: found !== task };
-  const ownName = strings[tasks.name[task]!]!;
+  if (found >= 0) return { name: strings[tasks.name[found]], location, task: found, isPassedOn: found !== task };
+  const ownName = strings[tasks.name[task]];
   // The creator is a function without a task, such as a callback.
   if (creator === '') return { name: chain.length === 1 ? ownName : '', location, task, isPassedOn: false };
-  return { name: creator, location, task, isPassedOn: functionCodes.has(tasks.kind[task]!) && simpleName(ownName) !== '' };
+  return { name: creator, location, task, isPassedOn: functionCodes.has(tasks.kind[task]) && simpleName(ownName) !== '' };
 }
 
 /** The task and those that it may have got its error from: each was rejected while the one before it waited for it last. */
@@ -51,26 +51,26 @@ function rejectedChain(trace: Trace, task: number): readonly number[] {
 
 function lastRejected(trace: Trace, task: number): number {
   const { firstWait } = trace.tasks;
-  const last = firstWait[task + 1]! - 1;
-  return last >= firstWait[task]! && isRejectedBefore(trace, last) ? trace.waits.awaited[last]! : -1;
+  const last = firstWait[task + 1] - 1;
+  return last >= firstWait[task] && isRejectedBefore(trace, last) ? trace.waits.awaited[last] : -1;
 }
 
 /** Whether the wait was for a task that was rejected before the waiting task settled. */
 function isRejectedBefore({ tasks, waits }: Trace, wait: number): boolean {
-  const awaited = waits.awaited[wait]!;
-  return awaited >= 0 && tasks.outcome[awaited] === rejected && tasks.settleEvent[awaited]! < tasks.settleEvent[waits.task[wait]!]!;
+  const awaited = waits.awaited[wait];
+  return awaited >= 0 && tasks.outcome[awaited] === rejected && tasks.settleEvent[awaited] < tasks.settleEvent[waits.task[wait]];
 }
 
 /** Returns −1 if none or several of the tasks can have created the error. A callback has no name, and belongs to the function around it. */
 function creatorIn(trace: Trace, chain: readonly number[], creator: string, location: SourceLocation): number {
   const { strings, tasks } = trace;
-  if (creator === '' && chain.length > 1 && tasks.kind[chain[0]!] === root) return -1;
+  if (creator === '' && chain.length > 1 && tasks.kind[chain[0]] === root) return -1;
   let found = -1;
   let start: SourceLocation | null = null;
   for (const task of chain) {
-    const definition = sourceLocation(trace, tasks.source[task]!);
+    const definition = sourceLocation(trace, tasks.source[task]);
     if (definition === null || definition.file !== location.file || !isBefore(definition, location)) continue;
-    if (creator !== '' && simpleName(strings[tasks.name[task]!]!) !== creator) continue;
+    if (creator !== '' && simpleName(strings[tasks.name[task]]) !== creator) continue;
     if (start === null || isBefore(start, definition)) [found, start] = [task, definition];
   }
   return found;
@@ -90,18 +90,18 @@ function originByWaits(trace: Trace, task: number): ErrorOrigin {
   const { strings, tasks, waits } = trace;
   let current = task;
   for (;;) {
-    const first = tasks.firstWait[current]!;
-    let wait = tasks.firstWait[current + 1]! - 1;
-    while (wait >= first && waits.awaited[wait]! >= 0 && tasks.outcome[waits.awaited[wait]!] === fulfilled) wait--;
+    const first = tasks.firstWait[current];
+    let wait = tasks.firstWait[current + 1] - 1;
+    while (wait >= first && waits.awaited[wait] >= 0 && tasks.outcome[waits.awaited[wait]] === fulfilled) wait--;
     if (wait >= first && isRejectedBefore(trace, wait)) {
-      current = waits.awaited[wait]!;
+      current = waits.awaited[wait];
       continue;
     }
-    const definition = sourceLocation(trace, tasks.source[current]!);
+    const definition = sourceLocation(trace, tasks.source[current]);
     // Either that error was handled, or the later `await` is in a `finally` block.
     for (let earlier = first; earlier < wait; earlier++)
       if (isRejectedBefore(trace, earlier)) return { name: '', location: definition, task: current, isPassedOn: false };
-    const location = (wait < first ? null : sourceLocation(trace, waits.source[wait]!)) ?? definition;
-    return { name: strings[tasks.name[current]!]!, location, task: current, isPassedOn: current !== task };
+    const location = (wait < first ? null : sourceLocation(trace, waits.source[wait])) ?? definition;
+    return { name: strings[tasks.name[current]], location, task: current, isPassedOn: current !== task };
   }
 }

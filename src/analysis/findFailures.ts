@@ -49,14 +49,14 @@ function searchFailures(trace: Trace): readonly FailureFinding[] {
     let rejectedTasks: number[] = [];
     let reported = 0;
     for (let event = firstEvent; event < endEvent; event++) {
-      const task = events.task[event]!;
+      const task = events.task[event];
       const kind = events.kind[event];
-      if (kind === wake && task >= 0 && turnKinds.has(tasks.kind[task]!)) [rejectedTasks, reported] = [[], 0];
+      if (kind === wake && task >= 0 && turnKinds.has(tasks.kind[task])) [rejectedTasks, reported] = [[], 0];
       else if (kind === settle && task >= 0 && tasks.outcome[task] === rejected && tasks.settleEvent[task] === event)
         rejectedTasks.push(task);
       else if (kind === mark && events.detail[event] === rejection) {
         handledSince ??= findHandledSince(trace);
-        while (handledSince[rejectedTasks[reported]!]! <= events.timeNs.at(event)) reported++;
+        while (handledSince[rejectedTasks[reported]] <= events.timeNs.at(event)) reported++;
         addFailure(trace, 'unhandledRejection', event, rejectedTasks[reported++] ?? -1, found);
       } else if (kind === mark && events.detail[event] === exception) {
         if (!isThrownAgain(trace, thread, event, workerErrors)) addFailure(trace, 'uncaughtException', event, task, found);
@@ -87,9 +87,9 @@ function findWorkerErrors({ events, threads }: Trace): ReadonlySet<string> {
 }
 
 function isThrownAgain({ events, tasks }: Trace, thread: number, event: number, workerErrors: ReadonlySet<string>): boolean {
-  const task = events.task[event]!;
+  const task = events.task[event];
   if (task >= 0 && (tasks.kind[task] === root || tasks.source[task] !== 0)) return false;
-  const source = events.source[event]!;
+  const source = events.source[event];
   // Without a source, the error can only be recognized by its text, which changes if its class is unknown to Node.js.
   return workerErrors.has(source === 0 ? `${thread} ${events.name[event]}` : `${thread} at ${source}`);
 }
@@ -98,9 +98,9 @@ function isThrownAgain({ events, tasks }: Trace, thread: number, event: number, 
 function findHandledSince({ tasks, waits }: Trace): Float64Array {
   const since = new Float64Array(tasks.count).fill(Number.POSITIVE_INFINITY);
   for (let wait = 0; wait < waits.count; wait++) {
-    const awaited = waits.awaited[wait]!;
+    const awaited = waits.awaited[wait];
     const hasResumed = !Number.isNaN(waits.endNs.at(wait));
-    if (awaited >= 0 && hasResumed) since[awaited] = Math.min(since[awaited]!, waits.startNs.at(wait));
+    if (awaited >= 0 && hasResumed) since[awaited] = Math.min(since[awaited], waits.startNs.at(wait));
   }
   return since;
 }
@@ -108,17 +108,17 @@ function findHandledSince({ tasks, waits }: Trace): Float64Array {
 /** @param task - the task with the unhandled error; −1 if unknown */
 function addFailure(trace: Trace, kind: Failure['kind'], event: number, task: number, found: Map<string, Failure>): void {
   const { events, strings, tasks } = trace;
-  const error = strings[events.name[event]!]!;
-  const { name, location, task: origin, isPassedOn } = findOrigin(trace, task, events.source[event]!);
+  const error = strings[events.name[event]];
+  const { name, location, task: origin, isPassedOn } = findOrigin(trace, task, events.source[event]);
   const id = findingId(kind, location, `${name}: ${error}`);
   const known: Failure = found.get(id) ?? { kind, error, name, location, evidence: [], count: 0, related: new Map() };
   found.set(id, known);
   known.count++;
   if (origin >= 0) known.evidence.push({ kind: 'task', index: origin });
   known.evidence.push({ kind: 'event', index: event });
-  const outer = isPassedOn ? sourceLocation(trace, tasks.source[task]!) : null;
+  const outer = isPassedOn ? sourceLocation(trace, tasks.source[task]) : null;
   if (outer === null) return;
-  const outerName = strings[tasks.name[task]!]!;
+  const outerName = strings[tasks.name[task]];
   const key = findingId(kind, outer, outerName);
   known.related.set(key, { name: outerName, location: outer, tasks: (known.related.get(key)?.tasks ?? 0) + 1 });
 }

@@ -25,7 +25,7 @@ export function functionSummaries(totals: RunTotals): readonly FunctionSummary[]
 
 function rowOf(totals: RunTotals, group: GroupTotals): FunctionSummary {
   const { tasks, runningNs, waitingNs, readyNs, pending, rejected } = group;
-  const identity = { name: totals.strings[group.name]!, kind: taskKinds[group.kind]!, source: sourceLocation(totals, group.source) };
+  const identity = { name: totals.strings[group.name], kind: taskKinds[group.kind], source: sourceLocation(totals, group.source) };
   return { ...identity, tasks, runningNs, waitingNs, readyNs, pending, rejected };
 }
 

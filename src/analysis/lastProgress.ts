@@ -17,12 +17,12 @@ export function lastProgress(trace: Trace): readonly Nanoseconds[] {
   /** By task: 1 if it is a pending function or was started by one, 2 if not, 0 if not determined yet. */
   const states = new Uint8Array(tasks.count);
   for (let task = 0; task < tasks.count; task++) {
-    const kind = tasks.kind[task]!;
-    const isCounted = functionCodes.has(kind) || (callbackCodes.has(kind) && tasks.parent[task]! >= 0);
-    const hasWaited = tasks.firstWait[task + 1]! > tasks.firstWait[task]!;
-    const endSlice = tasks.firstSlice[task + 1]!;
+    const kind = tasks.kind[task];
+    const isCounted = functionCodes.has(kind) || (callbackCodes.has(kind) && tasks.parent[task] >= 0);
+    const hasWaited = tasks.firstWait[task + 1] > tasks.firstWait[task];
+    const endSlice = tasks.firstSlice[task + 1];
     if (!isCounted || !hasWaited || endSlice === tasks.firstSlice[task] || stateOf(tasks, task, states) === 1) continue;
-    progress[tasks.thread[task]!] = Math.max(progress[tasks.thread[task]!]!, slices.endNs.at(endSlice - 1));
+    progress[tasks.thread[task]] = Math.max(progress[tasks.thread[task]], slices.endNs.at(endSlice - 1));
   }
   return progress;
 }
@@ -31,10 +31,10 @@ export function lastProgress(trace: Trace): readonly Nanoseconds[] {
 function stateOf({ kind, outcome, parent }: Trace['tasks'], task: number, states: Uint8Array): number {
   const path: number[] = [];
   let at = task;
-  while (at >= 0 && states[at] === 0 && !(outcome[at] === pendingOutcome && functionCodes.has(kind[at]!))) {
+  while (at >= 0 && states[at] === 0 && !(outcome[at] === pendingOutcome && functionCodes.has(kind[at]))) {
     states[at] = 2;
     path.push(at);
-    at = parent[at]!;
+    at = parent[at];
   }
   const state = at < 0 ? 2 : states[at] || 1;
   for (const each of path) states[each] = state;

@@ -58,7 +58,7 @@ type Run = Pick<Trace, 'header' | 'lanes' | 'threads' | 'counters'>;
 export function machineUse(trace: Run): MachineUse | null {
   const { series } = trace.counters;
   if (series.length === 0) return null;
-  const byProcess = Map.groupBy(series.keys(), (index) => processOf(trace.lanes, series[index]!.lane));
+  const byProcess = Map.groupBy(series.keys(), (index) => processOf(trace.lanes, series[index].lane));
   const processes = [...byProcess].filter(([process]) => process >= 0).sort(([a], [b]) => a - b);
   const cpus = processorsOf(trace);
   return {
@@ -77,8 +77,8 @@ function processorsOf({ header }: Run): number {
 }
 
 function usageOfProcess(trace: Run, process: number, own: readonly number[]): ProcessUse | null {
-  const { name, pid } = trace.lanes[process]!;
-  const isWhole = (lane: number): boolean => trace.lanes[lane]!.parent === process;
+  const { name, pid } = trace.lanes[process];
+  const isWhole = (lane: number): boolean => trace.lanes[lane].parent === process;
   const sum = (kind: 'running' | 'runnable'): number =>
     findSeries(trace, own, kind, isWhole).reduce((total, series) => total + integralOf(trace, series), 0);
   const memory = findSeries(trace, own, 'memory');
@@ -88,15 +88,15 @@ function usageOfProcess(trace: Run, process: number, own: readonly number[]): Pr
 }
 
 function maxOf({ counters }: Run, series: number): number {
-  const { firstSample, endSample } = counters.series[series]!;
+  const { firstSample, endSample } = counters.series[series];
   return counters.value.subarray(firstSample, endSample).reduce((peak, value) => Math.max(peak, value), 0);
 }
 
 /** The process that contains a system lane; −1 for lanes of the machine. */
 function processOf(lanes: readonly Lane[], lane: number): number {
   let at = lane;
-  while (at >= 0 && lanes[at]!.kind === 'system') at = lanes[at]!.parent;
-  return at >= 0 && lanes[at]!.kind === 'process' ? at : -1;
+  while (at >= 0 && lanes[at].kind === 'system') at = lanes[at].parent;
+  return at >= 0 && lanes[at].kind === 'process' ? at : -1;
 }
 
 function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus: number): readonly PoolWarning[] {
@@ -104,7 +104,7 @@ function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus:
   const times = timeGridFor(header.durationNs);
   const minSteps = Math.max(minDurationNs, header.durationNs * minFraction) / times.stepNs;
   const all = [...counters.series.keys()];
-  const parentOf = (lane: number): Lane | undefined => lanes[lanes[lane]!.parent];
+  const parentOf = (lane: number): Lane | undefined => lanes[lanes[lane].parent];
   const demandOf = (among: readonly number[], matches: (lane: number, thread: number) => boolean): Float64Array =>
     sumSeries(trace, [...findSeries(trace, among, 'running', matches), ...findSeries(trace, among, 'runnable', matches)], times);
   const runningBelow = (kind: 'machine' | 'process'): Float64Array =>
@@ -118,8 +118,8 @@ function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus:
   const warnings = processes.flatMap(([process, own]): PoolWarning[] => {
     const queuedSeries = findSeries(trace, own, 'poolQueued');
     const isPool = (lane: number): boolean => parentOf(lane)?.name === poolLaneName;
-    if (queuedSeries.length === 0 && !own.some((series) => isPool(counters.series[series]!.lane))) return [];
-    const { name, pid } = lanes[process]!;
+    if (queuedSeries.length === 0 && !own.some((series) => isPool(counters.series[series].lane))) return [];
+    const { name, pid } = lanes[process];
     const threads = poolSizes.get(pid) ?? 0;
     const script = demandOf(own, (_, thread) => thread >= 0);
     const small = measureQueueWhileIdle(usage, sumSeries(trace, queuedSeries, times), script);
@@ -162,16 +162,16 @@ function measureQueueWhileIdle(
   script: Float64Array,
 ): Measurement | null {
   return measure(times, minSteps, queued, (at) => {
-    const idle = cpus - Math.max(machine[at]!, own[at]!);
-    return queued[at]! > 0 && machine[at]! > 0 && idle >= 1 && script[at]! < idleFraction;
+    const idle = cpus - Math.max(machine[at], own[at]);
+    return queued[at] > 0 && machine[at] > 0 && idle >= 1 && script[at] < idleFraction;
   });
 }
 
 /** Steps in which more threads needed a CPU than there are, while other programs used less than half of the CPUs. */
 function measureOversubscription({ times, minSteps, cpus, machine, own }: UsageOverTime, wanted: Float64Array): Measurement | null {
   return measure(times, minSteps, wanted, (at) => {
-    const others = Math.max(0, machine[at]! - own[at]!);
-    return wanted[at]! > cpus + idleFraction && others < cpus / 2;
+    const others = Math.max(0, machine[at] - own[at]);
+    return wanted[at] > cpus + idleFraction && others < cpus / 2;
   });
 }
 
@@ -186,7 +186,7 @@ function measure(
   for (let at = 0; at < count; at++) {
     if (!isAffected(at)) continue;
     times++;
-    peak = Math.max(peak, values[at]!);
+    peak = Math.max(peak, values[at]);
   }
   return times < minSteps ? null : { forNs: times * stepNs, peak };
 }

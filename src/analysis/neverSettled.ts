@@ -30,10 +30,10 @@ export function neverSettled(totals: RunTotals): readonly NeverSettled[] {
   const rows = new Map<number, PendingFunction>();
   for (const { group, name, source, wait } of totals.pending) {
     // The task may have settled before the excerpt.
-    if (totals.header.excerpt !== null && !totals.threads[totals.lanes[group]!.thread]!.complete) continue;
-    if (!totals.threads[totals.lanes[group]!.thread]!.isFinished) continue;
+    if (totals.header.excerpt !== null && !totals.threads[totals.lanes[group].thread].complete) continue;
+    if (!totals.threads[totals.lanes[group].thread].isFinished) continue;
     const row: PendingFunction = rows.get(group) ?? {
-      name: totals.strings[name]!,
+      name: totals.strings[name],
       source: sourceLocation(totals, source),
       tasks: 0,
       awaiting: new Map(),
@@ -48,7 +48,7 @@ export function neverSettled(totals: RunTotals): readonly NeverSettled[] {
 }
 
 function countWait(totals: RunTotals, wait: NonNullable<PendingTotals['wait']>, awaiting: Map<string, Awaiting>): void {
-  const reason = waitReasons[wait.reason]!;
+  const reason = waitReasons[wait.reason];
   const key = `${reason}:${wait.source}`;
   const known = awaiting.get(key) ?? { reason, source: sourceLocation(totals, wait.source), tasks: 0 };
   awaiting.set(key, known);

@@ -13,7 +13,7 @@ const minRadixItems = 512;
  */
 export function orderByTime(times: Pick<Times, 'at'>, items: Uint32Array): Uint32Array {
   const keys = new Float64Array(items.length);
-  for (let i = 0; i < items.length; i++) keys[i] = times.at(items[i]!);
+  for (let i = 0; i < items.length; i++) keys[i] = times.at(items[i]);
   return orderByKeys(keys, items);
 }
 
@@ -24,10 +24,10 @@ export function orderByKeys(keys: Float64Array, items: Uint32Array): Uint32Array
   let earliest = Infinity;
   let latest = -Infinity;
   for (let i = 0; i < keys.length; i++) {
-    if (keys[i]! < earliest) earliest = keys[i]!;
-    if (keys[i]! > latest) latest = keys[i]!;
+    if (keys[i] < earliest) earliest = keys[i];
+    if (keys[i] > latest) latest = keys[i];
   }
-  for (let i = 0; i < keys.length; i++) keys[i]! -= earliest;
+  for (let i = 0; i < keys.length; i++) keys[i] -= earliest;
   let from: Keyed = { keys, items: items.slice() };
   let to: Keyed = { keys: new Float64Array(items.length), items: new Uint32Array(items.length) };
   for (let unit = 1; unit <= latest - earliest; unit *= digitCount) {
@@ -45,13 +45,13 @@ export function indexes(first: number, end: number): Uint32Array {
 }
 
 function isOrdered(keys: Float64Array): boolean {
-  for (let i = 1; i < keys.length; i++) if (keys[i - 1]! > keys[i]!) return false;
+  for (let i = 1; i < keys.length; i++) if (keys[i - 1] > keys[i]) return false;
   return true;
 }
 
 function sortByComparison(keys: Float64Array, items: Uint32Array): Uint32Array {
-  const positions = indexes(0, items.length).sort((a, b) => keys[a]! - keys[b]! || a - b);
-  return positions.map((position) => items[position]!);
+  const positions = indexes(0, items.length).sort((a, b) => keys[a] - keys[b] || a - b);
+  return positions.map((position) => items[position]);
 }
 
 interface Keyed {
@@ -67,24 +67,24 @@ function distribute(from: Keyed, to: Keyed, unit: number): void {
   const scale = 1 / unit;
   // Bitwise operators use the low 32 bits of the integer part, even for larger numbers.
   const mask = digitCount - 1;
-  for (let i = 0; i < keys.length; i++) next[((keys[i]! * scale) & mask) + 1]!++;
-  for (let digit = 1; digit <= digitCount; digit++) next[digit]! += next[digit - 1]!;
+  for (let i = 0; i < keys.length; i++) next[((keys[i] * scale) & mask) + 1]++;
+  for (let digit = 1; digit <= digitCount; digit++) next[digit] += next[digit - 1];
   for (let i = 0; i < keys.length; i++) {
-    const position = next[(keys[i]! * scale) & mask]!++;
-    toKeys[position] = keys[i]!;
-    toItems[position] = items[i]!;
+    const position = next[(keys[i] * scale) & mask]++;
+    toKeys[position] = keys[i];
+    toItems[position] = items[i];
   }
 }
 
 /** Sorts by fractions of a nanosecond, which the digits ignore. Only neighbors can still be out of order, so an insertion sort is fast. */
 function insertFractions(keys: Float64Array, items: Uint32Array): Uint32Array {
   for (let i = 1; i < items.length; i++) {
-    const item = items[i]!;
-    const key = keys[i]!;
+    const item = items[i];
+    const key = keys[i];
     let at = i;
-    for (; at > 0 && keys[at - 1]! > key; at--) {
-      keys[at] = keys[at - 1]!;
-      items[at] = items[at - 1]!;
+    for (; at > 0 && keys[at - 1] > key; at--) {
+      keys[at] = keys[at - 1];
+      items[at] = items[at - 1];
     }
     keys[at] = key;
     items[at] = item;

@@ -58,16 +58,16 @@ export class PathSearch {
     const wait = last >= 0 && waits.endNs.at(last) === startNs ? last : -1;
     const sender = this.#senderOf(position, wait < 0 ? tasks.createdNs.at(task) : waits.startNs.at(wait), ended);
     if (sender !== null) return sender;
-    this.steps.add('ran', task, tasks.source[task]!, ended, atNs - startNs);
+    this.steps.add('ran', task, tasks.source[task], ended, atNs - startNs);
     return wait < 0 ? this.#callerOf(task, startNs, ended) : this.#wakerOf(wait, ended);
   }
 
   /** A function that returned a promise has ended, but settles later, together with that promise. */
   #afterReturn({ task, atNs, event }: Position, returnedNs: Nanoseconds, ended: EndedWait | null): Position {
     const { events, tasks } = this.#trace;
-    const settled = event < 0 ? null : this.#positionOf(events.cause[event]!, atNs, ended);
+    const settled = event < 0 ? null : this.#positionOf(events.cause[event], atNs, ended);
     const isKnown = settled !== null && settled.atNs > returnedNs;
-    this.steps.add(isKnown ? 'ready' : 'waited', task, tasks.source[task]!, ended, atNs - (isKnown ? settled.atNs : returnedNs));
+    this.steps.add(isKnown ? 'ready' : 'waited', task, tasks.source[task], ended, atNs - (isKnown ? settled.atNs : returnedNs));
     return isKnown ? settled : { task, atNs: returnedNs, event: -1, ended };
   }
 
@@ -77,15 +77,15 @@ export class PathSearch {
     const arrival = this.#arrivalBefore(event, task);
     if (arrival < 0) return null;
     const arrivedNs = Math.min(atNs, events.timeNs.at(arrival));
-    const sender = this.#positionOf(events.cause[arrival]!, arrivedNs, ended);
+    const sender = this.#positionOf(events.cause[arrival], arrivedNs, ended);
     if (sender === null || sender.atNs < sinceNs) return null;
-    this.steps.add('ran', task, tasks.source[task]!, ended, atNs - arrivedNs);
+    this.steps.add('ran', task, tasks.source[task], ended, atNs - arrivedNs);
     if (events.kind[arrival] === joinKind) this.steps.add('waited', task, 0, ended, arrivedNs - sender.atNs);
     else
       this.steps.addNamed(
         'message',
-        strings[events.name[arrival]!] || nameOf(transports, events.detail[arrival]!),
-        events.source[arrival]!,
+        strings[events.name[arrival]] || nameOf(transports, events.detail[arrival]),
+        events.source[arrival],
         arrivedNs - sender.atNs,
       );
     return sender;
@@ -94,11 +94,11 @@ export class PathSearch {
   /** The task that ended a wait. If it is unknown or came before the wait, the task itself before the wait. */
   #wakerOf(wait: number, ended: EndedWait | null): Position {
     const { waits } = this.#trace;
-    const task = waits.task[wait]!;
-    const source = waits.source[wait]!;
+    const task = waits.task[wait];
+    const source = waits.source[wait];
     const endNs = waits.endNs.at(wait);
     const startNs = waits.startNs.at(wait);
-    const waker = this.#positionOf(waits.wokenBy[wait]!, endNs, source === 0 ? ended : { wait, outer: ended });
+    const waker = this.#positionOf(waits.wokenBy[wait], endNs, source === 0 ? ended : { wait, outer: ended });
     if (waker !== null && waker.atNs > startNs) {
       this.steps.add('ready', task, source, ended, endNs - waker.atNs);
       return waker;
@@ -109,27 +109,27 @@ export class PathSearch {
     this.steps.add(waker === null ? 'waited' : 'ready', task, source, ended, endNs - sinceNs);
     // At least a nanosecond earlier, so that the search makes progress even if the wait took no time.
     const atNs = Math.min(sinceNs, endNs - 1);
-    return { task: isOlder ? waits.task[ended.wait]! : task, atNs, event: -1, ended: isOlder ? ended.outer : ended };
+    return { task: isOlder ? waits.task[ended.wait] : task, atNs, event: -1, ended: isOlder ? ended.outer : ended };
   }
 
   /** The caller of a function, the task that created a callback, or the one that started the thread. */
   #callerOf(task: number, startNs: Nanoseconds, ended: EndedWait | null): Position | null {
     const { tasks, threads, events } = this.#trace;
-    if (tasks.parent[task]! >= 0)
-      return { task: tasks.parent[task]!, atNs: Math.min(startNs, tasks.createdNs.at(task)), event: tasks.createEvent[task]!, ended };
-    const thread = tasks.thread[task]!;
-    const { firstEvent, endEvent } = threads[thread]!;
+    if (tasks.parent[task] >= 0)
+      return { task: tasks.parent[task], atNs: Math.min(startNs, tasks.createdNs.at(task)), event: tasks.createEvent[task], ended };
+    const thread = tasks.thread[task];
+    const { firstEvent, endEvent } = threads[thread];
     if (tasks.kind[task] !== rootKind) {
       // The runtime created the callback, for example for a message that was sent before the thread was ready for it.
       const before = this.#positionOf(lastBy(events.timeNs, firstEvent, endEvent, startNs - 1), startNs, ended);
       if (before !== null) this.steps.add('waited', task, 0, ended, startNs - before.atNs);
       return before;
     }
-    const spawn = firstEvent < endEvent ? events.cause[firstEvent]! : -1;
+    const spawn = firstEvent < endEvent ? events.cause[firstEvent] : -1;
     const creator = this.#positionOf(spawn, startNs, ended);
     // The run starts with its first process.
-    const spawnedNs = creator?.atNs ?? (threads[thread]!.startNs === this.#firstStartNs ? 0 : startNs);
-    this.steps.addNamed('started', threadTitle(this.#trace, thread), spawn < 0 ? 0 : events.source[spawn]!, startNs - spawnedNs);
+    const spawnedNs = creator?.atNs ?? (threads[thread].startNs === this.#firstStartNs ? 0 : startNs);
+    this.steps.addNamed('started', threadTitle(this.#trace, thread), spawn < 0 ? 0 : events.source[spawn], startNs - spawnedNs);
     return creator;
   }
 
@@ -137,7 +137,7 @@ export class PathSearch {
   #arrivalBefore(event: number, task: number): number {
     if (event < 0) return -1;
     const { events, threads } = this.#trace;
-    const { firstEvent } = threads[threadOfEvent(this.#trace, event)]!;
+    const { firstEvent } = threads[threadOfEvent(this.#trace, event)];
     for (let at = event; at >= firstEvent; at--, this.#searchedEvents++) {
       if (events.task[at] !== task) continue;
       if (events.kind[at] === receiveKind || events.kind[at] === joinKind) return at;
@@ -150,7 +150,7 @@ export class PathSearch {
   #positionOf(event: number, latestNs: Nanoseconds, ended: EndedWait | null): Position | null {
     if (event < 0) return null;
     const { events, threads, slices } = this.#trace;
-    const { firstEvent } = threads[threadOfEvent(this.#trace, event)]!;
+    const { firstEvent } = threads[threadOfEvent(this.#trace, event)];
     for (let at = event; at >= firstEvent; at--, this.#searchedEvents++) {
       const task = events.kind[at] === exitKind ? -1 : actorOf(this.#trace, at);
       if (task < 0) continue;
@@ -164,7 +164,7 @@ export class PathSearch {
 
 /** The task's last slice that started by `atNs`; −1 if there is none. */
 function sliceAt({ tasks, slices }: Trace, task: number, atNs: Nanoseconds): number {
-  return lastBy(slices.startNs, tasks.firstSlice[task]!, tasks.firstSlice[task + 1]!, atNs);
+  return lastBy(slices.startNs, tasks.firstSlice[task], tasks.firstSlice[task + 1], atNs);
 }
 
 /** The last row in [first, end) whose time is at most `atNs`; −1 if there is none. O(log rows). */

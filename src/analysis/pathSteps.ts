@@ -37,13 +37,13 @@ export class PathSteps {
   /** Callbacks without a source location are named after the wait in user code that they ended. Other code without one is named after its thread. */
   add(what: PathStep['what'], task: number, source: number, ended: EndedWait | null, ns: Nanoseconds): void {
     const { tasks, waits, strings } = this.#trace;
-    const isFunction = functionCodes.has(tasks.kind[task]!);
+    const isFunction = functionCodes.has(tasks.kind[task]);
     const userWait = source !== 0 || isFunction ? -1 : (ended?.wait ?? -1);
-    const isOtherThread = !isFunction && (userWait < 0 || tasks.thread[waits.task[userWait]!] !== tasks.thread[task]);
+    const isOtherThread = !isFunction && (userWait < 0 || tasks.thread[waits.task[userWait]] !== tasks.thread[task]);
     if (what === 'ran' && source === 0 && (isOtherThread || tasks.kind[task] === rootKind))
-      this.addNamed(what, threadTitle(this.#trace, tasks.thread[task]!), 0, ns);
-    else if (userWait >= 0) this.addNamed(what, strings[tasks.name[waits.task[userWait]!]!]!, waits.source[userWait]!, ns);
-    else this.addNamed(what, strings[tasks.name[task]!]!, source, ns);
+      this.addNamed(what, threadTitle(this.#trace, tasks.thread[task]), 0, ns);
+    else if (userWait >= 0) this.addNamed(what, strings[tasks.name[waits.task[userWait]]], waits.source[userWait], ns);
+    else this.addNamed(what, strings[tasks.name[task]], source, ns);
   }
 
   addNamed(what: PathStep['what'], name: string, source: number, ns: Nanoseconds): void {
@@ -53,7 +53,7 @@ export class PathSteps {
 
 /** A main thread is named after its process. */
 export function threadTitle(trace: Trace, thread: number): string {
-  const { lane, threadId } = trace.threads[thread]!;
-  const process = trace.lanes[trace.lanes[lane]!.parent];
+  const { lane, threadId } = trace.threads[thread];
+  const process = trace.lanes[trace.lanes[lane].parent];
   return threadId === 0 && process !== undefined ? process.name : threadName(trace, thread);
 }

@@ -27,14 +27,14 @@ export function pendingTasks(trace: Trace): readonly PendingTask[] {
   const withTimers = new Set<number>();
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.outcome[task] !== pendingOutcome) continue;
-    if (timerCodes.has(tasks.kind[task]!)) withTimers.add(tasks.parent[task]!);
-    if (!functionCodes.has(tasks.kind[task]!)) continue;
+    if (timerCodes.has(tasks.kind[task])) withTimers.add(tasks.parent[task]);
+    if (!functionCodes.has(tasks.kind[task])) continue;
     // Only a task's last wait can be open.
-    const last = tasks.firstWait[task + 1]! - 1;
-    const isOpen = last >= tasks.firstWait[task]! && Number.isNaN(waits.endNs.at(last));
+    const last = tasks.firstWait[task + 1] - 1;
+    const isOpen = last >= tasks.firstWait[task] && Number.isNaN(waits.endNs.at(last));
     pending.push({ task, wait: isOpen ? last : -1 });
   }
-  const awaited = new Set(pending.map(({ wait }) => (wait < 0 ? -1 : waits.awaited[wait]!)));
+  const awaited = new Set(pending.map(({ wait }) => (wait < 0 ? -1 : waits.awaited[wait])));
   return pending.map(({ task, wait }) => ({
     task,
     wait,
@@ -44,9 +44,9 @@ export function pendingTasks(trace: Trace): readonly PendingTask[] {
 }
 
 function isBackground({ tasks, waits }: Trace, task: number, wait: number, isAwaited: boolean, hasTimer: boolean): boolean {
-  const kind = tasks.kind[task]!;
+  const kind = tasks.kind[task];
   if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
-  const first = Math.max(tasks.firstWait[task]!, wait - maxWaitsPerRound);
-  const earlier = Array.from({ length: wait - first }, (_, at) => waits.source[first + at]!);
-  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait]!, source: waits.source[wait]!, earlier });
+  const first = Math.max(tasks.firstWait[task], wait - maxWaitsPerRound);
+  const earlier = Array.from({ length: wait - first }, (_, at) => waits.source[first + at]);
+  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait], source: waits.source[wait], earlier });
 }

@@ -16,8 +16,8 @@ export function selfTimes(trace: Trace, byThread: readonly Uint32Array[] = slice
     for (const slice of order) {
       const length = endNs.at(slice) - startNs.at(slice);
       own[slice] = length;
-      const nesting = depth[slice]!;
-      if (nesting > 0 && enclosing[nesting - 1] !== undefined) own[enclosing[nesting - 1]!]! -= length;
+      const nesting = depth[slice];
+      if (nesting > 0 && enclosing[nesting - 1] !== undefined) own[enclosing[nesting - 1]] -= length;
       enclosing[nesting] = slice;
     }
   }
@@ -28,12 +28,12 @@ export function selfTimes(trace: Trace, byThread: readonly Uint32Array[] = slice
 export function slicesByThread(trace: Trace): readonly Uint32Array[] {
   const { slices, tasks } = trace;
   const counts = new Uint32Array(trace.threads.length);
-  for (let slice = 0; slice < slices.count; slice++) counts[tasks.thread[slices.task[slice]!]!]!++;
+  for (let slice = 0; slice < slices.count; slice++) counts[tasks.thread[slices.task[slice]]]++;
   const orders = Array.from(counts, (count) => new Uint32Array(count));
   counts.fill(0);
   for (let slice = 0; slice < slices.count; slice++) {
-    const thread = tasks.thread[slices.task[slice]!]!;
-    orders[thread]![counts[thread]!++] = slice;
+    const thread = tasks.thread[slices.task[slice]];
+    orders[thread][counts[thread]++] = slice;
   }
   return orders.map((order) => orderTies(trace, orderByTime(slices.startNs, order)));
 }
@@ -43,8 +43,8 @@ function orderTies({ slices }: Trace, order: Uint32Array): Uint32Array {
   const { startNs, endNs, depth } = slices;
   let first = 0;
   for (let at = 1; at <= order.length; at++) {
-    if (at < order.length && startNs.at(order[at]!) === startNs.at(order[first]!)) continue;
-    if (at - first > 1) order.subarray(first, at).sort((a, b) => depth[a]! - depth[b]! || endNs.at(a) - endNs.at(b) || a - b);
+    if (at < order.length && startNs.at(order[at]) === startNs.at(order[first])) continue;
+    if (at - first > 1) order.subarray(first, at).sort((a, b) => depth[a] - depth[b] || endNs.at(a) - endNs.at(b) || a - b);
     first = at;
   }
   return order;
@@ -53,7 +53,7 @@ function orderTies({ slices }: Trace, order: Uint32Array): Uint32Array {
 /** Self time by task. O(slices). */
 export function selfTimeByTask(trace: Trace, own: Float64Array): Float64Array {
   const byTask = new Float64Array(trace.tasks.count);
-  for (let slice = 0; slice < trace.slices.count; slice++) byTask[trace.slices.task[slice]!]! += own[slice]!;
+  for (let slice = 0; slice < trace.slices.count; slice++) byTask[trace.slices.task[slice]] += own[slice];
   return byTask;
 }
 

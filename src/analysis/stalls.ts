@@ -27,7 +27,7 @@ function stallsOf({ spans }: Trace): readonly Stall[] {
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== stallKind) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
-    stalls.push({ span, durationNs, waitedNs: spans.waitedNs[span]!, task: spans.task[span]!, delays: spans.delayed[span]! >= 0 });
+    stalls.push({ span, durationNs, waitedNs: spans.waitedNs[span], task: spans.task[span], delays: spans.delayed[span] >= 0 });
   }
   return stalls.sort((a, b) => b.durationNs - a.durationNs);
 }
@@ -39,8 +39,8 @@ function stallsOf({ spans }: Trace): readonly Stall[] {
 export function findStalls(trace: Trace): readonly StallFinding[] {
   const byFunction = new Map<string, { readonly name: string; readonly location: SourceLocation | null; readonly stalls: Stall[] }>();
   for (const stall of stallsOf(trace)) {
-    const name = stall.task < 0 ? '' : trace.strings[trace.tasks.name[stall.task]!]!;
-    const location = stall.task < 0 ? null : sourceLocation(trace, trace.tasks.source[stall.task]!);
+    const name = stall.task < 0 ? '' : trace.strings[trace.tasks.name[stall.task]];
+    const location = stall.task < 0 ? null : sourceLocation(trace, trace.tasks.source[stall.task]);
     if (location === null && !stall.delays) continue;
     const id = findingId('stall', location, name);
     const known = byFunction.get(id) ?? { name, location, stalls: [] };
@@ -54,7 +54,7 @@ export function findStalls(trace: Trace): readonly StallFinding[] {
     location,
     name,
     count: stalls.length,
-    longestNs: stalls[0]!.durationNs,
+    longestNs: stalls[0].durationNs,
     totalNs: stalls.reduce((sum, { durationNs }) => sum + durationNs, 0),
     waitedNs: stalls.reduce((sum, { waitedNs }) => sum + waitedNs, 0),
     evidence: stalls.map(({ span }) => ({ kind: 'span', index: span })),

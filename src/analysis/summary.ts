@@ -121,7 +121,7 @@ function threadSummaries(totals: RunTotals): readonly ThreadSummary[] {
     name: threadName(totals, index),
     pid: thread.pid,
     threadId: thread.threadId,
-    runningNs: totals.runningNs[index]!,
+    runningNs: totals.runningNs[index],
     lifetimeNs:
       (Number.isNaN(thread.endNs) ? totals.header.durationNs : thread.endNs) -
       Math.max(thread.startNs, totals.header.excerpt?.fromNs ?? thread.startNs),
@@ -137,11 +137,11 @@ function transportSummaries({ messages }: RunTotals): readonly TransportSummary[
     reasons: new Uint32Array(unmatchedReasons.length),
   }));
   for (let message = 0; message < messages.count; message++) {
-    const row = rows[messages.transport[message]!]!;
+    const row = rows[messages.transport[message]];
     row.messages++;
-    const bytes = messages.bytes[message]!;
+    const bytes = messages.bytes[message];
     if (bytes >= 0) row.bytes = (row.bytes ?? 0) + bytes;
-    row.reasons[messages.reason[message]!]!++;
+    row.reasons[messages.reason[message]]++;
   }
   return rows
     .filter((row) => row.messages > 0)
@@ -150,7 +150,7 @@ function transportSummaries({ messages }: RunTotals): readonly TransportSummary[
       messages: count,
       bytes,
       unmatched: unmatchedReasons
-        .map((reason, code) => ({ reason, messages: reasons[code]! }))
+        .map((reason, code) => ({ reason, messages: reasons[code] }))
         .filter((row) => row.reason !== 'none' && row.messages > 0),
     }));
 }
@@ -161,7 +161,7 @@ function stallSummaries(totals: RunTotals): readonly StallSummary[] {
       startNs,
       durationNs: endNs - startNs,
       thread: threadName(totals, thread),
-      task: totals.strings[name]!,
+      task: totals.strings[name],
     }))
     .sort((a, b) => b.durationNs - a.durationNs)
     .slice(0, maxStalls);

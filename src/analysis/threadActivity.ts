@@ -16,11 +16,11 @@ export function threadActivity(trace: Trace, steps: number): ThreadActivity {
   const busy = trace.threads.map(() => new Float32Array(steps));
   for (let slice = 0; slice < slices.count; slice++) {
     if (slices.depth[slice] === 0) {
-      addInterval(busy[tasks.thread[slices.task[slice]!]!]!, slices.startNs.at(slice) / stepNs, slices.endNs.at(slice) / stepNs);
+      addInterval(busy[tasks.thread[slices.task[slice]]], slices.startNs.at(slice) / stepNs, slices.endNs.at(slice) / stepNs);
     }
   }
   for (const values of busy) {
-    for (let step = 0; step < steps; step++) values[step] = Math.min(1, values[step]!);
+    for (let step = 0; step < steps; step++) values[step] = Math.min(1, values[step]);
   }
   return { stepNs, busy };
 }
@@ -29,6 +29,6 @@ export function threadActivity(trace: Trace, steps: number): ThreadActivity {
 function addInterval(values: Float32Array, from: number, to: number): void {
   const last = Math.min(values.length - 1, Math.floor(to));
   for (let step = Math.max(0, Math.floor(from)); step <= last; step++) {
-    values[step]! += Math.max(0, Math.min(to, step + 1) - Math.max(from, step));
+    values[step] += Math.max(0, Math.min(to, step + 1) - Math.max(from, step));
   }
 }

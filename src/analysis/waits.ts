@@ -49,17 +49,17 @@ export function findWaitCauses(trace: Trace, wait: number): readonly CauseHop[] 
   const { waits, events } = trace;
   const startNs = waits.startNs.at(wait);
   const hops: CauseHop[] = [];
-  let event = waits.wokenBy[wait]!;
+  let event = waits.wokenBy[wait];
   let thread = threadOfEvent(trace, Math.max(0, event));
   let timeNs = Number.isNaN(waits.endNs.at(wait)) ? Number.POSITIVE_INFINITY : waits.endNs.at(wait);
   while (event >= 0 && hops.length < maxHops) {
     const here = threadOfEvent(trace, event);
-    const task = events.task[event]!;
+    const task = events.task[event];
     timeNs = Math.min(timeNs, events.timeNs.at(event));
-    hops.push({ kind: 'event', event, task, source: events.source[event]!, timeNs, otherThread: here !== thread });
+    hops.push({ kind: 'event', event, task, source: events.source[event], timeNs, otherThread: here !== thread });
     thread = here;
     if (events.timeNs.at(event) < startNs) break;
-    const cause = events.cause[event]!;
+    const cause = events.cause[event];
     if (cause >= 0) {
       event = cause;
       continue;
@@ -73,16 +73,16 @@ export function findWaitCauses(trace: Trace, wait: number): readonly CauseHop[] 
     const before = actor < 0 ? -1 : lastWaitEndedBy(trace, actor, events.timeNs.at(event));
     if (before < 0 || before === wait || waits.endNs.at(before) <= startNs) break;
     const durationNs = waits.endNs.at(before) - waits.startNs.at(before);
-    hops.push({ kind: 'wait', wait: before, task: actor, source: waits.source[before]!, timeNs: waits.startNs.at(before), durationNs });
-    event = waits.wokenBy[before]!;
+    hops.push({ kind: 'wait', wait: before, task: actor, source: waits.source[before], timeNs: waits.startNs.at(before), durationNs });
+    event = waits.wokenBy[before];
   }
   return hops;
 }
 
 /** The task that performed an event. For the creation of a task, that is its parent. */
 export function actorOf(trace: Trace, event: number): number {
-  const task = trace.events.task[event]!;
-  return task >= 0 && trace.events.kind[event] === createKind ? trace.tasks.parent[task]! : task;
+  const task = trace.events.task[event];
+  return task >= 0 && trace.events.kind[event] === createKind ? trace.tasks.parent[task] : task;
 }
 
 /**
@@ -92,7 +92,7 @@ export function actorOf(trace: Trace, event: number): number {
 function receivedBefore(trace: Trace, event: number, actor: number): number {
   const { events } = trace;
   if (actor < 0) return -1;
-  const first = Math.max(trace.threads[threadOfEvent(trace, event)]!.firstEvent, event - maxSearchedEvents);
+  const first = Math.max(trace.threads[threadOfEvent(trace, event)].firstEvent, event - maxSearchedEvents);
   for (let at = event - 1; at >= first; at--) {
     if (events.task[at] !== actor) continue;
     if (events.kind[at] === receiveKind) return at;
@@ -103,9 +103,9 @@ function receivedBefore(trace: Trace, event: number, actor: number): number {
 
 /** The task's latest wait that ended at or before `timeNs`; −1 if there is none. O(log waits of the task). */
 export function lastWaitEndedBy(trace: Trace, task: number, timeNs: Nanoseconds): number {
-  const first = trace.tasks.firstWait[task]!;
+  const first = trace.tasks.firstWait[task];
   let low = first;
-  let high = trace.tasks.firstWait[task + 1]!;
+  let high = trace.tasks.firstWait[task + 1];
   while (low < high) {
     const middle = (low + high) >> 1;
     // The end of an open wait is NaN, which compares false.
@@ -120,10 +120,10 @@ export function lastWaitEndedBy(trace: Trace, task: number, timeNs: Nanoseconds)
  * callback, or the abort that caused it. Skips internal promises in between. −1 if unknown. O(hops).
  */
 export function wakerOf(trace: Trace, wait: number): number {
-  let event = trace.waits.wokenBy[wait]!;
+  let event = trace.waits.wokenBy[wait];
   for (let hops = 0; event >= 0 && hops < maxHops; hops++) {
-    const task = trace.events.task[event]!;
-    const cause = trace.events.cause[event]!;
+    const task = trace.events.task[event];
+    const cause = trace.events.cause[event];
     if (task >= 0 && !isInternalStep(trace, event, task) && !isAtomicsWake(trace, event))
       return cause >= 0 && trace.events.kind[cause] === abortKind ? cause : event;
     if (cause < 0) return -1;

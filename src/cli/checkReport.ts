@@ -5,13 +5,13 @@ import type { Evidence, Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
 import type { PathStep } from '../analysis/pathSteps.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
-import { formatDuration } from '../layout/format.ts';
-import { translateText } from '../layout/translate.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import { formatDuration } from '../text/format.ts';
+import { translateText } from '../text/translate.ts';
 import { headlineOf } from './headline.ts';
 import { missingTexts } from './summaryText.ts';
 

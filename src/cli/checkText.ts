@@ -1,6 +1,6 @@
 // The text output of `check`: the headline, all findings, and the critical path.
 
-import { formatCount, formatDuration } from '../layout/format.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
 import { printable } from './printable.ts';

@@ -2,9 +2,9 @@
 
 import { longestPart } from '../analysis/criticalPath.ts';
 import type { PathStep } from '../analysis/pathSteps.ts';
-import { formatDuration } from '../layout/format.ts';
 import { shortLocation } from '../model/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace.ts';
+import { formatDuration } from '../text/format.ts';
 
 /** Smaller parts of a run don't explain its duration. */
 const minPart = 1 / 10;

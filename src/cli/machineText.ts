@@ -1,8 +1,8 @@
 // Describes the machine, its processes and its thread pools as text.
 
 import type { MachineUse, PoolWarning } from '../analysis/machineUse.ts';
-import { formatBytes, formatCount, formatDuration, formatQuantity } from '../layout/format.ts';
 import type { MachineDescription, ProcessDescription } from '../model/machine.ts';
+import { formatBytes, formatCount, formatDuration, formatQuantity } from '../text/format.ts';
 import { printable } from './printable.ts';
 
 /** `2 × Intel Xeon (1 socket × 2 cores × 1 thread), 25.3 GB, docker in kvm, limited to 1.5 CPUs` */

@@ -1,8 +1,8 @@
 // Findings as GitHub-flavored Markdown, for example for the job summary of a CI run.
 
-import { formatDuration } from '../layout/format.ts';
 import { baseName, type SourceLocation } from '../model/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace.ts';
+import { formatDuration } from '../text/format.ts';
 import { type CheckReport, withoutFindings } from './checkReport.ts';
 import { longestSteps } from './checkText.ts';
 import { printable } from './printable.ts';

@@ -2,7 +2,7 @@
 
 import { RecordCount } from '../host/countRecords.ts';
 import type { RunPaths } from '../host/runFolder.ts';
-import { formatBytes, formatDuration, formatQuantity } from '../layout/format.ts';
+import { formatBytes, formatDuration, formatQuantity } from '../text/format.ts';
 
 const intervalMs = 500;
 

@@ -9,8 +9,8 @@ import type {
   ThreadSummary,
   TransportSummary,
 } from '../analysis/summary.ts';
-import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../layout/format.ts';
 import { functionKinds } from '../model/functionKinds.ts';
+import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../text/format.ts';
 import type { Colors } from './colors.ts';
 import { endOf } from './headline.ts';
 import { warningTexts } from './machineText.ts';

@@ -1,7 +1,7 @@
 // Warnings about traces of which only a part was read.
 
-import { formatDuration } from '../layout/format.ts';
 import type { TraceHeader } from '../model/trace.ts';
+import { formatDuration } from '../text/format.ts';
 import { printable } from './printable.ts';
 
 export function warnOfDamage(path: string, damage: string | null): void {

@@ -1,8 +1,8 @@
 // Entry point of the extension: registers its commands, views and editors.
 
 import * as vscode from 'vscode';
-import { setLocale } from '../layout/translate.ts';
 import { cleanText } from '../model/cleanText.ts';
+import { setLocale } from '../text/translate.ts';
 import { commandHandlers } from './commands.ts';
 import { displayLanguage } from './displayLanguage.ts';
 import { OpenedTraces } from './editor/openedTraces.ts';

@@ -1,7 +1,7 @@
 // The display language of the extension: VS Code's language if a translation exists, else English.
 
 import * as vscode from 'vscode';
-import type { Translations } from '../layout/translate.ts';
+import type { Translations } from '../text/translate.ts';
 
 export function displayLanguage(): { readonly texts: Translations; readonly language: string } {
   const { bundle } = vscode.l10n;

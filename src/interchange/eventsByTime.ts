@@ -33,7 +33,7 @@ export function* eventsByTime(trace: Trace): Generator<TimedEvent, void> {
       others[thread] = clockOfOthers(trace, clock, thread);
       merged.delete(event);
     }
-    const own = `"l${trace.threads[thread]!.lane}":${event - trace.threads[thread]!.firstEvent + 1}`;
+    const own = `"l${trace.threads[thread].lane}":${event - trace.threads[thread].firstEvent + 1}`;
     yield { event, clock: others[thread] === '' ? own : `${own},${others[thread]}` };
   }
 }
@@ -50,27 +50,27 @@ function mergedClocks(trace: Trace): Map<number, Uint32Array> | null {
   const entriesOf = threads.map(() => 1);
   let entries = 0;
   visitClocks(trace, (event, clock, thread) => {
-    const cause = events.cause[event]!;
-    const { firstEvent, endEvent } = threads[thread]!;
+    const cause = events.cause[event];
+    const { firstEvent, endEvent } = threads[thread];
     if (cause >= 0 && (cause < firstEvent || cause >= endEvent)) {
       merged.set(event, clock.slice());
       entriesOf[thread] = countEntries(clock);
     }
-    entries += entriesOf[thread]!;
+    entries += entriesOf[thread];
   });
   return entries > limit ? null : merged;
 }
 
 function countEntries(clock: Uint32Array): number {
   let count = 0;
-  for (let thread = 0; thread < clock.length; thread++) if (clock[thread]! > 0) count++;
+  for (let thread = 0; thread < clock.length; thread++) if (clock[thread] > 0) count++;
   return count;
 }
 
 function clockOfOthers(trace: Trace, clock: Uint32Array, own: number): string {
   const entries: string[] = [];
   for (let thread = 0; thread < clock.length; thread++) {
-    if (thread !== own && clock[thread]! > 0) entries.push(`"l${trace.threads[thread]!.lane}":${clock[thread]}`);
+    if (thread !== own && clock[thread] > 0) entries.push(`"l${trace.threads[thread].lane}":${clock[thread]}`);
   }
   return entries.join();
 }
@@ -94,8 +94,8 @@ class ThreadQueue {
     const heap = this.#heap;
     const thread = heap[0];
     if (thread === undefined) return -1;
-    this.taken = this.#next[thread]!++;
-    if (this.#next[thread]! >= this.#trace.threads[thread]!.endEvent) {
+    this.taken = this.#next[thread]++;
+    if (this.#next[thread] >= this.#trace.threads[thread].endEvent) {
       const last = heap.pop()!;
       if (heap.length > 0) heap[0] = last;
     }
@@ -104,11 +104,11 @@ class ThreadQueue {
   }
 
   #insert(thread: number): void {
-    if (this.#next[thread]! >= this.#trace.threads[thread]!.endEvent) return;
+    if (this.#next[thread] >= this.#trace.threads[thread].endEvent) return;
     const heap = this.#heap;
     let at = heap.length;
     heap.push(thread);
-    for (let up = (at - 1) >> 1; at > 0 && this.#before(heap[at]!, heap[up]!); up = (at - 1) >> 1) {
+    for (let up = (at - 1) >> 1; at > 0 && this.#before(heap[at], heap[up]); up = (at - 1) >> 1) {
       this.#swap(at, up);
       at = up;
     }
@@ -119,7 +119,7 @@ class ThreadQueue {
     for (let at = 0; ; ) {
       let earliest = at;
       for (const child of [2 * at + 1, 2 * at + 2]) {
-        if (child < heap.length && this.#before(heap[child]!, heap[earliest]!)) earliest = child;
+        if (child < heap.length && this.#before(heap[child], heap[earliest])) earliest = child;
       }
       if (earliest === at) return;
       this.#swap(at, earliest);
@@ -128,12 +128,12 @@ class ThreadQueue {
   }
 
   #before(a: number, b: number): boolean {
-    const difference = this.#trace.events.timeNs.at(this.#next[a]!) - this.#trace.events.timeNs.at(this.#next[b]!);
+    const difference = this.#trace.events.timeNs.at(this.#next[a]) - this.#trace.events.timeNs.at(this.#next[b]);
     return difference < 0 || (difference === 0 && a < b);
   }
 
   #swap(a: number, b: number): void {
     const heap = this.#heap;
-    [heap[a], heap[b]] = [heap[b]!, heap[a]!];
+    [heap[a], heap[b]] = [heap[b], heap[a]];
   }
 }

@@ -11,8 +11,8 @@ export function evidenceId(trace: Trace, { kind, index }: Evidence): string {
     case 'wait':
       return `w${index}`;
     case 'event':
-      return `l${trace.threads[threadOfEvent(trace, index)]!.lane}:${sequenceOfEvent(trace, index)}`;
+      return `l${trace.threads[threadOfEvent(trace, index)].lane}:${sequenceOfEvent(trace, index)}`;
     case 'span':
-      return trace.spans.task[index]! < 0 ? `s${index}` : `t${trace.spans.task[index]}`;
+      return trace.spans.task[index] < 0 ? `s${index}` : `t${trace.spans.task[index]}`;
   }
 }

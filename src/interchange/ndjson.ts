@@ -55,12 +55,12 @@ function* laneLines(trace: Trace): Generator<string, void> {
 function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { tasks, threads } = trace;
   for (let task = 0; task < tasks.count; task++) {
-    const outcome = outcomes[tasks.outcome[task]!]!;
+    const outcome = outcomes[tasks.outcome[task]];
     // "Pending" is certain only if the thread's records are complete.
-    const known = outcome !== 'pending' || threads[tasks.thread[task]!]!.complete;
-    yield `{"type":"task","id":"t${task}","lane":"l${tasks.group[task]}","thread":${text.threadLane(tasks.thread[task]!)}` +
-      `,"parent":${text.task(tasks.parent[task]!)},"kind":"${taskKinds[tasks.kind[task]!]}","name":${text.string(tasks.name[task]!)}` +
-      `,"source":${text.source(tasks.source[task]!)},"createdNs":${text.time(tasks.createdNs.at(task))}` +
+    const known = outcome !== 'pending' || threads[tasks.thread[task]].complete;
+    yield `{"type":"task","id":"t${task}","lane":"l${tasks.group[task]}","thread":${text.threadLane(tasks.thread[task])}` +
+      `,"parent":${text.task(tasks.parent[task])},"kind":"${taskKinds[tasks.kind[task]]}","name":${text.string(tasks.name[task])}` +
+      `,"source":${text.source(tasks.source[task])},"createdNs":${text.time(tasks.createdNs.at(task))}` +
       `,"settledNs":${text.time(tasks.settledNs.at(task))},"outcome":${known ? `"${outcome}"` : 'null'}}\n`;
   }
 }
@@ -68,8 +68,8 @@ function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
 function* sliceLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { slices, tasks } = trace;
   for (let slice = 0; slice < slices.count; slice++) {
-    const task = slices.task[slice]!;
-    yield `{"type":"slice","task":"t${task}","thread":${text.threadLane(tasks.thread[task]!)}` +
+    const task = slices.task[slice];
+    yield `{"type":"slice","task":"t${task}","thread":${text.threadLane(tasks.thread[task])}` +
       `,"startNs":${text.time(slices.startNs.at(slice))},"endNs":${text.time(slices.endNs.at(slice))}}\n`;
   }
 }
@@ -80,8 +80,8 @@ function* waitLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   for (let wait = 0; wait < waits.count; wait++) {
     yield `{"type":"wait","id":"w${wait}","task":"t${waits.task[wait]}","startNs":${text.time(waits.startNs.at(wait))}` +
       `,"readyNs":${text.time(waits.readyNs.at(wait))},"endNs":${text.time(waits.endNs.at(wait))}` +
-      `,"reason":"${waitReasons[waits.reason[wait]!]}","source":${text.source(waits.source[wait]!)}` +
-      `,"wokenBy":${text.event(waits.wokenBy[wait]!)},"awaited":${text.task(waits.awaited[wait]!)}` +
+      `,"reason":"${waitReasons[waits.reason[wait]]}","source":${text.source(waits.source[wait])}` +
+      `,"wokenBy":${text.event(waits.wokenBy[wait])},"awaited":${text.task(waits.awaited[wait])}` +
       `${aggregates.wait[aggregate] === wait ? aggregateFields(trace, aggregate++, text) : ''}}\n`;
   }
 }
@@ -90,25 +90,25 @@ function* waitLines(trace: Trace, text: NdjsonText): Generator<string, void> {
 function aggregateFields({ aggregates }: Trace, row: number, text: NdjsonText): string {
   const { mode, firstMember, memberTask, memberSettle } = aggregates;
   const list: string[] = [];
-  for (let at = firstMember[row]!; at < firstMember[row + 1]!; at++) {
-    list.push(`{"task":${text.task(memberTask[at]!)},"settledBy":${text.event(memberSettle[at]!)}}`);
+  for (let at = firstMember[row]; at < firstMember[row + 1]; at++) {
+    list.push(`{"task":${text.task(memberTask[at])},"settledBy":${text.event(memberSettle[at])}}`);
   }
-  return `,"mode":"${aggregateModes[mode[row]!]}","members":[${list.join(',')}]`;
+  return `,"mode":"${aggregateModes[mode[row]]}","members":[${list.join(',')}]`;
 }
 
 function* eventLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { events } = trace;
   for (const { event, clock } of eventsByTime(trace)) {
     yield `{"type":"event","id":${text.event(event)},"thread":${text.laneOfEvent(event)},"seq":${text.sequence(event)}` +
-      `,"timeNs":${text.time(events.timeNs.at(event))},"kind":"${eventKinds[events.kind[event]!]}"${detail(trace, event)}` +
-      `,"task":${text.task(events.task[event]!)},"name":${text.string(events.name[event]!)}` +
-      `,"source":${text.source(events.source[event]!)},"cause":${text.event(events.cause[event]!)},"clock":${clock === null ? 'null' : `{${clock}}`}}\n`;
+      `,"timeNs":${text.time(events.timeNs.at(event))},"kind":"${eventKinds[events.kind[event]]}"${detail(trace, event)}` +
+      `,"task":${text.task(events.task[event])},"name":${text.string(events.name[event])}` +
+      `,"source":${text.source(events.source[event])},"cause":${text.event(events.cause[event])},"clock":${clock === null ? 'null' : `{${clock}}`}}\n`;
   }
 }
 
 function detail(trace: Trace, event: number): string {
-  const code = trace.events.detail[event]!;
-  switch (eventKinds[trace.events.kind[event]!]) {
+  const code = trace.events.detail[event];
+  switch (eventKinds[trace.events.kind[event]]) {
     case 'mark':
       return `,"mark":"${nameOf(markKinds, code)}"`;
     case 'send':
@@ -122,19 +122,19 @@ function detail(trace: Trace, event: number): string {
 function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { messages } = trace;
   for (let message = 0; message < messages.count; message++) {
-    const bytes = messages.bytes[message]!;
-    yield `{"type":"message","id":"m${message}","transport":"${transports[messages.transport[message]!]}"` +
-      `,"send":${text.event(messages.send[message]!)},"receive":${text.event(messages.receive[message]!)}` +
-      `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message]!)}` +
-      `,"reason":"${unmatchedReasons[messages.reason[message]!]}","peer":${text.string(messages.peer[message]!)}}\n`;
+    const bytes = messages.bytes[message];
+    yield `{"type":"message","id":"m${message}","transport":"${transports[messages.transport[message]]}"` +
+      `,"send":${text.event(messages.send[message])},"receive":${text.event(messages.receive[message])}` +
+      `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message])}` +
+      `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])}}\n`;
   }
 }
 
 function* spanLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { spans } = trace;
   for (let span = 0; span < spans.count; span++) {
-    yield `{"type":"span","id":"s${span}","kind":"${nameOf(spanKinds, spans.kind[span]!)}","thread":${text.threadLane(spans.thread[span]!)}` +
-      `,"task":${text.task(spans.task[span]!)},"name":${text.string(spans.name[span]!)}` +
+    yield `{"type":"span","id":"s${span}","kind":"${nameOf(spanKinds, spans.kind[span])}","thread":${text.threadLane(spans.thread[span])}` +
+      `,"task":${text.task(spans.task[span])},"name":${text.string(spans.name[span])}` +
       `,"startNs":${text.time(spans.startNs.at(span))},"endNs":${text.time(spans.endNs.at(span))}}\n`;
   }
 }
@@ -145,7 +145,7 @@ function* counterLines(trace: Trace, text: NdjsonText): Generator<string, void> 
     const start = `{"type":"counter","kind":"${counterKinds[kind]}","lane":"l${lane}","thread":${thread < 0 ? 'null' : text.threadLane(thread)}`;
     for (let sample = firstSample; sample < endSample; sample++) {
       const end = sample + 1 < endSample ? fromNs.at(sample + 1) : endNs;
-      yield `${start},"startNs":${text.time(fromNs.at(sample))},"endNs":${text.time(end)},"value":${decimal(value[sample]!)}}\n`;
+      yield `${start},"startNs":${text.time(fromNs.at(sample))},"endNs":${text.time(end)},"value":${decimal(value[sample])}}\n`;
     }
   }
 }

@@ -30,7 +30,7 @@ export class NdjsonText {
 
   #location(index: number): string {
     const { file, line, column } = this.#trace.sources;
-    return `{"file":${this.string(file[index]!)},"line":${line[index]},"column":${column[index]}}`;
+    return `{"file":${this.string(file[index])},"line":${line[index]},"column":${column[index]}}`;
   }
 
   /** Integer nanoseconds; null if unknown. */
@@ -43,11 +43,11 @@ export class NdjsonText {
   }
 
   threadLane(thread: number): string {
-    return this.#lanes[thread]!;
+    return this.#lanes[thread];
   }
 
   laneOfEvent(event: number): string {
-    return this.#lanes[threadOfEvent(this.#trace, event)]!;
+    return this.#lanes[threadOfEvent(this.#trace, event)];
   }
 
   sequence(event: number): number {
@@ -58,6 +58,6 @@ export class NdjsonText {
   event(event: number): string {
     if (event < 0) return 'null';
     const thread = threadOfEvent(this.#trace, event);
-    return `${this.#lanes[thread]!.slice(0, -1)}:${event - this.#trace.threads[thread]!.firstEvent + 1}"`;
+    return `${this.#lanes[thread].slice(0, -1)}:${event - this.#trace.threads[thread].firstEvent + 1}"`;
   }
 }

@@ -2,10 +2,10 @@
 
 import type { Trace } from '../model/trace.ts';
 import { type CounterKind, counterKinds } from '../model/vocabulary.ts';
-import { formatBytes, formatCount, formatDuration, formatPercent } from './format.ts';
-import { fixed } from './numberFormat.ts';
+import { formatBytes, formatCount, formatDuration, formatPercent } from '../text/format.ts';
+import { fixed } from '../text/numberFormat.ts';
+import { t, translateCount } from '../text/translate.ts';
 import { StepPyramid } from './stepPyramid.ts';
-import { t, translateCount } from './translate.ts';
 
 /** `part`: a fraction of one thread's time. `processors`: a number of CPUs. */
 export type CounterUnit = 'part' | 'cpus' | 'bytes' | 'time' | 'requests';

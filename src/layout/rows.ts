@@ -1,13 +1,13 @@
 // Builds the row list, depending on the lanes that are collapsed or hidden, and finds the rows of tasks and threads.
 
 import type { Lane } from '../model/trace.ts';
+import { formatCount } from '../text/format.ts';
+import { t, translateCount } from '../text/translate.ts';
 import { collapsedByDefault } from './collapsedByDefault.ts';
 import { formatCounter } from './counterTracks.ts';
-import { formatCount } from './format.ts';
 import type { Row } from './geometry.ts';
 import { type Grouping, type GroupRows, maxGroupRows } from './taskGroup.ts';
 import type { TimelineIndex } from './timelineIndex.ts';
-import { t, translateCount } from './translate.ts';
 
 /** The user's changes to the row list. */
 export interface RowOptions {

@@ -1,8 +1,8 @@
 // Positions and labels of the ticks on the time axis.
 
 import type { Nanoseconds } from '../model/units.ts';
-import { formatCount } from './format.ts';
-import { joinDecimals } from './numberFormat.ts';
+import { formatCount } from '../text/format.ts';
+import { joinDecimals } from '../text/numberFormat.ts';
 
 interface Tick {
   readonly at: Nanoseconds;

@@ -52,8 +52,8 @@ export class Aborts {
     const abort = this.#open.at(-1);
     if (abort === undefined) return;
     const { events, promises } = this.#thread;
-    const event = promises.has(promise) ? promises.settleEvent[promise]! : -1;
-    const isOwned = promises.has(promise) && promises.owner[promise]! >= 0;
+    const event = promises.has(promise) ? promises.settleEvent[promise] : -1;
+    const isOwned = promises.has(promise) && promises.owner[promise] >= 0;
     if (event > abort && !isOwned && events.causeOf(event) < 0 && events.areOfOneTask(event, abort)) events.setCause(event, abort);
   }
 

@@ -33,7 +33,7 @@ export function assembleCounters(
   const assigned = assignCounters(processes, samplers);
   if (assigned.machine.length === 0 && !assigned.processes.some(isSampled)) return { counters: noCounters, lanes: [] };
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
-  const sizes = processes.map(({ threads }) => threadPoolSizeOf(threads[0]!.header.threadPoolSize));
+  const sizes = processes.map(({ threads }) => threadPoolSizeOf(threads[0].header.threadPoolSize));
   const pools = poolSeries(activity, processOf, sizes);
   const delays = delaySeries(activity, threadLane.length);
   const table = new CounterLanes(lanes.length);
@@ -41,15 +41,15 @@ export function assembleCounters(
   processes.forEach(({ pid, threads }, index) => {
     const first = thread;
     thread += threads.length;
-    const counters = assigned.processes[index]!;
+    const counters = assigned.processes[index];
     if (!isSampled(counters)) return;
     table.addProcess({
-      parent: lanes[threadLane[first]!]!.parent,
+      parent: lanes[threadLane[first]].parent,
       pid,
-      threadLanes: threads.map((_, position) => lanes[threadLane[first + position]!]!),
+      threadLanes: threads.map((_, position) => lanes[threadLane[first + position]]),
       firstThread: first,
       counters: { ...counters, threads: counters.threads.map((series, position) => [...series, ...asList(delays[first + position])]) },
-      pool: pools[index]!,
+      pool: pools[index],
     });
   });
   if (assigned.machine.length > 0) table.add({ ...system, parent: 0, name: 'CPU of the machine' }, assigned.machine);
@@ -95,7 +95,7 @@ class CounterLanes {
     const isPool = ({ name }: ThreadCounters): boolean => poolThread.test(name);
     this.#addGroup({ ...lane, parent: cpuLane, name: poolLaneName }, pool, others.filter(isPool));
     threads.forEach((series, position) => {
-      const { name, threadId } = threadLanes[position]!;
+      const { name, threadId } = threadLanes[position];
       for (const [label, ...kinds] of threadRows) {
         const own = ofKinds(series, ...kinds);
         if (own.length > 0) this.add({ ...lane, threadId, parent: cpuLane, name: `${name} · ${label}` }, own, firstThread + position);
@@ -140,7 +140,7 @@ class CounterLanes {
       assigned.fromNs.forEach((time, sample) => {
         if (time >= range.toNs || (assigned.fromNs[sample + 1] ?? endNs) <= range.fromNs) return;
         fromNs.push(Math.max(time, range.fromNs));
-        value.push(assigned.value[sample]! * scale);
+        value.push(assigned.value[sample] * scale);
       });
       return { lane, kind: codeOf(counterKinds, assigned.kind), thread, firstSample, endSample: fromNs.length, endNs };
     });

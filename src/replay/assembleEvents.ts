@@ -26,16 +26,16 @@ export function assembleEvents(
     detail: new Uint8Array(count),
   };
   for (const [thread, part] of parts.entries()) {
-    copyEvents(part, taskIndex[thread]!, events);
+    copyEvents(part, taskIndex[thread], events);
     if (releaseRows) part.replay.state.events.clear();
   }
   parts.forEach((part, thread) => {
     const spawn = joins.spawnedBy[thread];
-    if (spawn != null) events.cause[part.firstEvent] = parts[spawn.fromThread]!.firstEvent + spawn.fromEvent;
+    if (spawn != null) events.cause[part.firstEvent] = parts[spawn.fromThread].firstEvent + spawn.fromEvent;
   });
   for (const { thread, event, exited } of joins.joins) {
-    const exit = parts[exited]!.endEvent - 1;
-    if (events.kind[exit] === eventCode.exit) events.cause[parts[thread]!.firstEvent + event] = exit;
+    const exit = parts[exited].endEvent - 1;
+    if (events.kind[exit] === eventCode.exit) events.cause[parts[thread].firstEvent + event] = exit;
   }
   return events;
 }
@@ -48,14 +48,14 @@ function copyEvents(
   const rows = replay.state.events;
   for (let row = 0; row < rows.length; row++) {
     const at = firstEvent + row;
-    const task = rows.task[row]!;
-    const cause = rows.cause[row]!;
-    into.timeNs[at] = rows.timeNs[row]!;
-    into.kind[at] = rows.kind[row]!;
-    into.detail[at] = rows.detail[row]!;
-    into.task[at] = task < 0 ? -1 : taskIndex[task]!;
-    into.name[at] = texts[rows.name[row]!]!;
-    into.source[at] = sources[rows.source[row]!] ?? 0;
+    const task = rows.task[row];
+    const cause = rows.cause[row];
+    into.timeNs[at] = rows.timeNs[row];
+    into.kind[at] = rows.kind[row];
+    into.detail[at] = rows.detail[row];
+    into.task[at] = task < 0 ? -1 : taskIndex[task];
+    into.name[at] = texts[rows.name[row]];
+    into.source[at] = sources[rows.source[row]] ?? 0;
     into.cause[at] = cause < 0 ? -1 : firstEvent + cause;
   }
   if (exitNs === null) return;
@@ -93,7 +93,7 @@ export function assembleSpans(parts: readonly ThreadPart[], taskOf: (thread: num
       table.kind[at] = span.kind;
       table.startNs[at] = span.startNs;
       table.endNs[at] = span.endNs;
-      table.name[at] = texts[span.name]!;
+      table.name[at] = texts[span.name];
       table.waitedNs[at] = span.waitedNs;
       table.task[at] = span.task < 0 ? -1 : taskOf(thread, span.task);
       table.delayed[at] = span.delayed < 0 ? -1 : taskOf(thread, span.delayed);

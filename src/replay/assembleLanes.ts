@@ -29,25 +29,25 @@ export function assembleLanes(
   const threadLane: number[] = [];
   const firstGroup: number[] = [];
   const nothing = { pid: 0, threadId: 0, thread: -1, source: 0 };
-  const add = (lane: Lane): number => lanes.push({ ...lane, name: texts.strings[texts.intern(lane.name)]! }) - 1;
+  const add = (lane: Lane): number => lanes.push({ ...lane, name: texts.strings[texts.intern(lane.name)] }) - 1;
   const machine = add({ ...nothing, kind: 'machine', parent: -1, name: manifest.machine.hostname });
 
   const processNames = distinctNames(processes.map(({ threads, pid }) => ({ name: processName(threads), mark: `(pid ${pid})` })));
   processes.forEach((process, index) => {
     const { pid } = process;
-    const parent = add({ ...nothing, kind: 'process', parent: machine, name: processNames[index]!, pid });
+    const parent = add({ ...nothing, kind: 'process', parent: machine, name: processNames[index], pid });
     const names = distinctNames(
       process.threads.map(({ header }) => ({ name: threadName(header.threadId, header.name), mark: `#${header.threadId}` })),
     );
     process.threads.forEach((known, position) => {
       const thread = threadLane.length;
       const { threadId } = known.header;
-      const lane = add({ kind: 'thread', parent, name: names[position]!, pid, threadId, thread, source: 0 });
+      const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 });
       threadLane.push(lane);
       firstGroup.push(lanes.length);
       const { groups, texts: own } = known.replay.state;
       for (const { name, site } of groups.list) {
-        add({ kind: 'taskGroup', parent: lane, name: own.texts[name]!, pid, threadId, thread, source: sources[thread]![site] ?? 0 });
+        add({ kind: 'taskGroup', parent: lane, name: own.texts[name], pid, threadId, thread, source: sources[thread][site] ?? 0 });
       }
     });
     const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === gcKind));
@@ -58,7 +58,7 @@ export function assembleLanes(
 }
 
 function processName(threads: readonly KnownThread[]): string {
-  return threads[0]!.header.name || 'node';
+  return threads[0].header.name || 'node';
 }
 
 function threadName(threadId: number, name: string): string {

@@ -35,7 +35,7 @@ export function orderMessages(
     const timeNs = send < 0 ? timeOf(receiveThread, receive) : timeOf(sendThread, send);
     return { description, sendThread, send, receiveThread, receive, timeNs };
   };
-  const eventOf = (thread: number, end: number): number => (end < 0 ? -1 : threads[thread]!.operations.event[end]!);
+  const eventOf = (thread: number, end: number): number => (end < 0 ? -1 : threads[thread].operations.event[end]);
   const rows = matched.map((message) => {
     const { sendThread, sendRow, receiveThread, receiveRow } = message;
     return toOrdered(message, sendThread, eventOf(sendThread, sendRow), receiveThread, eventOf(receiveThread, receiveRow));
@@ -54,7 +54,7 @@ export function assembleMessages(
   events: Unpacked<EventTable>,
   texts: TraceTexts,
 ): MessageTable {
-  const eventOf = (thread: number, event: number): number => (event < 0 ? -1 : firstEvent[thread]! + event);
+  const eventOf = (thread: number, event: number): number => (event < 0 ? -1 : firstEvent[thread] + event);
   const count = rows.length;
   const table = {
     count,
@@ -78,8 +78,8 @@ export function assembleMessages(
     table.reason[row] = codeOf(unmatchedReasons, message.reason);
     table.peer[row] = texts.intern(message.peer);
     if (send >= 0 && receive >= 0) events.cause[receive] = send;
-    if (send >= 0) nameEvent(events, send, table.name[row]!, table.transport[row]!);
-    if (receive >= 0) nameEvent(events, receive, table.name[row]!, table.transport[row]!);
+    if (send >= 0) nameEvent(events, send, table.name[row], table.transport[row]);
+    if (receive >= 0) nameEvent(events, receive, table.name[row], table.transport[row]);
   });
   return table;
 }

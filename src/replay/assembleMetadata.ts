@@ -135,20 +135,20 @@ function describeParts({
   let firstEvent = 0;
   return known.map(({ replay }, thread) => {
     const { state, ended } = replay;
-    const own = sampled.of(known[thread]!);
-    const exitNs = ended === null && seenToEnd.has(thread) ? ends[thread]! : null;
+    const own = sampled.of(known[thread]);
+    const exitNs = ended === null && seenToEnd.has(thread) ? ends[thread] : null;
     const endEvent = firstEvent + state.events.length + (exitNs === null ? 0 : 1);
     const part: ThreadPart = {
       replay,
       firstEvent,
       endEvent,
       exitNs,
-      firstGroup: lanes.firstGroup[thread]!,
+      firstGroup: lanes.firstGroup[thread],
       texts: texts.textsOf(state.texts),
-      sources: sources[thread]!,
+      sources: sources[thread],
       endNs: ended === null && exitNs === null && live ? durationNs : state.nowNs,
-      process: processOf[thread]!,
-      complete: isComplete(known[thread]!),
+      process: processOf[thread],
+      complete: isComplete(known[thread]),
       spans: withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own),
     };
     firstEvent = endEvent;
@@ -164,18 +164,18 @@ function describeThreads(
   ends: readonly number[],
 ): readonly Thread[] {
   return threads.map(({ replay, header }, thread) => ({
-    lane: lanes.threadLane[thread]!,
+    lane: lanes.threadLane[thread],
     pid: header.pid,
     threadId: header.threadId,
-    creator: joins.creator[thread]!,
+    creator: joins.creator[thread],
     startNs: header.startNs,
-    endNs: ends[thread]!,
-    firstEvent: parts[thread]!.firstEvent,
-    endEvent: parts[thread]!.endEvent,
+    endNs: ends[thread],
+    firstEvent: parts[thread].firstEvent,
+    endEvent: parts[thread].endEvent,
     exitCode: replay.ended?.exitCode ?? null,
     isFinished: replay.isFinished,
     lost: replay.ended?.lost ?? 0,
-    complete: parts[thread]!.complete,
+    complete: parts[thread].complete,
     writeMode: header.writeMode,
   }));
 }

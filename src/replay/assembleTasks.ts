@@ -93,7 +93,7 @@ function copyByTask(
   let firstTask = 0;
   return parts.map((part, thread) => {
     const rows = rowsOf(part);
-    const index = tasks[thread]!;
+    const index = tasks[thread];
     const at = countRows(rows.task, rows.length, index, firstTask, first);
     copy(part, index, at);
     firstTask += index.length;
@@ -104,24 +104,24 @@ function copyByTask(
 /** Returns the index in the trace for each task of a thread. Tasks are ordered by group, then creation time. */
 function orderTasks(rows: TaskRows, groups: number, firstTask: number): Uint32Array {
   const starts = new Uint32Array(groups + 1);
-  for (let task = 0; task < rows.length; task++) starts[rows.group[task]! + 1]!++;
-  for (let group = 0; group < groups; group++) starts[group + 1]! += starts[group]!;
+  for (let task = 0; task < rows.length; task++) starts[rows.group[task] + 1]++;
+  for (let group = 0; group < groups; group++) starts[group + 1] += starts[group];
   const order = new Uint32Array(rows.length);
   const next = starts.slice();
-  for (let task = 0; task < rows.length; task++) order[next[rows.group[task]!]!++] = task;
+  for (let task = 0; task < rows.length; task++) order[next[rows.group[task]]++] = task;
   const { createdNs } = rows;
   for (let group = 0; group < groups; group++) {
-    const members = order.subarray(starts[group]!, starts[group + 1]!);
+    const members = order.subarray(starts[group], starts[group + 1]);
     // The rows of reactions are added when they first run, not when they are created.
-    if (!isCreatedInOrder(members, createdNs)) members.sort((a, b) => createdNs[a]! - createdNs[b]! || a - b);
+    if (!isCreatedInOrder(members, createdNs)) members.sort((a, b) => createdNs[a] - createdNs[b] || a - b);
   }
   const index = new Uint32Array(rows.length);
-  for (let at = 0; at < order.length; at++) index[order[at]!] = firstTask + at;
+  for (let at = 0; at < order.length; at++) index[order[at]] = firstTask + at;
   return index;
 }
 
 function isCreatedInOrder(tasks: Uint32Array, createdNs: Float64Array): boolean {
-  for (let at = 1; at < tasks.length; at++) if (createdNs[tasks[at]!]! < createdNs[tasks[at - 1]!]!) return false;
+  for (let at = 1; at < tasks.length; at++) if (createdNs[tasks[at]] < createdNs[tasks[at - 1]]) return false;
   return true;
 }
 
@@ -133,23 +133,23 @@ function copyTasks(
 ): void {
   const { state } = replay;
   const rows = state.tasks;
-  const groupName = Uint32Array.from(state.groups.list, ({ name }) => texts[name]!);
+  const groupName = Uint32Array.from(state.groups.list, ({ name }) => texts[name]);
   const groupSource = Uint32Array.from(state.groups.list, ({ site }) => sources[site] ?? 0);
   for (let task = 0; task < rows.length; task++) {
-    const at = index[task]!;
-    const group = rows.group[task]!;
-    const parent = rows.parent[task]!;
-    const created = rows.createEvent[task]!;
-    const settled = rows.settleEvent[task]!;
+    const at = index[task];
+    const group = rows.group[task];
+    const parent = rows.parent[task];
+    const created = rows.createEvent[task];
+    const settled = rows.settleEvent[task];
     into.thread[at] = thread;
     into.group[at] = firstGroup + group;
-    into.kind[at] = rows.kind[task]!;
-    into.name[at] = groupName[group]!;
-    into.source[at] = groupSource[group]!;
-    into.parent[at] = parent < 0 ? -1 : index[parent]!;
-    into.createdNs[at] = rows.createdNs[task]!;
-    into.settledNs[at] = rows.settledNs[task]!;
-    into.outcome[at] = rows.outcome[task]!;
+    into.kind[at] = rows.kind[task];
+    into.name[at] = groupName[group];
+    into.source[at] = groupSource[group];
+    into.parent[at] = parent < 0 ? -1 : index[parent];
+    into.createdNs[at] = rows.createdNs[task];
+    into.settledNs[at] = rows.settledNs[task];
+    into.outcome[at] = rows.outcome[task];
     into.createEvent[at] = created < 0 ? -1 : firstEvent + created;
     into.settleEvent[at] = settled < 0 ? -1 : firstEvent + settled;
   }
@@ -161,16 +161,16 @@ function copyTasks(
  */
 function countRows(taskOf: Int32Array, length: number, index: Uint32Array, firstTask: number, first: Uint32Array): Uint32Array {
   const counts = new Uint32Array(index.length);
-  for (let row = 0; row < length; row++) counts[index[taskOf[row]!]! - firstTask]!++;
-  let next = first[firstTask]!;
+  for (let row = 0; row < length; row++) counts[index[taskOf[row]] - firstTask]++;
+  let next = first[firstTask];
   for (let task = 0; task < index.length; task++) {
-    const count = counts[task]!;
+    const count = counts[task];
     counts[task] = next;
     next += count;
     first[firstTask + task + 1] = next;
   }
   const rowMapping = new Uint32Array(length);
-  for (let row = 0; row < length; row++) rowMapping[row] = counts[index[taskOf[row]!]! - firstTask]!++;
+  for (let row = 0; row < length; row++) rowMapping[row] = counts[index[taskOf[row]] - firstTask]++;
   return rowMapping;
 }
 
@@ -178,12 +178,12 @@ function copySlices({ replay, endNs }: ThreadPart, index: Uint32Array, rowMappin
   const { state } = replay;
   const rows = state.slices;
   for (let row = 0; row < rows.length; row++) {
-    const at = rowMapping[row]!;
-    const end = rows.endNs[row]!;
-    into.task[at] = index[rows.task[row]!]!;
-    into.startNs[at] = rows.startNs[row]!;
-    into.endNs[at] = Number.isNaN(end) ? Math.max(endNs, rows.startNs[row]!) : end;
-    into.depth[at] = rows.depth[row]!;
+    const at = rowMapping[row];
+    const end = rows.endNs[row];
+    into.task[at] = index[rows.task[row]];
+    into.startNs[at] = rows.startNs[row];
+    into.endNs[at] = Number.isNaN(end) ? Math.max(endNs, rows.startNs[row]) : end;
+    into.depth[at] = rows.depth[row];
   }
 }
 
@@ -197,20 +197,20 @@ function copyWaits(
   const { state } = replay;
   const rows = state.waits;
   for (let row = 0; row < rows.length; row++) {
-    const at = rowMapping[row]!;
-    const task = rows.task[row]!;
+    const at = rowMapping[row];
+    const task = rows.task[row];
     if (state.tasks.openWait[task] === row) state.fillReady(task, row);
     const isReadyKnown = hasWakers || rows.reason[row] === reasonCode['Atomics.wait'];
-    const wokenBy = isReadyKnown ? rows.wokenBy[row]! : -1;
-    const awaited = rows.awaited[row]!;
-    into.task[at] = index[task]!;
-    into.startNs[at] = rows.startNs[row]!;
-    into.readyNs[at] = isReadyKnown ? rows.readyNs[row]! : Number.NaN;
-    into.endNs[at] = rows.endNs[row]!;
-    into.reason[at] = rows.reason[row]!;
-    into.source[at] = sources[rows.source[row]!] ?? 0;
+    const wokenBy = isReadyKnown ? rows.wokenBy[row] : -1;
+    const awaited = rows.awaited[row];
+    into.task[at] = index[task];
+    into.startNs[at] = rows.startNs[row];
+    into.readyNs[at] = isReadyKnown ? rows.readyNs[row] : Number.NaN;
+    into.endNs[at] = rows.endNs[row];
+    into.reason[at] = rows.reason[row];
+    into.source[at] = sources[rows.source[row]] ?? 0;
     into.wokenBy[at] = wokenBy < 0 ? -1 : firstEvent + wokenBy;
-    into.awaited[at] = awaited < 0 ? -1 : index[awaited]!;
+    into.awaited[at] = awaited < 0 ? -1 : index[awaited];
   }
 }
 

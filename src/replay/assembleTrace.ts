@@ -50,12 +50,12 @@ export function assembleWithRowMapping(
   const counted = assembleCounters(metadata, activity);
   const events = assembleEvents(parts, rowMapping.task, metadata.joins, releaseRows);
   const messages = assembleMessages(
-    orderMessages(pairMessages(metadata), (thread, event) => events.timeNs[parts[thread]!.firstEvent + event]!),
+    orderMessages(pairMessages(metadata), (thread, event) => events.timeNs[parts[thread].firstEvent + event]),
     parts.map((part) => part.firstEvent),
     events,
     texts,
   );
-  const spans = assembleSpans(parts, (thread, task) => rowMapping.task[thread]![task]!);
+  const spans = assembleSpans(parts, (thread, task) => rowMapping.task[thread][task]);
   blameStalls(spans, tasks, slices);
   const trace: Trace = {
     header: metadata.header,

@@ -13,9 +13,9 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, 
   /** By thread: the first stall that a slice overlaps, and all slices that overlap stalls. */
   const threads = new Map<number, { readonly firstStall: number; readonly ran: number[] }>();
   for (let slice = 0; slice < slices.count; slice++) {
-    const thread = tasks.thread[slices.task[slice]!]!;
+    const thread = tasks.thread[slices.task[slice]];
     const at = firstEndingAfter(spans, stalls, thread, slices.startNs.at(slice));
-    if (spans.thread[stalls[at]!] !== thread || spans.startNs.at(stalls[at]!) >= slices.endNs.at(slice)) continue;
+    if (spans.thread[stalls[at]] !== thread || spans.startNs.at(stalls[at]) >= slices.endNs.at(slice)) continue;
     const known = threads.get(thread);
     if (known === undefined) threads.set(thread, { firstStall: firstEndingAfter(spans, stalls, thread, -1), ran: [slice] });
     else known.ran.push(slice);
@@ -33,8 +33,8 @@ function firstEndingAfter(spans: SpanTable, stalls: readonly number[], thread: n
   let high = stalls.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    const stall = stalls[middle]!;
-    const before = spans.thread[stall]! < thread || (spans.thread[stall] === thread && spans.endNs.at(stall) <= time);
+    const stall = stalls[middle];
+    const before = spans.thread[stall] < thread || (spans.thread[stall] === thread && spans.endNs.at(stall) <= time);
     if (before) low = middle + 1;
     else high = middle;
   }
@@ -46,7 +46,7 @@ function visitSelfTimes(slices: SliceTable, ran: number[], visit: (task: number,
   const running: number[] = [];
   let now = 0;
   const runUntil = (timeNs: number): void => {
-    if (running.length > 0 && timeNs > now) visit(slices.task[running.at(-1)!]!, now, timeNs);
+    if (running.length > 0 && timeNs > now) visit(slices.task[running.at(-1)!], now, timeNs);
     now = Math.max(now, timeNs);
   };
   const endUntil = (timeNs: number): void => {
@@ -55,7 +55,7 @@ function visitSelfTimes(slices: SliceTable, ran: number[], visit: (task: number,
       running.pop();
     }
   };
-  ran.sort((a, b) => slices.startNs.at(a) - slices.startNs.at(b) || slices.depth[a]! - slices.depth[b]!);
+  ran.sort((a, b) => slices.startNs.at(a) - slices.startNs.at(b) || slices.depth[a] - slices.depth[b]);
   for (const slice of ran) {
     endUntil(slices.startNs.at(slice));
     runUntil(slices.startNs.at(slice));
@@ -76,7 +76,7 @@ class StallBlame {
   constructor(spans: SpanTable, stalls: readonly number[], first: number) {
     this.#spans = spans;
     this.#stalls = stalls;
-    this.#thread = spans.thread[stalls[first]!]!;
+    this.#thread = spans.thread[stalls[first]];
     this.#at = first;
   }
 
@@ -100,7 +100,7 @@ class StallBlame {
     const stall = this.#stalls[this.#at++];
     if (stall === undefined || this.#spans.thread[stall] !== this.#thread) return;
     const { startNs, endNs, waitedNs } = this.#spans;
-    const minimumNs = (endNs.at(stall) - startNs.at(stall) + waitedNs[stall]!) / 2;
+    const minimumNs = (endNs.at(stall) - startNs.at(stall) + waitedNs[stall]) / 2;
     const [busiest] = [...this.#ranNs].sort(([, a], [, b]) => b - a);
     if (busiest !== undefined && busiest[1] >= minimumNs) this.#spans.task[stall] = busiest[0];
     this.#ranNs.clear();

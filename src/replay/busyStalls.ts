@@ -51,9 +51,9 @@ function busyTime({ startNs, endNs, delayed }: ReplayedSpan, waitedNs: number, r
 function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: number, to: number, unsampled: number): number {
   const untilNs = Number.isNaN(endNs) ? lastNs : endNs;
   let sum = unsampled * (Math.max(0, (fromNs[0] ?? to) - from) + Math.max(0, to - untilNs));
-  for (let at = Math.max(0, lastAtOrBefore(fromNs, from)); at < fromNs.length && fromNs[at]! < to; at++) {
-    const length = Math.min(to, fromNs[at + 1] ?? untilNs) - Math.max(from, fromNs[at]!);
-    sum += Math.max(0, length) * value[at]! * counterScale.part;
+  for (let at = Math.max(0, lastAtOrBefore(fromNs, from)); at < fromNs.length && fromNs[at] < to; at++) {
+    const length = Math.min(to, fromNs[at + 1] ?? untilNs) - Math.max(from, fromNs[at]);
+    sum += Math.max(0, length) * value[at] * counterScale.part;
   }
   return sum;
 }
@@ -64,7 +64,7 @@ function lastAtOrBefore(times: readonly number[], time: number): number {
   let high = times.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (times[middle]! <= time) low = middle + 1;
+    if (times[middle] <= time) low = middle + 1;
     else high = middle;
   }
   return low - 1;

@@ -62,7 +62,7 @@ export class Coroutines {
     const rows = [0];
     const taskOf = [-1];
     for (let row = 1; row < this.#taskOf.length; row++) {
-      const task = newRow(this.#taskOf[row]!);
+      const task = newRow(this.#taskOf[row]);
       if (task < 0) continue;
       rows.push(row);
       taskOf.push(task);
@@ -90,9 +90,9 @@ export class Coroutines {
   /** If the task was entered in a gap, finds out its function from `site`, which is in its body. */
   #identifyFunction(task: number, site: number): void {
     const { tasks, groups, texts } = this.#thread;
-    if (this.#enteredInGap.size === 0 || groups.list[tasks.group[task]!]!.site !== 0) return;
+    if (this.#enteredInGap.size === 0 || groups.list[tasks.group[task]].site !== 0) return;
     const entered = texts.functionOf(site);
-    if (entered > 0) tasks.group[task] = groups.groupOf(tasks.kind[task]!, 'async function', entered);
+    if (entered > 0) tasks.group[task] = groups.groupOf(tasks.kind[task], 'async function', entered);
   }
 
   enter(time: number, site: number): void {
@@ -103,14 +103,14 @@ export class Coroutines {
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#taskOf[this.#ids.allocate()] = task;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;
-    thread.push(task, thread.tasks.createEvent[task]!);
+    thread.push(task, thread.tasks.createEvent[task]);
   }
 
   /** Assigns the last promise to the task, unless it belongs to another task or has settled. Returns whether it was assigned. */
   #claimPromise(task: number): boolean {
     const { promises } = this.#thread;
     const promise = this.lastPromise;
-    if (!promises.has(promise) || promises.owner[promise]! >= 0 || promises.settleEvent[promise]! >= 0) return false;
+    if (!promises.has(promise) || promises.owner[promise] >= 0 || promises.settleEvent[promise] >= 0) return false;
     promises.owner[promise] = task;
     return true;
   }
@@ -147,7 +147,7 @@ export class Coroutines {
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
     const event = thread.block(task, isYield ? reasonCode.yield : reasonCode.await, site, promise);
-    if (awaited === 0 && !isYield) thread.readyBy(thread.tasks.openWait[task]!, event);
+    if (awaited === 0 && !isYield) thread.readyBy(thread.tasks.openWait[task], event);
   }
 
   resume(time: number, id: number): void {
@@ -174,7 +174,7 @@ export class Coroutines {
     if (task < 0 || thread.stack.find(task) >= 0) return;
     this.#settling.forget();
     const caller = thread.stack.top;
-    const wait = thread.tasks.openWait[task]!;
+    const wait = thread.tasks.openWait[task];
     if (caller !== undefined) {
       this.#claimPromise(task);
       if (wait >= 0) thread.waits.wokenBy[wait] = caller.event;
@@ -203,7 +203,7 @@ export class Coroutines {
     if (task < 0) return;
     if (promise === 0) thread.setFlag(task, taskFlags.followsUnknown);
     if (!promises.has(promise)) return;
-    const own = tasks.promise[task]!;
+    const own = tasks.promise[task];
     if (own !== promise && tasks.kind[task] === taskCode['async function']) promises.follows[own] = promise;
   }
 
@@ -215,9 +215,9 @@ export class Coroutines {
     if (task < 0) return;
     thread.setFlag(task, taskFlags.exited);
     thread.pop();
-    const promise = tasks.promise[task]!;
+    const promise = tasks.promise[task];
     if (id === rootId) thread.finish(task, outcomeCode.finished);
     else if (promise === 0 || tasks.kind[task] === taskCode['async generator']) thread.finish(task, thread.outcomeOf(task));
-    else if (promises.follows[promise]! > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]!);
+    else if (promises.follows[promise] > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]);
   }
 }

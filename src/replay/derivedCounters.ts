@@ -45,17 +45,17 @@ export function activityOf({ tasks, slices, waits, strings, durationNs }: Activi
     eachRequest(visit) {
       const isPool = Uint8Array.from(strings, (name) => Number(isPoolWork(name)));
       for (let task = 0; task < tasks.count; task++) {
-        if (tasks.kind[task] !== io || isPool[tasks.name[task]!] === 0) continue;
-        const first = tasks.firstSlice[task]!;
-        const end = first < tasks.firstSlice[task + 1]! ? slices.startNs.at(first) : tasks.settledNs.at(task);
-        visit(tasks.thread[task]!, tasks.createdNs.at(task), end);
+        if (tasks.kind[task] !== io || isPool[tasks.name[task]] === 0) continue;
+        const first = tasks.firstSlice[task];
+        const end = first < tasks.firstSlice[task + 1] ? slices.startNs.at(first) : tasks.settledNs.at(task);
+        visit(tasks.thread[task], tasks.createdNs.at(task), end);
       }
     },
     eachWait(visit) {
       for (let task = 0; task < tasks.count; task++) {
-        if (!callbackKinds.has(tasks.kind[task]!)) continue;
-        for (let wait = tasks.firstWait[task]!; wait < tasks.firstWait[task + 1]!; wait++)
-          visit(tasks.thread[task]!, waits.readyNs.at(wait), waits.endNs.at(wait));
+        if (!callbackKinds.has(tasks.kind[task])) continue;
+        for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1]; wait++)
+          visit(tasks.thread[task], waits.readyNs.at(wait), waits.endNs.at(wait));
       }
     },
   };
@@ -73,12 +73,12 @@ export function poolSeries(
 ): readonly (readonly AssignedSeries[])[] {
   const changes: { readonly begins: number[]; readonly ends: number[] }[] = sizes.map(() => ({ begins: [], ends: [] }));
   eachRequest((thread, createdNs, endNs) => {
-    const { begins, ends } = changes[processOf[thread]!]!;
+    const { begins, ends } = changes[processOf[thread]];
     begins.push(createdNs);
     ends.push(Number.isNaN(endNs) ? durationNs : endNs);
   });
   return changes.map(({ begins, ends }, process) =>
-    begins.length === 0 ? [] : splitByPoolSize(sizes[process]!, countOutstanding(begins, ends, durationNs)),
+    begins.length === 0 ? [] : splitByPoolSize(sizes[process], countOutstanding(begins, ends, durationNs)),
   );
 }
 
@@ -98,8 +98,8 @@ function countOutstanding(begins: readonly number[], ends: readonly number[], du
   let ended = 0;
   while (begun < starts.length || ended < stops.length) {
     const time = Math.min(starts[begun] ?? Infinity, stops[ended] ?? Infinity);
-    while (begun < starts.length && starts[begun]! <= time) begun++;
-    while (ended < stops.length && stops[ended]! <= time) ended++;
+    while (begun < starts.length && starts[begun] <= time) begun++;
+    while (ended < stops.length && stops[ended] <= time) ended++;
     addStep(steps, time, begun - ended, partNs);
   }
   return steps;
@@ -107,8 +107,8 @@ function countOutstanding(begins: readonly number[], ends: readonly number[], du
 
 function addStep({ fromNs, value }: Steps, time: number, now: number, partNs: number): void {
   const last = value.length - 1;
-  if (time - fromNs[last]! < partNs || time === fromNs[last]) {
-    value[last] = partNs === 0 ? now : Math.max(value[last]!, now);
+  if (time - fromNs[last] < partNs || time === fromNs[last]) {
+    value[last] = partNs === 0 ? now : Math.max(value[last], now);
     return;
   }
   fromNs.push(time);
@@ -134,7 +134,7 @@ export function delaySeries({ durationNs, eachWait }: Activity, threads: number)
     const delay = endNs - readyNs;
     // Also skips waits without both times, because comparisons with NaN are false.
     if (!(delay > 0)) return;
-    const own = longest[thread]!;
+    const own = longest[thread];
     const step = Math.floor(endNs / stepNs);
     own.set(step, Math.max(own.get(step) ?? 0, delay));
   });
@@ -164,7 +164,7 @@ function mergeSteps(fromNs: readonly number[], value: readonly number[]): Pick<A
   for (const [at, time] of fromNs.entries()) {
     if (fromNs[at + 1] === time || values.at(-1) === value[at]) continue;
     times.push(time);
-    values.push(value[at]!);
+    values.push(value[at]);
   }
   return { fromNs: times, value: values };
 }

@@ -43,9 +43,9 @@ export class IdToRow {
    */
   rowOf(id: number): number {
     if (id > this.#lastGapEnds) return id - this.#skipped;
-    const gap = countBefore(this.#gaps.length, (at) => this.#gaps[at]!.from < id) - 1;
+    const gap = countBefore(this.#gaps.length, (at) => this.#gaps[at].from < id) - 1;
     if (gap < 0) return id > this.#older.last ? id - this.#older.skipped : rowOfOlder(this.#older, id);
-    const { to, skipped } = this.#gaps[gap]!;
+    const { to, skipped } = this.#gaps[gap];
     return id > to ? id - skipped : 0;
   }
 
@@ -67,9 +67,9 @@ export class IdToRow {
     let { skipped } = this.#older;
     let next = 0;
     for (let at = 0; at < rows.length; at++) {
-      const row = rows[at]!;
-      while (next < this.#gaps.length && row + skipped > this.#gaps[next]!.from) skipped = this.#gaps[next++]!.skipped;
-      ids[at] = row < ofRow.length ? ofRow[row]! : row + skipped;
+      const row = rows[at];
+      while (next < this.#gaps.length && row + skipped > this.#gaps[next].from) skipped = this.#gaps[next++].skipped;
+      ids[at] = row < ofRow.length ? ofRow[row] : row + skipped;
     }
     return ids;
   }
@@ -90,8 +90,8 @@ interface OlderIds {
 function rowOfOlder({ ofRow, gaps, removed }: OlderIds, id: number): number {
   // Usually true for the top-level code, which is resumed often.
   if (id <= 0 || ofRow[id] === id) return id;
-  const row = countBefore(ofRow.length, (at) => ofRow[at]! < id);
+  const row = countBefore(ofRow.length, (at) => ofRow[at] < id);
   if (ofRow[row] === id) return row;
-  const gap = gaps[countBefore(gaps.length, (at) => gaps[at]!.from < id) - 1];
+  const gap = gaps[countBefore(gaps.length, (at) => gaps[at].from < id) - 1];
   return gap !== undefined && id <= gap.to ? 0 : removed;
 }

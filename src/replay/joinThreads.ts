@@ -37,7 +37,7 @@ export function joinThreads(processes: readonly KnownProcess[]): ThreadJoins {
   const keyOf = (creator: number, { kind, id }: Spawn | ChildExit): string => {
     if (kind === 'process') return processKey(id);
     // A worker never has the id 0.
-    return threadKey(processOf[creator]!, id || -1);
+    return threadKey(processOf[creator], id || -1);
   };
 
   threads.forEach(({ replay }, thread) => {
@@ -55,7 +55,7 @@ export function joinThreads(processes: readonly KnownProcess[]): ThreadJoins {
   });
   /** Finds the creator from the ids in the thread's own header. */
   const parentOf = ({ header }: KnownThread, thread: number): number => {
-    const key = header.threadId === 0 ? processKey(header.parentPid) : threadKey(processOf[thread]!, header.parentThreadId ?? 0);
+    const key = header.threadId === 0 ? processKey(header.parentPid) : threadKey(processOf[thread], header.parentThreadId ?? 0);
     return finder.findLast(key, header.startNs, thread);
   };
   const creator = threads.map((thread, index) => spawnedBy[index]?.fromThread ?? parentOf(thread, index));

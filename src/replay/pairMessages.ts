@@ -23,9 +23,9 @@ export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessa
   const threads = metadata.known.map(({ replay, header }, thread) =>
     replay.messages.finish({
       pid: header.pid,
-      process: metadata.parts[thread]!.process,
+      process: metadata.parts[thread].process,
       threadId: header.threadId,
-      complete: metadata.parts[thread]!.complete,
+      complete: metadata.parts[thread].complete,
       clockErrorNs: header.clockErrorNs,
       endedNs: replay.state.nowNs,
     }),
@@ -43,7 +43,7 @@ export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessa
 /** Some threads have records before the start of an excerpt. The other side of their messages is not loaded. */
 function isInExcerpt({ header: { excerpt } }: RunMetadata, threads: readonly ThreadMessages[]): (message: MatchedMessage) => boolean {
   if (excerpt === null) return () => true;
-  const timeOf = (thread: number, row: number): number => (row < 0 ? 0 : threads[thread]!.operations.timeNs[row]!);
+  const timeOf = (thread: number, row: number): number => (row < 0 ? 0 : threads[thread].operations.timeNs[row]);
   return ({ sendThread, sendRow, receiveThread, receiveRow }) =>
     Math.max(timeOf(sendThread, sendRow), timeOf(receiveThread, receiveRow)) >= excerpt.fromNs;
 }
@@ -52,8 +52,8 @@ function isInExcerpt({ header: { excerpt } }: RunMetadata, threads: readonly Thr
 function describeSharing({ known, live }: RunMetadata, threads: readonly ThreadMessages[]): readonly WakingThread[] {
   return known.map(({ replay, header }, thread) => {
     const hasLost = (replay.ended?.lost ?? 0) > 0;
-    const mayHaveLost = !live && !threads[thread]!.complete && header.threadId === 0;
+    const mayHaveLost = !live && !threads[thread].complete && header.threadId === 0;
     const unknownFromNs = hasLost ? 0 : mayHaveLost ? replay.state.nowNs : Number.POSITIVE_INFINITY;
-    return { process: threads[thread]!.process, threadId: header.threadId, sharing: replay.sharing, unknownFromNs };
+    return { process: threads[thread].process, threadId: header.threadId, sharing: replay.sharing, unknownFromNs };
   });
 }

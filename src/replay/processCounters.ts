@@ -57,7 +57,7 @@ function groupByProcess(
   const byPid = Map.groupBy(processes, ({ pid }) => pid);
   return Map.groupBy(sampled, ({ of, fromNs: [first] }) => {
     const samePid = byPid.get(of.pid) ?? [];
-    return first === undefined ? undefined : samePid[countBefore(samePid.length, (at) => samePid[at]!.startNs <= first) - 1];
+    return first === undefined ? undefined : samePid[countBefore(samePid.length, (at) => samePid[at].startNs <= first) - 1];
   });
 }
 
@@ -76,10 +76,10 @@ function assignToThreads({ threads }: KnownProcess, own: readonly SeriesOfThread
   return {
     whole: [...(byOsThread.get(0) ?? []), ...reported.flat().filter(isOfProcess)].map((one) => extendTo(endNs, one)),
     threads: reported.map((series, thread) => [
-      ...(osThreads[thread] === 0 ? [] : (byOsThread.get(osThreads[thread]!) ?? [])),
+      ...(osThreads[thread] === 0 ? [] : (byOsThread.get(osThreads[thread]) ?? [])),
       ...series.filter((one) => !isOfProcess(one)),
     ]),
-    others: [...byOsThread].flatMap(([osThread, series]) => (ofProcess.has(osThread) ? [] : [{ name: series[0]!.of.name, series }])),
+    others: [...byOsThread].flatMap(([osThread, series]) => (ofProcess.has(osThread) ? [] : [{ name: series[0].of.name, series }])),
   };
 }
 

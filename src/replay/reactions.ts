@@ -22,7 +22,7 @@ export class Reactions {
     const { top } = stack;
     if (parent === 0 || top === undefined) return promises.add(parent, creator, nowNs, site);
     top.lastAwaited = parent;
-    const isSettled = promises.has(parent) && promises.settleEvent[parent]! >= 0;
+    const isSettled = promises.has(parent) && promises.settleEvent[parent] >= 0;
     const promise = promises.add(parent, creator, nowNs, site, isSettled ? this.#findSubscribeEvent(top, site) : -1);
     if (top.forAwaitSite >= 0 && site === 0) top.awaitCandidates.push(promise);
     return promise;
@@ -57,7 +57,7 @@ export class Reactions {
   #isLoading(promise: number): boolean {
     const { stack, promises, tasks } = this.#thread;
     const isOfRoot = promises.creator[promise] === rootTask && promises.site[promise] === 0;
-    return isOfRoot && stack.depth === 1 && stack.task === rootTask && tasks.openWait[rootTask]! < 0;
+    return isOfRoot && stack.depth === 1 && stack.task === rootTask && tasks.openWait[rootTask] < 0;
   }
 
   /**
@@ -67,25 +67,25 @@ export class Reactions {
   #taskOf(promise: number): number {
     const thread = this.#thread;
     const { promises, tasks } = thread;
-    const owner = promises.owner[promise]!;
+    const owner = promises.owner[promise];
     if (owner >= 0) {
       if (tasks.kind[owner] !== taskCode.promise) return -1;
       // The callback returned another promise, and V8 now subscribes to that one.
       const returned = thread.reopen(owner);
-      if (returned >= 0) thread.readyBy(tasks.openWait[owner]!, returned);
+      if (returned >= 0) thread.readyBy(tasks.openWait[owner], returned);
       return owner;
     }
-    const site = promises.site[promise]!;
-    const createdNs = promises.createdNs[promise]!;
+    const site = promises.site[promise];
+    const createdNs = promises.createdNs[promise];
     const group = thread.groups.groupOf(taskCode.promise, 'promise reaction', site);
-    const task = thread.createLate(taskCode.promise, group, promises.creator[promise]!, createdNs);
+    const task = thread.createLate(taskCode.promise, group, promises.creator[promise], createdNs);
     promises.owner[promise] = task;
     tasks.promise[task] = promise;
     const wait = thread.openWait(task, createdNs, reasonCode.start, site);
-    if (promises.enabledBy[promise]! < 0) thread.waitFor(task, wait, promises.parent[promise]!);
+    if (promises.enabledBy[promise] < 0) thread.waitFor(task, wait, promises.parent[promise]);
     else {
-      thread.readyBy(wait, promises.enabledBy[promise]!);
-      thread.waits.awaited[wait] = promises.owner[promises.parent[promise]!]!;
+      thread.readyBy(wait, promises.enabledBy[promise]);
+      thread.waits.awaited[wait] = promises.owner[promises.parent[promise]];
     }
     return task;
   }
@@ -95,13 +95,13 @@ export class Reactions {
     thread.nowNs = time;
     if (this.#settling.reaction === promise) this.#settling.reaction = 0;
     if (!thread.promises.has(promise)) return;
-    const task = thread.promises.owner[promise]!;
+    const task = thread.promises.owner[promise];
     const at = task < 0 || thread.tasks.kind[task] !== taskCode.promise ? -1 : thread.stack.find(task);
     if (at < 0) return;
     thread.unwindTo(at + 1);
     thread.pop();
-    if (thread.tasks.settleEvent[task]! >= 0) return;
+    if (thread.tasks.settleEvent[task] >= 0) return;
     thread.finish(task, outcomeCode.finished);
-    thread.events.setCause(thread.tasks.settleEvent[task]!, thread.promises.readyBy(promise));
+    thread.events.setCause(thread.tasks.settleEvent[task], thread.promises.readyBy(promise));
   }
 }

@@ -60,7 +60,7 @@ export class Resources {
     this.#store = store;
     for (const [asyncId, resource] of this.#resources) {
       const { type, task, server, createdNs } = resource;
-      const isSettled = task >= 0 && tasks.settleEvent[task]! >= 0 && tasks.settledNs[task]! < beforeNs;
+      const isSettled = task >= 0 && tasks.settleEvent[task] >= 0 && tasks.settledNs[task] < beforeNs;
       // In a worker, a stall counts only if a server had to wait.
       const isNeeded = type.life === 'listener' || tasks.kind[task] === taskCode.interval || (isWorker && server !== null);
       if (isSettled && !isNeeded && !repeating.has(asyncId)) this.#resources.delete(asyncId);
@@ -96,7 +96,7 @@ export class Resources {
     const task = thread.create(kind, thread.groups.groupOf(kind, type.name, site), parent);
     resource.task = task;
     const wait = thread.openWait(task, time, reasonCode.start, site);
-    if (type.life === 'queued') thread.readyBy(wait, thread.tasks.createEvent[task]!);
+    if (type.life === 'queued') thread.readyBy(wait, thread.tasks.createEvent[task]);
   }
 
   /** Whether Node.js created a socket for an incoming connection. It does so before it calls the server back, on an empty stack. */
@@ -127,7 +127,7 @@ export class Resources {
     if (resource.task < 0) this.#createHandleTask(resource);
     else this.#reopenSettled(resource.task);
     if (thread.stack.depth === 0) this.#stalls.beforeCallback(resource, idleNs);
-    thread.wake(resource.task, thread.tasks.createEvent[resource.task]!);
+    thread.wake(resource.task, thread.tasks.createEvent[resource.task]);
   }
 
   #unknown(createdNs: number, asyncId: number): Resource {
@@ -162,7 +162,7 @@ export class Resources {
   /** Continues a task whose callback runs another time. A timer that does so is an interval. */
   #reopenSettled(task: number): void {
     const { tasks } = this.#thread;
-    if (tasks.settleEvent[task]! < 0) return;
+    if (tasks.settleEvent[task] < 0) return;
     this.#thread.reopen(task);
     if (tasks.kind[task] === taskCode.timer) tasks.kind[task] = taskCode.interval;
   }

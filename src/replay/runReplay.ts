@@ -88,7 +88,7 @@ class SegmentReplay {
 
   #pushTo(records: number): void {
     while (!this.isDone && this.replay.records < records) {
-      this.#payload ??= this.#frames[this.#next]!.payload;
+      this.#payload ??= this.#frames[this.#next].payload;
       const payload = this.#payload;
       // `missing` bytes contain at most `missing` records, so this never reads too far. It needs a few iterations to read them all.
       const missing = Math.ceil(records - this.replay.records);

@@ -40,6 +40,6 @@ export class SampledThreads {
   /** Returns undefined if the thread was not sampled. */
   of({ header }: KnownThread): SampledThread | undefined {
     const threads = this.#threads.get(`${header.pid} ${header.osThread ?? 0}`) ?? [];
-    return threads[countBefore(threads.length, (at) => threads[at]!.endNs < header.startNs)];
+    return threads[countBefore(threads.length, (at) => threads[at].endNs < header.startNs)];
   }
 }

@@ -38,9 +38,9 @@ export class Settling {
 
   settle(promise: number): void {
     const { promises, events, tasks, nowNs } = this.#thread;
-    if (!promises.has(promise) || promises.settleEvent[promise]! >= 0) return;
+    if (!promises.has(promise) || promises.settleEvent[promise] >= 0) return;
     const owner = this.#ownerOf(promise);
-    const parentSettled = promises.settleEvent[promises.parent[promise]!]!;
+    const parentSettled = promises.settleEvent[promises.parent[promise]];
     const explained = this.#cause(promise, owner);
     const byRuntime = explained < 0 && owner < 0 && this.#thread.stack.task < 0;
     const task = owner >= 0 ? owner : this.#settler(promise, parentSettled);
@@ -49,7 +49,7 @@ export class Settling {
     promises.settledNs[promise] = nowNs;
     this.#explain(parentSettled);
     this.#unexplained = byRuntime ? promise : 0;
-    if (owner >= 0 && tasks.settleEvent[owner]! < 0) this.#settleOwner(promise, owner, event);
+    if (owner >= 0 && tasks.settleEvent[owner] < 0) this.#settleOwner(promise, owner, event);
   }
 
   /** Returns the task that settles a promise without an owner; −1 if V8 settles it. */
@@ -67,13 +67,13 @@ export class Settling {
    */
   #ownerOf(promise: number): number {
     const { promises, tasks } = this.#thread;
-    const owner = promises.owner[promise]!;
-    return owner >= 0 && tasks.kind[owner] === taskCode.promise && tasks.settleEvent[owner]! >= 0 ? -1 : owner;
+    const owner = promises.owner[promise];
+    return owner >= 0 && tasks.kind[owner] === taskCode.promise && tasks.settleEvent[owner] >= 0 ? -1 : owner;
   }
 
   #cause(promise: number, owner: number): number {
     const { promises, tasks } = this.#thread;
-    if (promises.follows[promise]! > 0) return promises.settleEvent[promises.follows[promise]!]!;
+    if (promises.follows[promise] > 0) return promises.settleEvent[promises.follows[promise]];
     if (owner >= 0 && tasks.kind[owner] !== taskCode.promise) return -1;
     if (this.reaction > 0) return this.#reactionCause(promise);
     return promises.readyBy(promise);
@@ -82,12 +82,12 @@ export class Settling {
   #reactionCause(promise: number): number {
     const { promises, events } = this.#thread;
     const cause = promises.readyBy(this.reaction);
-    return cause < 0 ? promises.settleEvent[findFinallySource(promise, this.reaction, promises, events)]! : cause;
+    return cause < 0 ? promises.settleEvent[findFinallySource(promise, this.reaction, promises, events)] : cause;
   }
 
   #explain(parentSettled: number): void {
     if (this.#unexplained === 0 || parentSettled < 0) return;
-    this.#thread.events.setCause(this.#thread.promises.settleEvent[this.#unexplained]!, parentSettled);
+    this.#thread.events.setCause(this.#thread.promises.settleEvent[this.#unexplained], parentSettled);
   }
 
   #settleOwner(promise: number, owner: number, event: number): void {
@@ -99,7 +99,7 @@ export class Settling {
 
   #outcome(promise: number, owner: number): number {
     const { promises, tasks } = this.#thread;
-    const followed = promises.owner[promises.follows[promise]!]!;
+    const followed = promises.owner[promises.follows[promise]];
     const rejected = followed >= 0 && tasks.outcome[followed] === outcomeCode.rejected;
     return rejected ? outcomeCode.rejected : this.#thread.outcomeOf(owner);
   }

@@ -38,7 +38,7 @@ export class TaskStack {
   /** The running task; −1 if the stack is empty. */
   get task(): number {
     const frames = this.#frames;
-    return frames.length === 0 ? -1 : frames[frames.length - 1]!.task;
+    return frames.length === 0 ? -1 : frames[frames.length - 1].task;
   }
 
   get top(): StackFrame | undefined {
@@ -79,6 +79,6 @@ export class TaskStack {
   }
 
   frameAt(at: number): StackFrame {
-    return this.#frames[at]!;
+    return this.#frames[at];
   }
 }

@@ -24,7 +24,7 @@ export function threadEnds({ processes, joins, sampled, ended, live }: EndSource
   const notifiedNs = new Map(joins.joins.map(({ exited, timeNs }) => [exited, timeNs]));
   const ends: number[] = [];
   for (const [process, { threads }] of processes.entries()) {
-    const main = threads[0]!;
+    const main = threads[0];
     const mainSampledNs = sampled.of(main)?.endNs;
     const endedWithRun = process === 0 && ended !== undefined && ended.atNs - (mainSampledNs ?? ended.atNs) < maxSampleNs;
     const processNs = notifiedNs.get(ends.length) ?? (endedWithRun ? ended.atNs : mainSampledNs);

@@ -46,7 +46,7 @@ export class ThreadFinder {
     if (threads[at] === except) at = skipTaken(next, at + 1);
     if (at >= threads.length) return -1;
     next.set(at, at + 1);
-    return threads[at]!;
+    return threads[at];
   }
 
   /** Returns the last thread that started at `untilNs` or earlier. O(log threads). */
@@ -57,7 +57,7 @@ export class ThreadFinder {
   }
 
   #countStarted(threads: readonly number[], isEarly: (startNs: number) => boolean): number {
-    return countBefore(threads.length, (at) => isEarly(this.#threads[threads[at]!]!.header.startNs));
+    return countBefore(threads.length, (at) => isEarly(this.#threads[threads[at]].header.startNs));
   }
 }
 

@@ -391,7 +391,7 @@ export class ThreadReplay implements Records {
     state.suspendIterations();
     state.nowNs = time;
     while (state.stack.depth > 0) state.pop();
-    if (state.tasks.length > 0 && state.tasks.openWait[0]! < 0) state.finish(0, outcomeCode.finished);
+    if (state.tasks.length > 0 && state.tasks.openWait[0] < 0) state.finish(0, outcomeCode.finished);
     state.events.add(time, eventCode.exit, 0, 0, -1, state.texts.intern(`exit code ${exitCode}`));
     this.ended = { exitCode, lost };
   }

@@ -67,12 +67,12 @@ export class ThreadTasks {
   }
 
   sourceOf(task: number): number {
-    return task < 0 ? 0 : this.groups.list[this.tasks.group[task]!]!.site;
+    return task < 0 ? 0 : this.groups.list[this.tasks.group[task]].site;
   }
 
   /** Creates a task at the current time, with a create event. */
   create(kind: number, group: number, parent: number): number {
-    const event = this.events.add(this.nowNs, eventCode.create, this.tasks.length, this.groups.list[group]!.site, -1);
+    const event = this.events.add(this.nowNs, eventCode.create, this.tasks.length, this.groups.list[group].site, -1);
     return this.tasks.add(kind, group, parent, this.nowNs, event);
   }
 
@@ -90,9 +90,9 @@ export class ThreadTasks {
 
   /** Ends the wait of a task and runs it. The cause of the wake event is the waker of the wait or, if that is unknown, `fallbackCause`. */
   wake(task: number, fallbackCause = -1): void {
-    const wait = this.tasks.openWait[task]!;
+    const wait = this.tasks.openWait[task];
     const wokenBy = wait < 0 ? -1 : this.#endWait(task, wait);
-    const source = wait < 0 ? this.sourceOf(task) : this.waits.source[wait]!;
+    const source = wait < 0 ? this.sourceOf(task) : this.waits.source[wait];
     this.push(task, this.events.add(this.nowNs, eventCode.wake, task, source, wokenBy < 0 ? fallbackCause : wokenBy));
   }
 
@@ -102,7 +102,7 @@ export class ThreadTasks {
     this.tasks.openWait[task] = -1;
     this.fillReady(task, wait);
     this.waits.end(wait, this.nowNs);
-    return this.waits.wokenBy[wait]!;
+    return this.waits.wokenBy[wait];
   }
 
   /** Determines which promise a `for await` waited for: the candidate that has settled, if there is exactly one. */
@@ -112,19 +112,19 @@ export class ThreadTasks {
     if (candidates === undefined || !this.#possiblyAwaited.delete(task)) return;
     // Excludes promises whose reaction has run as a task, and reactions of combinators such as `Promise.all`.
     const settled = candidates.filter(
-      (promise) => owner[promise]! < 0 && enabledBy[promise] !== ofAggregate && settleEvent[parent[promise]!]! >= 0,
+      (promise) => owner[promise] < 0 && enabledBy[promise] !== ofAggregate && settleEvent[parent[promise]] >= 0,
     );
-    if (settled.length === 1) this.tasks.awaited[task] = parent[settled[0]!]!;
+    if (settled.length === 1) this.tasks.awaited[task] = parent[settled[0]];
   }
 
   /** Sets the ready time and the waker of a wait, if the awaited promise has settled. */
   fillReady(task: number, wait: number): void {
-    const promise = this.tasks.awaited[task]!;
+    const promise = this.tasks.awaited[task];
     if (!this.promises.has(promise)) return;
-    this.waits.awaited[wait] = this.promises.owner[promise]!;
-    const event = this.promises.settleEvent[promise]!;
+    this.waits.awaited[wait] = this.promises.owner[promise];
+    const event = this.promises.settleEvent[promise];
     if (event < 0) return;
-    this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait]!, this.promises.settledNs[promise]!);
+    this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait], this.promises.settledNs[promise]);
     // For a combinator such as `Promise.all`, the waker is the deciding member.
     const decider = this.aggregates.has(promise) ? this.events.causeOf(event) : -1;
     this.waits.wokenBy[wait] = decider < 0 ? event : decider;
@@ -155,13 +155,13 @@ export class ThreadTasks {
 
   /** Marks a wait as ready from its start. `event`: its waker. */
   readyBy(wait: number, event: number): void {
-    this.waits.readyNs[wait] = this.waits.startNs[wait]!;
+    this.waits.readyNs[wait] = this.waits.startNs[wait];
     this.waits.wokenBy[wait] = event;
   }
 
   /** Ends the task with an existing settle event. */
   settle(task: number, outcome: number, event: number): void {
-    const wait = this.tasks.openWait[task]!;
+    const wait = this.tasks.openWait[task];
     if (wait >= 0) this.#endWait(task, wait);
     this.tasks.settledNs[task] = this.nowNs;
     this.tasks.settleEvent[task] = event;
@@ -170,7 +170,7 @@ export class ThreadTasks {
 
   /** Ends the task with a new settle event. Does nothing if it has already ended. */
   finish(task: number, outcome: number): void {
-    if (this.tasks.settleEvent[task]! >= 0) return;
+    if (this.tasks.settleEvent[task] >= 0) return;
     this.settle(task, outcome, this.events.add(this.nowNs, eventCode.settle, task, this.sourceOf(task), -1));
   }
 
@@ -179,10 +179,10 @@ export class ThreadTasks {
    * @returns its previous settle event; −1 if it had not ended
    */
   reopen(task: number): number {
-    const settled = this.tasks.settleEvent[task]!;
+    const settled = this.tasks.settleEvent[task];
     if (settled < 0) return -1;
-    if (this.promises.settleEvent[this.tasks.promise[task]!] !== settled) this.events.setKind(settled, eventCode.block);
-    this.openWait(task, this.tasks.settledNs[task]!, reasonCode.next, this.sourceOf(task));
+    if (this.promises.settleEvent[this.tasks.promise[task]] !== settled) this.events.setKind(settled, eventCode.block);
+    this.openWait(task, this.tasks.settledNs[task], reasonCode.next, this.sourceOf(task));
     this.tasks.settledNs[task] = Number.NaN;
     this.tasks.settleEvent[task] = -1;
     this.tasks.outcome[task] = outcomeCode.pending;
@@ -233,7 +233,7 @@ export class ThreadTasks {
     this.#sleepingTask = -1;
     for (let at = 0; at < stack.depth; at++) {
       const frame = stack.frameAt(at);
-      const wait = this.tasks.openWait[frame.task]!;
+      const wait = this.tasks.openWait[frame.task];
       if (wait >= 0) {
         waits.readyNs[wait] = this.nowNs;
         waits.wokenBy[wait] = wokenBy;
@@ -241,7 +241,7 @@ export class ThreadTasks {
       }
       frame.slice = this.slices.add(frame.task, this.nowNs, at);
       if (at < stack.depth - 1) continue;
-      const source = wait < 0 ? 0 : waits.source[wait]!;
+      const source = wait < 0 ? 0 : waits.source[wait];
       frame.event = this.events.add(this.nowNs, eventCode.wake, frame.task, source, wokenBy, result);
     }
   }
@@ -273,7 +273,7 @@ export class ThreadTasks {
   }
 
   #endFrame({ task, forAwaitSite, lastAwaited, awaitCandidates }: StackFrame): void {
-    const kind = this.tasks.kind[task]!;
+    const kind = this.tasks.kind[task];
     if (forAwaitSite >= 0) {
       this.block(task, reasonCode['for await'], forAwaitSite, 0);
       this.#possiblyAwaited.set(task, awaitCandidates);
@@ -283,11 +283,11 @@ export class ThreadTasks {
   }
 
   setFlag(task: number, flag: number): void {
-    this.tasks.flags[task] = this.tasks.flags[task]! | flag;
+    this.tasks.flags[task] = this.tasks.flags[task] | flag;
   }
 
   hasFlag(task: number, flag: number): boolean {
-    return (this.tasks.flags[task]! & flag) !== 0;
+    return (this.tasks.flags[task] & flag) !== 0;
   }
 
   outcomeOf(task: number): number {

@@ -50,7 +50,7 @@ export class ThreadTexts {
 
   /** Returns the text of a string record; empty if the id is unknown. */
   recorded(id: number): string {
-    return this.texts[this.#recorded[id] ?? 0]!;
+    return this.texts[this.#recorded[id] ?? 0];
   }
 
   addFile(path: string, sites: readonly Site[]): void {

@@ -76,6 +76,6 @@ function checksumOf(sites: readonly Site[]): number {
 function equalSites(a: readonly Site[], b: readonly Site[]): boolean {
   return (
     a.length === b.length &&
-    a.every((site, index) => site.line === b[index]!.line && site.column === b[index]!.column && site.kind === b[index]!.kind)
+    a.every((site, index) => site.line === b[index].line && site.column === b[index].column && site.kind === b[index].kind)
   );
 }

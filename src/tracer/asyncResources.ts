@@ -159,7 +159,7 @@ export class RecordedResources implements AsyncResources {
     recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
     if (isTick && !this.#isLight) this.#ticks.add(asyncId);
     // No `for…of`, because the program may have replaced the array iterator.
-    for (let i = 0; i < listeners.length; i++) listeners[i](asyncId, type, resource, trigger);
+    for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger);
   }
 
   #addType(type: string): ResourceType {

@@ -60,7 +60,7 @@ export class LoopCounters {
       this.#lastNs = nowNs;
       // No `for…of`, because the program may have replaced the array iterator.
       for (let index = 0; index < this.#series.length; index++) {
-        const value = this.#series[index][1](passedNs);
+        const value = this.#series[index]![1](passedNs);
         this.#recorder.begin().sample(nowNs, index + 1, value);
       }
     }

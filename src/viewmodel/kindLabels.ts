@@ -1,6 +1,5 @@
 // Readable, translated names for the kinds of tasks, events and spans, whose own names belong to the trace format.
 
-import { t, translatable } from '../layout/translate.ts';
 import type { Trace } from '../model/trace.ts';
 import {
   type EventKind,
@@ -13,6 +12,7 @@ import {
   type TaskKind,
   taskKinds,
 } from '../model/vocabulary.ts';
+import { t, translatable } from '../text/translate.ts';
 
 const taskLabels: Readonly<Record<TaskKind, string>> = {
   root: translatable('top-level code'),

@@ -1,13 +1,13 @@
 // Display names of tasks, threads and messages, and links to them.
 
-import { formatCount } from '../layout/format.ts';
 import { taskName } from '../layout/taskGroup.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { t } from '../layout/translate.ts';
 import { shortLocation, sourceLocation } from '../model/sourceLocation.ts';
 import { type Trace, threadOfEvent } from '../model/trace.ts';
 import { nameOf, transports } from '../model/vocabulary.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
+import { formatCount } from '../text/format.ts';
+import { t } from '../text/translate.ts';
 import { taskKindLabel } from './kindLabels.ts';
 import { translatePhrases } from './translatePhrases.ts';
 

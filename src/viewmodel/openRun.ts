@@ -30,7 +30,7 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
   let last: { readonly part: number; readonly trace: LoadedTrace } | null = null;
   const load = (part: number): LoadedTrace => {
     const isLoaded = last?.part === part && (last.trace.complete === null || last.trace.views > 0);
-    if (!isLoaded) last = { part, trace: loadTrace(excerptOf(run, ranges[part]!), pause) };
+    if (!isLoaded) last = { part, trace: loadTrace(excerptOf(run, ranges[part]), pause) };
     return last!.trace;
   };
   return () => new RunSource(run, ranges, load);

@@ -1,11 +1,11 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
 import type { TraceMetadata } from '../layout/timelineIndex.ts';
-import { t } from '../layout/translate.ts';
 import { baseName } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
+import { t } from '../text/translate.ts';
 
 export type Counts = Pick<Overview['counts'], 'tasks' | 'slices' | 'events' | 'messages'>;
 

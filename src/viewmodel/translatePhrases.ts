@@ -1,7 +1,7 @@
 // Translates a sentence that contains links. The sentence is translated as a whole, so that each language can order its parts.
 
-import { t } from '../layout/translate.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
+import { t } from '../text/translate.ts';
 
 /** Replaces a placeholder. */
 type Part = string | Phrase | readonly Phrase[];

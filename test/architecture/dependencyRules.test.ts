@@ -84,7 +84,7 @@ describe('import rules', () => {
 
   /** Returns the names of the rules that a file violates. */
   const rulesBrokenBy = (file: string): readonly string[] =>
-    errors.filter((line) => line.includes(`${file},`)).map((line) => /title=([^,]*)/.exec(line)![1]!);
+    errors.filter((line) => line.includes(`${file},`)).map((line) => /title=([^,]*)/.exec(line)![1]);
 
   it.each(forbidden.map((one, index) => [...one, index] as const))(
     'Biome rejects a forbidden import in %s (%s): %s',

@@ -25,7 +25,7 @@ export function createResult(
   options: Pick<BenchmarkResult, 'target' | 'bestPossible' | 'lessIsBetter' | 'note'> = {},
 ): BenchmarkResult {
   const sorted = values.toSorted((a, b) => a - b);
-  return { name, unit, median: sorted[sorted.length >> 1]!, minimum: sorted[0]!, maximum: sorted.at(-1)!, ...options };
+  return { name, unit, median: sorted[sorted.length >> 1], minimum: sorted[0], maximum: sorted.at(-1)!, ...options };
 }
 
 const short = (value: number): string => (value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2));

@@ -51,8 +51,8 @@ function compare(readings: Readings, recorded: Recorded & { readonly originNs: b
   if (readings.points.some((point, index) => point !== recorded.points[index]))
     throw new Error('the points in the trace differ from those of the program');
   const pairs = readings.points.map((point, index) => {
-    const read = readings.times[index]! + offset;
-    const recordedNs = recorded.times[index]!;
+    const read = readings.times[index] + offset;
+    const recordedNs = recorded.times[index];
     return { point, errorNs: Math.abs(read - recordedNs), startNs: Math.min(read, recordedNs), endNs: Math.max(read, recordedNs) };
   });
   const results = pointNames.flatMap((name, point) =>
@@ -72,7 +72,7 @@ function compare(readings: Readings, recorded: Recorded & { readonly originNs: b
 /** Summarizes the errors of a point. They include the time for reading the clock and, for callbacks, Node's own work. */
 function errorResults(name: string, errorsNs: readonly number[]): readonly BenchmarkResult[] {
   const sorted = errorsNs.toSorted((a, b) => a - b);
-  const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]! / 1e3;
+  const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] / 1e3;
   const note = `p50 ${at(0.5).toFixed(2)}, p99.9 ${at(0.999).toFixed(1)}, maximum ${at(1).toFixed(1)} µs of ${sorted.length}`;
   return [createResult(`clock: ${name}, p99`, 'µs', [at(0.99)], { target: targetNs / 1e3, note })];
 }
@@ -82,7 +82,7 @@ function readTrace(bytes: Uint8Array): Recorded & { readonly originNs: bigint } 
   const recorded = { times: [] as number[], points: [] as number[], collections: [] as Interval[] };
   const reader = new RecordReader();
   const records = pointsOf(recorded);
-  for (const { payload } of threads[0]!.frames) reader.read(payload, records);
+  for (const { payload } of threads[0].frames) reader.read(payload, records);
   return { ...recorded, originNs: BigInt(manifest.origin) };
 }
 

@@ -50,7 +50,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
       // Ignore the first round, which also creates the first webview of the window.
       createResult('live: first record to lanes', 'ms', firstLanes.slice(1), {
         target: 300,
-        note: `first of the window ${firstLanes[0]!.toFixed(0)}`,
+        note: `first of the window ${firstLanes[0].toFixed(0)}`,
       }),
       createResult('live: event to pixel, p95', 'ms', [sustained.p95Ms], { target: 100, note: sustained.note }),
     ];
@@ -157,8 +157,8 @@ function latenciesOf(paints: readonly (readonly [shownMs: number, atMs: number])
   const latencies: number[] = [];
   let next = 0;
   for (let eventMs = 1000; eventMs < (paints.at(-1)?.[0] ?? 0); eventMs++) {
-    while (next < paints.length && paints[next]![0] < eventMs) next++;
-    if (next < paints.length) latencies.push(paints[next]![1] - eventMs);
+    while (next < paints.length && paints[next][0] < eventMs) next++;
+    if (next < paints.length) latencies.push(paints[next][1] - eventMs);
   }
   return latencies.sort((one, other) => one - other);
 }

@@ -171,5 +171,5 @@ async function times<Item>(items: readonly Item[], measure: (item: Item) => Prom
 
 function percentile(values: readonly number[], part: number): number {
   const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))]!;
+  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))];
 }

@@ -58,7 +58,7 @@ function onAwaits(folder: string, environment: NodeJS.ProcessEnv): readonly Benc
     createResult(
       'peers/await: overhead of bubbleprof ÷ tracer',
       '×',
-      untraced.map((plain, at) => (bubbleprof[at]! - plain) / (tracer[at]! - plain)),
+      untraced.map((plain, at) => (bubbleprof[at] - plain) / (tracer[at] - plain)),
       { target: 200, lessIsBetter: false },
     ),
   ];
@@ -91,9 +91,9 @@ async function onHttp(folder: string, environment: NodeJS.ProcessEnv): Promise<r
     createResult(
       `peers/http: CPU of ${name} ÷ untraced`,
       '×',
-      found[name].map((cost, at) => cost / untraced[at]!),
+      found[name].map((cost, at) => cost / untraced[at]),
     );
-  const relativeToCheapest = tracer.map((cost, at) => cost / Math.min(...Object.values(others).map((costsOfOther) => costsOfOther[at]!)));
+  const relativeToCheapest = tracer.map((cost, at) => cost / Math.min(...Object.values(others).map((costsOfOther) => costsOfOther[at])));
   return [
     ...(['tracer', 'OpenTelemetry', 'dd-trace'] as const).map(relativeToUntraced),
     createResult('peers/http: tracer ÷ cheapest peer', '×', relativeToCheapest, { target: 1 }),

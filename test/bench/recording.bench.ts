@@ -30,7 +30,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
     buffered.push(measureMillionsPerSecond('buffered', folder));
   }
   rmSync(folder, { recursive: true });
-  const ratios = mapped.map((speed, round) => buffered[round]! / speed);
+  const ratios = mapped.map((speed, round) => buffered[round] / speed);
   const limits = { target: 40, bestPossible: 240, lessIsBetter: false, note: 'records per second of CPU time' };
   return [
     createResult('recording: mapped', 'M/s', mapped, limits),

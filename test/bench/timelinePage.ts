@@ -54,13 +54,13 @@ export async function openTimeline(browser: Browser, file: string): Promise<Time
     new Promise((answer) => {
       lastId++;
       answers.set(lastId, answer);
-      void session.send('Target.sendMessageToTarget', { sessionId: workerIds[0]!, message: JSON.stringify({ id: lastId, method }) });
+      void session.send('Target.sendMessageToTarget', { sessionId: workerIds[0], message: JSON.stringify({ id: lastId, method }) });
     });
 
   await page.goto(pathToFileURL(file).href);
   const firstFrameMs = await page.evaluate(waitForFirstFrame);
   const openedAtMs = await page.evaluate(() => performance.timeOrigin);
-  const worker = page.workers()[0]!;
+  const worker = page.workers()[0];
   return {
     page,
     firstFrameMs,

@@ -51,8 +51,8 @@ function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] 
   const bytes = statSync(trace).size;
   rmSync(trace);
   return [
-    createResult(`${workload}: CPU traced ÷ untraced`, '×', cpu, targets[workload]!.full),
-    createResult(`${workload}: CPU at the light level ÷ untraced`, '×', light, targets[workload]!.light),
+    createResult(`${workload}: CPU traced ÷ untraced`, '×', cpu, targets[workload].full),
+    createResult(`${workload}: CPU at the light level ÷ untraced`, '×', light, targets[workload].light),
     createResult(`${workload}: wall time traced ÷ untraced`, '×', wall),
     createResult(`${workload}: CPU traced ÷ four empty async_hooks`, '×', relativeToHooks, workload === 'await' ? { target: 0.5 } : {}),
     createResult(`${workload}: bytes per record`, 'B', [bytes / info.counts.records], {

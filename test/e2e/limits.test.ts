@@ -75,7 +75,7 @@ describe.each(nodes)('limits under Node $version', ({ path }) => {
     const ending = await runTraced([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
     expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
     const lines = exportLines(ending.trace);
-    const header = lines[0]!;
+    const header = lines[0];
     expect(header.lost ?? header.lostAtMost).toBeLessThanOrEqual(65_536);
     expect(Number(header.dropped)).toBeGreaterThan(10_000);
     expect(header.gaps).toContainEqual(expect.stringMatching(/^The main thread .*: \d+ records .* were dropped/));
@@ -121,7 +121,7 @@ while (f !== null) {
     expect((await once(child, 'exit'))[0]).toBe(0);
     const lines = exportLines(join(recordings, `${name}.ctrace`));
     const named = (task: string): number => linesOfType(lines, 'task').filter((line) => line.name === task).length;
-    expect([named('before'), named('during') > 0, Number(lines[0]!.dropped) > 0]).toEqual([0, true, true]);
+    expect([named('before'), named('during') > 0, Number(lines[0].dropped) > 0]).toEqual([0, true, true]);
     expect((await control('pause')).code).toBe(2);
   });
 });

@@ -14,7 +14,7 @@ describe('live trace', () => {
   it.each(['tree', 'ports', 'http', 'workers'].flatMap((name) => ['mapped', 'buffered'].map((writeMode) => [name, writeMode])))(
     'selections and index of %s stay correct while the trace grows, with %s recording',
     async (name, writeMode) => {
-      const programArguments = ['--write-mode', writeMode!, join(programs, `transports/${name}.mjs`)];
+      const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
       const { trace } = await runTraced(programArguments, { node: process.execPath });
       const { manifest, threads } = readRecordedRun(trace);
       const run = new LiveRun(manifest, threads.length);

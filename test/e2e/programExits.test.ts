@@ -90,7 +90,7 @@ function workTasks(lines: readonly Line[]): readonly Line[] {
 }
 
 function expectNothingLost(lines: readonly Line[]): void {
-  expect(lines[0]!.lost).toBe(0);
+  expect(lines[0].lost).toBe(0);
   expect(workTasks(lines)).toHaveLength(calls);
   expect(workTasks(lines).every((task) => task.outcome === 'fulfilled')).toBe(true);
 }
@@ -114,7 +114,7 @@ describe.each(cases)('program exits under Node $version, $writeMode recording', 
       expect({ stdout: ending.stdout, code: ending.code, signal: ending.signal }).toEqual({ stdout: 'worked\n', code, signal });
 
       const lines = exportLines(ending.trace);
-      const header = lines[0]!;
+      const header = lines[0];
       if (isLastRecordWritten || writeMode === 'mapped') {
         expectNothingLost(lines);
       } else {
@@ -141,7 +141,7 @@ if (isMainThread) {
     const ending = await runTraced(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder });
     expect(ending.stdout).toBe('terminated with 1\n');
     const lines = exportLines(ending.trace);
-    expect([lines[0]!.lost, lines[0]!.gaps]).toEqual([0, []]);
+    expect([lines[0].lost, lines[0].gaps]).toEqual([0, []]);
     expect(workTasks(lines).length).toBeGreaterThanOrEqual(calls);
     const { threads } = loadTrace(ending.trace).trace;
     expect(threads.map(({ complete, exitCode }) => [complete, exitCode])).toEqual([
@@ -166,6 +166,6 @@ describe('launcher', () => {
     const tracesFolder = join(folder, '.trace-concurrency');
     const runFolder = readdirSync(tracesFolder, { withFileTypes: true }).find((entry) => entry.isDirectory())!.name;
     const lines = exportLines(join(tracesFolder, runFolder));
-    expect(calls - workTasks(lines).length).toBeLessThanOrEqual(Number(lines[0]!.lostAtMost ?? 0));
+    expect(calls - workTasks(lines).length).toBeLessThanOrEqual(Number(lines[0].lostAtMost ?? 0));
   });
 });

@@ -17,7 +17,7 @@ const source = readFileSync(file, 'utf8').split('\n');
 function lineOf(lineText: string): number {
   const lines = source.flatMap((line, index) => (line.includes(lineText) ? [index + 1] : []));
   if (lines.length !== 1) throw new Error(`${lines.length} lines have ${lineText}`);
-  return lines[0]!;
+  return lines[0];
 }
 
 /** Whether `found` is one of the alternatives in `expected`, or unknown where that is accepted. */
@@ -67,7 +67,7 @@ describe.each(allNodes)('wakers of waits under Node $version', ({ path }) => {
       const found = wakersAtLine(trace, lineOf(lineText));
       const isSame =
         found.length === expectedNames.length &&
-        expectedNames.every((expected, index) => isExpectedWaker(found[index]!, expected, lineText));
+        expectedNames.every((expected, index) => isExpectedWaker(found[index], expected, lineText));
       return isSame ? [] : [{ lineText, found, expectedNames }];
     });
     expect(wrong).toEqual([]);

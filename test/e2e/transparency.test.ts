@@ -94,7 +94,7 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
   it('tsx can be the traced command', async () => {
     const folder = join(programs, 'decorated');
     const programArguments = [path, join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'];
-    const untraced = await run(programArguments[0]!, programArguments.slice(1), { cwd: folder });
+    const untraced = await run(programArguments[0], programArguments.slice(1), { cwd: folder });
     const traced = await runTraced(['--', ...programArguments], { node: path, cwd: folder });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
     expect([...namesOf(exportLines(traced.trace), 'task', 'name')]).toEqual(expect.arrayContaining(['Runner.run', 'Queue.drain']));

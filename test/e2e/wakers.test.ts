@@ -23,8 +23,8 @@ describe.each(allNodes)('wakers under Node $version', ({ path }) => {
     const trace = replay(run.manifest, run.threads);
     const found = expectedWakers.map(([lineText]) => [lineText, wakersAtLine(trace, lineOf(lineText))] as const);
     const expected = expectedWakers.map(([lineText, expectedNames], index) => {
-      const wakers = found[index]![1];
-      return [lineText, expectedNames.map((name, at) => (name.split('|').includes(wakers[at]!) ? wakers[at]! : name))];
+      const wakers = found[index][1];
+      return [lineText, expectedNames.map((name, at) => (name.split('|').includes(wakers[at]) ? wakers[at] : name))];
     });
     expect(found).toEqual(expected);
     expect(checkTrace(trace)).toEqual([]);

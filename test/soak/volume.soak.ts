@@ -25,7 +25,7 @@ function describeRun(run: FinishedRun): readonly SoakResult[] {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as Report);
-  const costs = reports.slice(1).map((report, at) => report.cpuMs - reports[at]!.cpuMs);
+  const costs = reports.slice(1).map((report, at) => report.cpuMs - reports[at].cpuMs);
   const quarter = costs.length >> 2;
   const first = median(costs.slice(0, quarter));
   const last = median(costs.slice(-quarter));
@@ -39,7 +39,7 @@ function describeRun(run: FinishedRun): readonly SoakResult[] {
       hasPassed: last / first <= maxSlowdown,
     },
     {
-      text: `program: memory ${settled[0]!.toFixed(0)} MB after a tenth, ${settled.at(-1)!.toFixed(0)} MB at the end, trend ${growth.toFixed(1)} MB`,
+      text: `program: memory ${settled[0].toFixed(0)} MB after a tenth, ${settled.at(-1)!.toFixed(0)} MB at the end, trend ${growth.toFixed(1)} MB`,
       hasPassed: growth <= maxGrowthMb,
     },
     { text: `launcher: at most ${run.peakMb.toFixed(0)} MB, packing included`, hasPassed: run.peakMb < 200 },

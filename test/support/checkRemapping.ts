@@ -42,7 +42,7 @@ export function checkRemapping(before: Trace, after: Trace, remap: (selection: S
 
 /** An unmatched send and an unmatched receive may later turn out to be the same message. */
 function areHalves({ messages: { send, receive } }: Trace, one: number, other: number): boolean {
-  return (send[one]! < 0 && receive[other]! < 0) || (receive[one]! < 0 && send[other]! < 0);
+  return (send[one] < 0 && receive[other] < 0) || (receive[one] < 0 && send[other] < 0);
 }
 
 /** Describes an item by the properties that never change while the trace grows. */
@@ -51,21 +51,21 @@ function describe(trace: Trace, kind: Kind, index: number): string {
   switch (kind) {
     case 'task':
       return [
-        lane(trace, tasks.group[index]!),
-        strings[tasks.name[index]!],
+        lane(trace, tasks.group[index]),
+        strings[tasks.name[index]],
         tasks.createdNs.at(index),
-        event(trace, tasks.createEvent[index]!),
+        event(trace, tasks.createEvent[index]),
       ].join();
     case 'slice':
-      return `${describe(trace, 'task', slices.task[index]!)} ran ${slices.startNs.at(index)} depth ${slices.depth[index]}`;
+      return `${describe(trace, 'task', slices.task[index])} ran ${slices.startNs.at(index)} depth ${slices.depth[index]}`;
     case 'wait':
-      return `${describe(trace, 'task', waits.task[index]!)} waited ${waits.startNs.at(index)} reason ${waits.reason[index]}`;
+      return `${describe(trace, 'task', waits.task[index])} waited ${waits.startNs.at(index)} reason ${waits.reason[index]}`;
     case 'event':
       return `${event(trace, index)} at ${events.timeNs.at(index)}`;
     case 'message':
-      return describeMessage(trace, index, messages.send[index]! >= 0);
+      return describeMessage(trace, index, messages.send[index] >= 0);
     case 'span':
-      return [trace.threads[spans.thread[index]!]!.threadId, spans.kind[index], spans.startNs.at(index), spans.endNs.at(index)].join();
+      return [trace.threads[spans.thread[index]].threadId, spans.kind[index], spans.startNs.at(index), spans.endNs.at(index)].join();
     case 'lane':
       return lane(trace, index);
   }
@@ -73,29 +73,29 @@ function describe(trace: Trace, kind: Kind, index: number): string {
 
 /** Describes the message by the side that was known in `before`, because the other side may have been recorded since. */
 function messageAsBefore(before: Trace, index: number, after: Trace, found: number): string {
-  return describeMessage(after, found, before.messages.send[index]! >= 0);
+  return describeMessage(after, found, before.messages.send[index] >= 0);
 }
 
 function describeMessage(trace: Trace, index: number, bySend: boolean): string {
   const { send, receive } = trace.messages;
-  return `${bySend ? 'from' : 'to'} ${event(trace, (bySend ? send : receive)[index]!)}`;
+  return `${bySend ? 'from' : 'to'} ${event(trace, (bySend ? send : receive)[index])}`;
 }
 
 /** Omits process names, which change when a second process with the same name starts. */
 function lane(trace: Trace, index: number): string {
-  const { kind, pid, threadId, source, name } = trace.lanes[index]!;
+  const { kind, pid, threadId, source, name } = trace.lanes[index];
   return [kind, pid, threadId, kind === 'taskGroup' ? `${name} ${trace.sources.line[source]}` : ''].join(' ');
 }
 
 function event(trace: Trace, index: number): string {
   if (index < 0) return 'none';
-  const { pid, threadId } = trace.threads[threadOfEvent(trace, index)]!;
+  const { pid, threadId } = trace.threads[threadOfEvent(trace, index)];
   return `${pid}:${threadId}:${sequenceOfEvent(trace, index)}`;
 }
 
 /** Without the sender, it is not certain which reads of a byte stream belong to one message. */
 function isHalfOfStream({ messages }: Trace, kind: Kind, index: number): boolean {
-  return kind === 'message' && messages.send[index]! < 0 && streams.has(transports[messages.transport[index]!]!);
+  return kind === 'message' && messages.send[index] < 0 && streams.has(transports[messages.transport[index]]);
 }
 
 /** A thread exit that another thread recorded. It disappears or moves in time when the thread itself writes more records. */

@@ -62,7 +62,7 @@ function mapToTraceIndexes(tile: Tile, auxiliary: IndexUpdate['auxiliary'], find
     strips: { ...strips, slice: strips.slice.map((id) => find('slice', id)) },
     waits: { ...waits, wait: waits.wait.map((id) => find('wait', id)) },
     marks: { ...marks, event: marks.event.map((id) => find('event', id)) },
-    spans: { ...spans, span: spans.span.map((span) => find('span', auxiliary.spanIds[span]!)) },
-    arrows: { ...arrows, message: arrows.message.map((message) => find('message', auxiliary.messageIds[message]!)) },
+    spans: { ...spans, span: spans.span.map((span) => find('span', auxiliary.spanIds[span])) },
+    arrows: { ...arrows, message: arrows.message.map((message) => find('message', auxiliary.messageIds[message])) },
   };
 }

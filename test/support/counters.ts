@@ -25,7 +25,7 @@ export function samplerSegment(list: readonly SeriesToWrite[]): SegmentInput {
     // In the sampler's order: first the series that ended after the previous pass, then the new samples.
     for (const [series, { values }] of list.entries()) if (pass === values.length) writer.seriesEnd(pass * millisecond, series + 1);
     for (const [series, { values }] of list.entries()) {
-      if (pass < values.length) writer.sample((pass + 1) * millisecond, series + 1, values[pass]!);
+      if (pass < values.length) writer.sample((pass + 1) * millisecond, series + 1, values[pass]);
     }
   }
   writer.samplerEnd(passes * millisecond, JSON.stringify({ passes, costNs: 5, unsampledThreads: 0 }));

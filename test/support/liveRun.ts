@@ -25,8 +25,8 @@ export class LiveRun {
   }
 
   push(thread: number, frames: readonly Pick<Frame, 'payload'>[]): void {
-    this.#segments[thread]!.push(frames);
-    this.#fullReplays[thread]!.push(frames);
+    this.#segments[thread].push(frames);
+    this.#fullReplays[thread].push(frames);
   }
 
   grow(): IndexUpdate {

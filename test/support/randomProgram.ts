@@ -67,7 +67,7 @@ class ProgramWriter {
       () => this.#start(choice % 2 === 0 ? timeoutType : fileType),
       () => this.#callBack(choice),
     ];
-    actions[action]!();
+    actions[action]();
   }
 
   #promise(parent: number): number {

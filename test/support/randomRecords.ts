@@ -80,5 +80,5 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
     () => records.sample(time, 1, a),
     () => records.seriesEnd(time, b),
   ];
-  calls[kind]!();
+  calls[kind]();
 }

@@ -18,7 +18,7 @@ export function framesOf(header: object, random: readonly RandomRecord[], sizes:
   const frames = [{ payload: write(0) }];
   let bytes = frames[0].payload.length;
   for (let count = 0, turn = 0; count < random.length; turn++) {
-    count = Math.min(random.length, count + sizes[turn % sizes.length]!);
+    count = Math.min(random.length, count + sizes[turn % sizes.length]);
     const all = write(count);
     frames.push({ payload: all.subarray(bytes) });
     bytes = all.length;

@@ -31,7 +31,7 @@ export function totalsOfTrace(trace: Trace): RunTotals {
 function runningOf({ threads, slices, tasks }: Trace): Float64Array {
   const running = new Float64Array(threads.length);
   for (let slice = 0; slice < slices.count; slice++) {
-    if (slices.depth[slice] === 0) running[tasks.thread[slices.task[slice]!]!]! += slices.endNs.at(slice) - slices.startNs.at(slice);
+    if (slices.depth[slice] === 0) running[tasks.thread[slices.task[slice]]] += slices.endNs.at(slice) - slices.startNs.at(slice);
   }
   return running;
 }
@@ -41,16 +41,16 @@ function groupsOf(trace: Trace): readonly GroupTotals[] {
   const own = selfTimeByTask(trace, selfTimes(trace));
   const rows = new Map<number, { -readonly [Field in keyof GroupTotals]: GroupTotals[Field] }>();
   for (let task = 0; task < tasks.count; task++) {
-    const label = { kind: tasks.kind[task]!, name: tasks.name[task]!, source: tasks.source[task]! };
-    const row = rows.get(tasks.group[task]!) ?? { ...label, tasks: 0, runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 };
-    rows.set(tasks.group[task]!, row);
+    const label = { kind: tasks.kind[task], name: tasks.name[task], source: tasks.source[task] };
+    const row = rows.get(tasks.group[task]) ?? { ...label, tasks: 0, runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 };
+    rows.set(tasks.group[task], row);
     row.tasks++;
-    row.runningNs += own[task]!;
+    row.runningNs += own[task];
     if (tasks.outcome[task] === pending) row.pending++;
     if (tasks.outcome[task] === rejected) row.rejected++;
   }
   for (let wait = 0; wait < waits.count; wait++) {
-    const row = rows.get(tasks.group[waits.task[wait]!]!)!;
+    const row = rows.get(tasks.group[waits.task[wait]])!;
     row.waitingNs += waitLength(trace, wait);
     row.readyNs += readyLength(trace, wait);
   }
@@ -62,10 +62,10 @@ function pendingOf(trace: Trace): readonly PendingTotals[] {
   return pendingTasks(trace)
     .filter(({ isBackground }) => !isBackground)
     .map(({ task, wait }) => ({
-      group: tasks.group[task]!,
-      name: tasks.name[task]!,
-      source: tasks.source[task]!,
-      wait: wait < 0 ? null : { reason: waits.reason[wait]!, source: waits.source[wait]! },
+      group: tasks.group[task],
+      name: tasks.name[task],
+      source: tasks.source[task],
+      wait: wait < 0 ? null : { reason: waits.reason[wait], source: waits.source[wait] },
     }));
 }
 
@@ -73,9 +73,9 @@ function stallsOf({ spans, tasks }: Trace): readonly StallTotals[] {
   return Array.from({ length: spans.count }, (_, span) => span)
     .filter((span) => spans.kind[span] === stall)
     .map((span) => ({
-      thread: spans.thread[span]!,
+      thread: spans.thread[span],
       startNs: spans.startNs.at(span),
       endNs: spans.endNs.at(span),
-      name: spans.task[span]! < 0 ? 0 : tasks.name[spans.task[span]!]!,
+      name: spans.task[span] < 0 ? 0 : tasks.name[spans.task[span]],
     }));
 }

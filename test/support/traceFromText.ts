@@ -33,7 +33,7 @@ export function segmentsFromText(drawing: string): readonly SegmentInput[] {
   const names = lines.map((line) => line.slice(0, line.indexOf(':')).trim());
   return lines.map((line, threadId) => {
     const tokens = readTokens(line);
-    const header = { threadId, name: names[threadId]!, startNs: Math.max(0, (tokens[0]?.timeNs ?? 0) - 500) };
+    const header = { threadId, name: names[threadId], startNs: Math.max(0, (tokens[0]?.timeNs ?? 0) - 500) };
     return segmentOf(header, (records) => new DrawnThread(records, names).write(tokens));
   });
 }
@@ -41,7 +41,7 @@ export function segmentsFromText(drawing: string): readonly SegmentInput[] {
 /** Returns the event of the mark with this text. @throws Error if there is none */
 export function eventAt(trace: Trace, label: string): number {
   for (let event = 0; event < trace.events.count; event++) {
-    if (trace.strings[trace.events.name[event]!] === label) return event;
+    if (trace.strings[trace.events.name[event]] === label) return event;
   }
   throw new Error(`no event is named ${label}`);
 }
@@ -50,7 +50,7 @@ function readTokens(line: string): readonly Token[] {
   const tokens: Token[] = [];
   for (const match of line.slice(line.indexOf(':') + 1).matchAll(/(\w+)(?:\(([^)]*)\))?/g)) {
     const timeNs = (line.indexOf(':') + 1 + match.index) * 1000;
-    tokens.push({ timeNs, word: match[1]!, names: match[2]?.split(',').map((name) => name.trim()) ?? [] });
+    tokens.push({ timeNs, word: match[1], names: match[2]?.split(',').map((name) => name.trim()) ?? [] });
   }
   return tokens;
 }
@@ -68,7 +68,7 @@ class DrawnThread {
   }
 
   write(tokens: readonly Token[]): void {
-    const functions = [...new Set(tokens.filter(({ word }) => word === 'enter').map(({ names }) => names[0]!))];
+    const functions = [...new Set(tokens.filter(({ word }) => word === 'enter').map(({ names }) => names[0]))];
     this.#records.sourceFile(
       '/app/app.ts',
       functions.flatMap((name, index) => [site('async function', name, index * 10 + 1), site('await', name, index * 10 + 2)]),

@@ -23,7 +23,7 @@ function orderProblems({ lanes, tasks, events, threads }: Trace): string[] {
     if (lane.parent >= index) problems.push(`lane ${index} precedes its parent`);
   });
   for (let task = 1; task < tasks.count; task++) {
-    const [a, b] = [tasks.group[task - 1]!, tasks.group[task]!];
+    const [a, b] = [tasks.group[task - 1], tasks.group[task]];
     if (a > b || (a === b && tasks.createdNs.at(task - 1) > tasks.createdNs.at(task))) problems.push(`task ${task} is out of order`);
   }
   for (const { firstEvent, endEvent } of threads) {
@@ -40,9 +40,9 @@ function nestingProblems(trace: Trace): string[] {
   for (const order of slicesByThread(trace)) {
     const below: number[] = [];
     for (const slice of order) {
-      const level = depth[slice]!;
+      const level = depth[slice];
       if (endNs.at(slice) < startNs.at(slice)) problems.push(`slice ${slice} ends before it starts`);
-      if (level > 0 && (below[level - 1] === undefined || endNs.at(slice) > endNs.at(below[level - 1]!)))
+      if (level > 0 && (below[level - 1] === undefined || endNs.at(slice) > endNs.at(below[level - 1])))
         problems.push(`slice ${slice} does not nest`);
       const beside = below[level];
       if (beside !== undefined && startNs.at(slice) < endNs.at(beside)) problems.push(`slices ${beside} and ${slice} of one depth overlap`);
@@ -56,11 +56,11 @@ function overlapProblems({ tasks, slices, waits }: Trace): string[] {
   const problems: string[] = [];
   for (let task = 0; task < tasks.count; task++) {
     const spans: (readonly [number, number])[] = [];
-    for (let slice = tasks.firstSlice[task]!; slice < tasks.firstSlice[task + 1]!; slice++) {
+    for (let slice = tasks.firstSlice[task]; slice < tasks.firstSlice[task + 1]; slice++) {
       if (slices.task[slice] !== task) problems.push(`slice ${slice} is not of task ${task}`);
       spans.push([slices.startNs.at(slice), slices.endNs.at(slice)]);
     }
-    for (let wait = tasks.firstWait[task]!; wait < tasks.firstWait[task + 1]!; wait++) {
+    for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1]; wait++) {
       if (waits.task[wait] !== task) problems.push(`wait ${wait} is not of task ${task}`);
       const [start, ready, end] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
       if (ready < start || ready > end) problems.push(`wait ${wait} becomes ready outside its own interval`);
@@ -68,7 +68,7 @@ function overlapProblems({ tasks, slices, waits }: Trace): string[] {
     }
     spans.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
     spans.forEach(([start], index) => {
-      if (index > 0 && start < spans[index - 1]![1]) problems.push(`task ${task} runs or waits twice at ${start}`);
+      if (index > 0 && start < spans[index - 1][1]) problems.push(`task ${task} runs or waits twice at ${start}`);
     });
   }
   return problems;
@@ -78,7 +78,7 @@ function causeProblems(trace: Trace): string[] {
   const problems: string[] = [];
   const { cause, timeNs, count } = trace.events;
   for (let event = 0; event < count; event++) {
-    const from = cause[event]!;
+    const from = cause[event];
     if (from < 0) continue;
     if (from >= count) problems.push(`event ${event} has a cause that does not exist`);
     else if (threadOfEvent(trace, from) === threadOfEvent(trace, event) && from >= event)
@@ -93,7 +93,7 @@ function sumProblems(trace: Trace): string[] {
   const own = selfTimes(trace);
   const { startNs, endNs, depth } = trace.slices;
   return slicesByThread(trace).flatMap((order, thread) => {
-    const self = order.reduce((sum, slice) => sum + own[slice]!, 0);
+    const self = order.reduce((sum, slice) => sum + own[slice], 0);
     const bottom = order.reduce((sum, slice) => sum + (depth[slice] === 0 ? endNs.at(slice) - startNs.at(slice) : 0), 0);
     return Math.abs(self - bottom) < 1 ? [] : [`self times of thread ${thread} sum up to ${self}, not ${bottom}`];
   });
@@ -107,7 +107,7 @@ function counterProblems({ counters, lanes, threads }: Trace): string[] {
     let before = -Infinity;
     for (let sample = firstSample; sample < endSample; sample++) {
       const from = counters.fromNs.at(sample);
-      if (!(from > before) || !(counters.value[sample]! >= 0))
+      if (!(from > before) || !(counters.value[sample] >= 0))
         problems.push(`sample ${sample} of counter ${index} is out of order or not a valid value`);
       before = from;
     }

@@ -72,7 +72,7 @@ function checkOneMessageAtATime(day: Day): void {
     assert.ok(tasks.length > 1, `${day.name}: ${behavior} has ${tasks.length} tasks.`);
     for (const [index, task] of tasks.slice(1).entries()) {
       assert.ok(
-        task.createdNs >= tasks[index]!.settledNs,
+        task.createdNs >= tasks[index].settledNs,
         `${day.name}: ${behavior} handled two messages at a time at ${task.createdNs} ns.`,
       );
     }

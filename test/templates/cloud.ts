@@ -18,7 +18,7 @@ export function check(lines: readonly object[]): void {
   const marks = (lines as readonly EventLine[]).filter(({ type, kind }) => type === 'event' && kind === 'mark');
   const steps = story.map((name) => markOf(marks, name));
   for (const [index, step] of steps.slice(1).entries()) {
-    require(happensBefore(steps[index]!, step), `"${story[index]}" happens before "${step.name}"`);
+    require(happensBefore(steps[index], step), `"${story[index]}" happens before "${step.name}"`);
   }
   const [oldPrimary, newPrimary] = [markOf(marks, 'primary of epoch 1'), markOf(marks, 'primary of epoch 2')];
   require(oldPrimary.thread !== newPrimary.thread, 'another replica takes over');
@@ -38,5 +38,5 @@ export function check(lines: readonly object[]): void {
 function markOf(marks: readonly EventLine[], text: string): EventLine {
   const found = marks.filter(({ name }) => name === text);
   require(found.length === 1, `"${text}" happens once (found ${found.length})`);
-  return found[0]!;
+  return found[0];
 }

@@ -20,7 +20,7 @@ export function check(lines: readonly object[]): void {
   const all = lines as readonly Line[];
   const named = (type: string, start: string): Line[] => all.filter((line) => line.type === type && line.name.startsWith(start));
   const requestsTo = (origin: string): Line[] => {
-    const thread = named('lane', origin)[0]!.id;
+    const thread = named('lane', origin)[0].id;
     return named('event', 'GET ').filter((event) => event.thread === thread && event.kind === 'receive' && event.cause !== null);
   };
   const limited = requestsTo('limited origin');
@@ -30,7 +30,7 @@ export function check(lines: readonly object[]): void {
   expect(named('task', 'Engine.#backOff').length, 'each retry waits first').toBeGreaterThanOrEqual(limited.length - 6);
   expect(requestsTo('healthy origin').length, 'each request has an arrow to its origin').toBe(14);
 
-  const main = named('task', 'fetchFromThreeOrigins')[0]!.thread;
+  const main = named('task', 'fetchFromThreeOrigins')[0].thread;
   const commits = named('span', 'commit').filter(({ thread }) => thread !== main);
   const batches = named('task', 'Writer.commit').filter(({ thread }) => thread === main);
   expect(batches.length, 'results are stored in several batches').toBeGreaterThan(2);

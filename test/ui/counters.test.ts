@@ -72,7 +72,7 @@ describe('counters', () => {
         ([y, height]) => {
           const canvas = document.querySelector<HTMLCanvasElement>('.timeline canvas')!;
           const scale = canvas.width / canvas.clientWidth;
-          const { data } = canvas.getContext('2d')!.getImageData(canvas.width / 3, y! * scale, canvas.width / 3, height! * scale);
+          const { data } = canvas.getContext('2d')!.getImageData(canvas.width / 3, y * scale, canvas.width / 3, height * scale);
           return new Set(Array.from({ length: data.length / 4 }, (_, at) => data.slice(at * 4, at * 4 + 3).join())).size;
         },
         [row.y - timeline.y, row.height],

@@ -98,9 +98,9 @@ describe('live timeline', () => {
       .map(({ durationNs, atMs }) => atMs - startedAtMs - durationNs / 1e6)
       .slice(1, -1)
       .sort((a, b) => a - b);
-    const middle = ages[Math.floor(ages.length / 2)]!;
+    const middle = ages[Math.floor(ages.length / 2)];
     console.log(
-      `event to pixel: newest event ${ages[0]!.toFixed(0)}–${ages.at(-1)!.toFixed(0)} ms old when painted, median ${middle.toFixed(0)} ms, ${ages.length} updates; first lanes ${lanesAtMs - firstFlushAtMs} ms after the first flush was read, page start included`,
+      `event to pixel: newest event ${ages[0].toFixed(0)}–${ages.at(-1)!.toFixed(0)} ms old when painted, median ${middle.toFixed(0)} ms, ${ages.length} updates; first lanes ${lanesAtMs - firstFlushAtMs} ms after the first flush was read, page start included`,
     );
     expect(ages.length).toBeGreaterThan(0);
     expect(pageErrors).toEqual([]);
@@ -115,8 +115,8 @@ describe('live timeline', () => {
       run.threads.forEach(({ frames }, thread) => {
         // The frames of the worker follow after half of the run.
         const until = Math.floor(frames.length * (thread === 0 ? to : Math.max(0, to * 2 - 1)));
-        if (until > done[thread]!) live.push(String(thread), frames.slice(done[thread], until));
-        done[thread] = Math.max(done[thread]!, until);
+        if (until > done[thread]) live.push(String(thread), frames.slice(done[thread], until));
+        done[thread] = Math.max(done[thread], until);
       });
     push(part);
     const opened = await openLive(fixture, file, live);
@@ -216,7 +216,7 @@ describe('live timeline', () => {
       const countColors = () => {
         const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
         const colors = new Set<number>();
-        for (let i = 0; i < data.length; i += 4 * 37) colors.add((data[i]! << 16) | (data[i + 1]! << 8) | data[i + 2]!);
+        for (let i = 0; i < data.length; i += 4 * 37) colors.add((data[i] << 16) | (data[i + 1] << 8) | data[i + 2]);
         counts.push(colors.size);
         // After all paint callbacks of this frame.
         requestAnimationFrame(() => setTimeout(countColors));
@@ -227,6 +227,6 @@ describe('live timeline', () => {
     const counts = await page.evaluate(() => (window as unknown as { counts: number[] }).counts);
     expect(counts.length).toBeGreaterThan(10);
     // The number of colors grows with the run. An empty timeline has only those of its labels and grid.
-    expect(counts.filter((count, index) => index > 0 && count < counts[index - 1]! / 2)).toEqual([]);
+    expect(counts.filter((count, index) => index > 0 && count < counts[index - 1] / 2)).toEqual([]);
   });
 });

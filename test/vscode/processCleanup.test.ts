@@ -59,7 +59,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
   it('all processes of a run end and its trace is written if the terminal process is killed', async () => {
     const pids = await startProcessTree();
     const [terminal] = findServerProcesses('terminalMain.cjs');
-    process.kill(terminal!, 'SIGKILL');
+    process.kill(terminal, 'SIGKILL');
     await waitFor(() => !pids.some(isRunning), 'the processes to end');
     await waitFor(() => traces().length === 1, 'the trace');
     await (await workbench.timeline()).locator('.banner', { hasText: 'killed by' }).waitFor();
@@ -80,7 +80,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
   it('all processes of a run end and its trace is complete if the extension host is killed', async () => {
     const pids = await startProcessTree();
     const [host] = findServerProcesses('--type=extensionHost');
-    process.kill(host!, 'SIGKILL');
+    process.kill(host, 'SIGKILL');
     await waitFor(() => !pids.some(isRunning), 'the processes to end');
     await waitFor(() => traces().length === 3, 'the trace');
     // Reload the window to restart the extension host. Recently opened tabs are lost, so open the trace from the list of runs.

@@ -120,7 +120,7 @@ describe('runs and traces', () => {
     await workbench.enterPath(join(workspace, 'one.ndjson'));
     await (await workbench.waitForNotification('Exported to one.ndjson')).waitFor();
     const [first] = readFileSync(join(workspace, 'one.ndjson'), 'utf8').split('\n');
-    expect(JSON.parse(first!)).toMatchObject({ type: 'trace', lost: 0 });
+    expect(JSON.parse(first)).toMatchObject({ type: 'trace', lost: 0 });
     await workbench.takeScreenshot('exported');
     await workbench.clearNotifications();
   });
@@ -168,7 +168,7 @@ describe('runs and traces', () => {
     }, 'timelines of both traces');
     await workbench.takeScreenshot('side-by-side');
     const [outputFiles] = await workbench.timelines();
-    await outputFiles!.locator('.timeline').focus();
+    await outputFiles.locator('.timeline').focus();
     await workbench.page.keyboard.press('w');
     await workbench.command('View: Close All Editors');
   });

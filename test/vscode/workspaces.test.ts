@@ -121,7 +121,7 @@ describe('workspaces', () => {
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
     await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
     const [trace] = tracesIn(join(specialFolder, 'traces')).filter((name) => name.includes('two-words'));
-    expect(readRun(readFileSync(join(specialFolder, 'traces', trace!))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
+    expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
     await waitFor(async () => {
       await timeline.locator('.timeline').press('ArrowDown');
       return /two words\.ts:\d/.test(await timeline.locator('.panel').first().innerText());
@@ -186,7 +186,7 @@ describe('workspaces', () => {
     await waitFor(() => tracesIn(join(folderPath, '.trace-concurrency')).length === 2, 'both traces');
     const found = tracesIn(join(folderPath, '.trace-concurrency')).map((name) => {
       const { trace } = loadTrace(join(folderPath, '.trace-concurrency', name));
-      return `${basename(trace.header.command[0]!)}: ${trace.lanes.filter(({ kind }) => kind === 'process').length}`;
+      return `${basename(trace.header.command[0])}: ${trace.lanes.filter(({ kind }) => kind === 'process').length}`;
     });
     expect(found.sort()).toEqual(['family.ts: 3', 'two words.ts: 1']);
   });

@@ -1,7 +1,7 @@
 // Draws message arrows: from send to receive, as a stub if one side is unknown, and as a pill with a count for a dense bundle.
 
-import { formatCount } from '../../src/layout/format.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
+import { formatCount } from '../../src/text/format.ts';
 import type { Theme } from '../theme/theme.ts';
 import { type ArrowEnds, arrowEnds, isOnScreen } from './arrowEnds.ts';
 import { type Pill, pillHeight, placePills } from './pills.ts';

@@ -1,7 +1,7 @@
 // Layout of pills, which show the message count of dense bundles. Bundles whose pills would overlap share one.
 
-import { formatCount } from '../../src/layout/format.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
+import { formatCount } from '../../src/text/format.ts';
 import { arrowEnds, isOnScreen } from './arrowEnds.ts';
 import type { Scale } from './scale.ts';
 

@@ -1,6 +1,6 @@
 // The commands of the timeline view with their default keys, shared by the keyboard, the toolbar and the list of shortcuts.
 
-import { translatable } from '../../src/layout/translate.ts';
+import { translatable } from '../../src/text/translate.ts';
 
 export interface Command {
   readonly id: CommandId;

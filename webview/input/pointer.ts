@@ -104,10 +104,10 @@ function onWheel(event: WheelEvent, x: number, surface: HTMLElement, actions: Po
 
 function spread(points: ReadonlyMap<number, { x: number; y: number }>): number {
   const [one, other] = [...points.values()];
-  return Math.abs(one!.x - other!.x) + Math.abs(one!.y - other!.y);
+  return Math.abs(one.x - other.x) + Math.abs(one.y - other.y);
 }
 
 function middle(points: ReadonlyMap<number, { x: number; y: number }>): number {
   const [one, other] = [...points.values()];
-  return (one!.x + other!.x) / 2;
+  return (one.x + other.x) / 2;
 }

@@ -1,8 +1,8 @@
 // The details of the selection: its facts, the history of the task or the causes of a wait, and the vector clock.
 
-import { formatCount } from '../../src/layout/format.ts';
-import { t } from '../../src/layout/translate.ts';
 import type { Detail } from '../../src/protocol/timelineSource.ts';
+import { formatCount } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { type LinkActions, phraseNodes } from './phrases.ts';

@@ -1,6 +1,6 @@
 // Creates dialogs, including the list of keyboard shortcuts.
 
-import { t, translatable } from '../../src/layout/translate.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { type Command, keyLabel } from '../input/commands.ts';

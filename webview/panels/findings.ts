@@ -1,9 +1,9 @@
 // The findings of the trace, shown while nothing is selected: a list of problems with links to their evidence and source.
 
 import { type Finding, type Severity, withoutRepeatedSuggestions } from '../../src/analysis/finding.ts';
-import { formatCount } from '../../src/layout/format.ts';
-import { t, translatable, translateCount, translateText } from '../../src/layout/translate.ts';
 import { shortLocation } from '../../src/model/sourceLocation.ts';
+import { formatCount } from '../../src/text/format.ts';
+import { t, translatable, translateCount, translateText } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { type IconName, icon } from '../dom/icons.ts';
 import { translateNodes } from '../dom/translateNodes.ts';

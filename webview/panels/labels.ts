@@ -1,8 +1,8 @@
 // The label column: one tree item per visible row, reused while scrolling.
 
 import type { Row } from '../../src/layout/geometry.ts';
-import { t } from '../../src/layout/translate.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { rowHeight } from '../draw/scale.ts';

@@ -1,8 +1,8 @@
 // The legend: a sample of each symbol, drawn with the same functions as the timeline.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { t, translatable } from '../../src/layout/translate.ts';
 import { markKinds, spanKinds } from '../../src/model/vocabulary.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { drawFocus } from '../draw/drawFocus.ts';
 import { context2d, createCanvasRenderer, resizeCanvas } from '../draw/renderer.ts';

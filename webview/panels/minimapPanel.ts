@@ -1,9 +1,9 @@
 // The minimap as a control for the visible time range, which can be moved, resized or drawn with the pointer, and moved by keyboard.
 
-import { formatDuration } from '../../src/layout/format.ts';
-import { t } from '../../src/layout/translate.ts';
 import { runDuration } from '../../src/model/excerpt.ts';
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
+import { formatDuration } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { drawMinimap, type MinimapScale, minimapX } from '../draw/drawMinimap.ts';
 import { context2d, resizeCanvas } from '../draw/renderer.ts';

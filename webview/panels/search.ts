@@ -1,8 +1,8 @@
 // The search box with its list of matches.
 
-import { formatCount, formatInstant } from '../../src/layout/format.ts';
-import { t, translateCount } from '../../src/layout/translate.ts';
 import type { SearchResult, Selection } from '../../src/protocol/timelineSource.ts';
+import { formatCount, formatInstant } from '../../src/text/format.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
 import { element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 

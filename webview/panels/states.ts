@@ -1,9 +1,9 @@
 // Messages in place of the timeline, such as progress, an empty trace or a read error, and the banners above it.
 
-import { formatDuration } from '../../src/layout/format.ts';
-import { t } from '../../src/layout/translate.ts';
 import type { RunExcerpt } from '../../src/model/launch.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
+import { formatDuration } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { translateNodes } from '../dom/translateNodes.ts';

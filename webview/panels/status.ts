@@ -1,8 +1,8 @@
 // The status bar: the number of items in the trace, the length of the selection and the time under the pointer.
 
-import { formatCount, formatDuration, formatInstant } from '../../src/layout/format.ts';
-import { t, translateCount } from '../../src/layout/translate.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
+import { formatCount, formatDuration, formatInstant } from '../../src/text/format.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { spanOf } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';

@@ -1,6 +1,6 @@
 // The tabs of the panel, with keyboard navigation according to the ARIA tabs pattern.
 
-import { t } from '../../src/layout/translate.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 
 export interface Tab {

@@ -1,6 +1,6 @@
 // The toolbar. CSS hides the button labels on narrow pages, and moves the buttons to a menu on very narrow ones.
 
-import { t, translatable } from '../../src/layout/translate.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { type IconName, icon } from '../dom/icons.ts';
 import { type Command, type CommandId, keyLabel } from '../input/commands.ts';

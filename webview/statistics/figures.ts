@@ -1,9 +1,9 @@
 // The figures of the statistics: the data of each chart and table, and the selection for a click.
 
-import { formatBytes, formatCount, formatDuration, formatInstant } from '../../src/layout/format.ts';
-import { fixed, rounded } from '../../src/layout/numberFormat.ts';
-import { t, translateCount } from '../../src/layout/translate.ts';
 import type { Distribution, Selection, Statistics } from '../../src/protocol/timelineSource.ts';
+import { formatBytes, formatCount, formatDuration, formatInstant } from '../../src/text/format.ts';
+import { fixed, rounded } from '../../src/text/numberFormat.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { ChartData } from './charts.ts';
 

@@ -1,7 +1,7 @@
 // The statistics panel: shows each figure as a chart and as an accessible table.
 
-import { t } from '../../src/layout/translate.ts';
 import type { Statistics } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import type { Theme } from '../theme/theme.ts';
 import type { DrawnChart } from './charts.ts';
@@ -56,6 +56,6 @@ function table({ table: { head, rows }, title }: Figure): HTMLElement {
 
 function tableRow({ cells, choose }: FigureRow): HTMLElement {
   const [first, ...rest] = cells;
-  const name = choose === null ? first! : button({ class: 'link' }, choose, first!);
+  const name = choose === null ? first : button({ class: 'link' }, choose, first);
   return element('tr', {}, element('th', { scope: 'row' }, name), ...rest.map((cell) => element('td', {}, cell)));
 }

@@ -20,7 +20,7 @@ export function luminanceOf(color: string): number {
   const parts = /^rgba?\(([\d.]+),? ([\d.]+),? ([\d.]+)/.exec(color);
   if (parts === null) return 0.2;
   const [red, green, blue] = parts.slice(1, 4).map((part) => linear(Number(part) / 255));
-  return 0.2126 * red! + 0.7152 * green! + 0.0722 * blue!;
+  return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
 function linear(channel: number): number {

@@ -69,7 +69,7 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
     const historySelections = navigation.selections();
     // Remembers the top visible lane, to keep it in place when lanes appear above it.
     const topRow = Math.min(rows.length - 1, Math.floor(scrollTop / rowHeight));
-    const top: Selection[] = topRow > 0 ? [{ kind: 'lane', index: rows[topRow]!.lane }] : [];
+    const top: Selection[] = topRow > 0 ? [{ kind: 'lane', index: rows[topRow].lane }] : [];
     const ownSelection: Selection[] = selection === null ? [] : [selection];
     const isPlain = rowOptions.toggled.length + rowOptions.oneTaskPerRow.length === 0;
     // The source answers requests in order, so all can be sent at once without waiting for each response.
@@ -92,7 +92,7 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
     generation = newGeneration;
     const topLane = top.length === 0 ? null : remapped.selections[historySelections.length];
     const movedRows = topLane
-      ? list.rows.findIndex(({ lane }) => lane === topLane.index) - rows.findIndex(({ lane }) => lane === top[0]!.index)
+      ? list.rows.findIndex(({ lane }) => lane === topLane.index) - rows.findIndex(({ lane }) => lane === top[0].index)
       : 0;
     navigation.remap(remapped.selections.slice(0, historySelections.length));
     navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);

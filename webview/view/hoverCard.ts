@@ -1,7 +1,7 @@
 // The hover card: a short version of the details of the item under the pointer.
 
-import { t } from '../../src/layout/translate.ts';
 import type { Detail } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
 import { element, replaceChildren } from '../dom/element.ts';
 
 export interface HoverCard {

@@ -1,9 +1,9 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
-import { formatInstant } from '../../src/layout/format.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
 import { timeAxis } from '../../src/layout/timeAxis.ts';
-import { t } from '../../src/layout/translate.ts';
+import { formatInstant } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { drawAxis } from '../draw/drawAxis.ts';
 import { context2d, createCanvasRenderer, resizeCanvas } from '../draw/renderer.ts';

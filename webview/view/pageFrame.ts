@@ -1,9 +1,9 @@
 // The layout of a view: arranges its parts and adds the splitters between them.
 
-import { formatDuration } from '../../src/layout/format.ts';
-import { t } from '../../src/layout/translate.ts';
 import { runDuration } from '../../src/model/excerpt.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
+import { formatDuration } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { createSplitter } from '../panels/splitter.ts';
 import { emptyState, progressState, waitingState } from '../panels/states.ts';

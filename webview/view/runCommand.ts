@@ -1,9 +1,9 @@
 // Runs a command, no matter if it came from a key or a button.
 
-import { t, translatable } from '../../src/layout/translate.ts';
 import { assertUnreachable } from '../../src/model/assertUnreachable.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 import { visibleRowRange } from '../draw/scale.ts';
 import type { CommandId } from '../input/commands.ts';
 import { nearestInRow } from '../input/pick.ts';

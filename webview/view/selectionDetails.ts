@@ -1,6 +1,6 @@
 // Shows the details of the selection in the side panel, or the findings if nothing is selected, and announces them to screen readers.
 
-import { t } from '../../src/layout/translate.ts';
+import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { showDetail } from '../panels/detail.ts';
 import { type FindingActions, findingsTitle, showFindings } from '../panels/findings.ts';

@@ -42,7 +42,7 @@ export function createShowTargets(
         const key = JSON.stringify(target);
         at = key === last ? (at + step + selections.length) % selections.length : 0;
         last = key;
-        await selecting.select(selections[at]!, { reveal: 'zoom' });
+        await selecting.select(selections[at], { reveal: 'zoom' });
         return { at: at + 1, total };
       }),
   };

@@ -1,7 +1,7 @@
 // The panel below the lanes: details of the selection, and statistics, which are fetched when their tab is opened.
 
-import { t } from '../../src/layout/translate.ts';
 import type { Statistics, TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { createTabs, type Tabs } from '../panels/tabs.ts';
 import type { StatisticsActions } from '../statistics/figures.ts';

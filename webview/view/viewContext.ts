@@ -1,7 +1,7 @@
 // What all parts of a view share: its state, the controls that change it, and messages to the user.
 
-import { t } from '../../src/layout/translate.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
 import { type Announcer, createAnnouncer } from '../panels/announcer.ts';
 import type { LinkActions } from '../panels/phrases.ts';
 import { createFrameScheduler, type FrameScheduler } from '../state/frameScheduler.ts';

@@ -3,9 +3,9 @@
 import { loadTrace } from '../../host/loadTrace.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
-import { formatCount } from '../../layout/format.ts';
 import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/excerpt.ts';
 import { countRecords } from '../../model/recordedRun.ts';
+import { formatCount } from '../../text/format.ts';
 import { exportHelp } from '../help.ts';
 import { timelinePage } from '../htmlExport.ts';
 import type { Installation } from '../installation.ts';

@@ -2,10 +2,10 @@
 
 import { type Summary, summarize } from '../../analysis/summary.ts';
 import { loadTotals } from '../../host/loadTrace.ts';
-import { formatBytes, formatDuration, formatQuantity } from '../../layout/format.ts';
 import { formatVersion } from '../../model/container.ts';
 import type { RunTotals } from '../../model/runTotals.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
+import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { infoHelp } from '../help.ts';
 import { machineText, processTexts } from '../machineText.ts';
 import type { ParsedOptions } from '../options.ts';

@@ -1,12 +1,12 @@
 // The worker that reads a trace and answers the requests of its views, so that they don't block the extension host.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { setLocale } from '../../layout/translate.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { cleanText } from '../../model/cleanText.ts';
 import { packNumbers } from '../../protocol/jsonNumbers.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import { setLocale } from '../../text/translate.ts';
 import { openBytes } from '../../viewmodel/openBytes.ts';
 import { serve } from '../../viewmodel/serve.ts';
 import { type CreateSource, followTrace } from './followTrace.ts';

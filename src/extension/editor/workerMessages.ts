@@ -1,6 +1,6 @@
 // Messages between the extension and the worker that reads a trace.
 
-import type { Translations } from '../../layout/translate.ts';
+import type { Translations } from '../../text/translate.ts';
 
 /** The `workerData` of the worker. */
 export interface ReaderData {

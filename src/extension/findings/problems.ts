@@ -3,8 +3,8 @@
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/finding.ts';
-import { translateText } from '../../layout/translate.ts';
 import type { SourceLocation } from '../../model/sourceLocation.ts';
+import { translateText } from '../../text/translate.ts';
 import { settingsSection } from '../settings.ts';
 import { workspaceFile } from './workspaceFile.ts';
 

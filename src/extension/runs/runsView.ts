@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/writers.ts';
-import { formatBytes, formatDuration } from '../../layout/format.ts';
 import { cleanText } from '../../model/cleanText.ts';
+import { formatBytes, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';

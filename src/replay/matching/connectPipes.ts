@@ -48,7 +48,7 @@ export function connectPipes(threadEndpoints: readonly ThreadEndpoint[]): readon
 }
 
 function readKey(endpoint: ThreadEndpoint): PipeEnd {
-  const [pid = '', own = '-', childEnd = '-'] = endpoint.of.endpoints[endpoint.index]!.key.split(' ');
+  const [pid = '', own = '-', childEnd = '-'] = endpoint.of.endpoints[endpoint.index].key.split(' ');
   return { endpoint, child: pid.slice(0, -1), role: pid.slice(-1), own, childEnd };
 }
 
@@ -58,7 +58,7 @@ function readKey(endpoint: ThreadEndpoint): PipeEnd {
  */
 function connect({ left, right }: Pipe): readonly Connection[] {
   if (left.length === 0 || right.length === 0) return [...left, ...right].map((near) => ({ near, far: null }));
-  const [near, far] = [left[0]!, right[0]!];
+  const [near, far] = [left[0], right[0]];
   const isCertain =
     left.length === 1 && right.length === 1 && near.read === far.written && far.read === near.written && haveConsistentTimes(near, far);
   return isCertain ? [{ near, far }] : [...left, ...right].map((side) => ({ near: side, far: 'ambiguous' }));

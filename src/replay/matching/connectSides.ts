@@ -17,14 +17,14 @@ export function connectSides(threadEndpoints: readonly ThreadEndpoint[]): readon
   const unix: ThreadEndpoint[] = [];
   const pipes: ThreadEndpoint[] = [];
   for (const endpoint of threadEndpoints) {
-    const { transport } = endpoint.of.endpoints[endpoint.index]!;
+    const { transport } = endpoint.of.endpoints[endpoint.index];
     if (transport === 'unix') unix.push(endpoint);
     else if (transport === 'pipe') pipes.push(endpoint);
     else if (transport === 'ipc' || transport === 'ipcInternal') ipc.push(endpoint);
     else addSides(channels, endpoint, [newSide([endpoint])]);
   }
   for (const uncertain of Map.groupBy(ipc, keyOf).values()) {
-    addSides(channels, uncertain[0]!, Array.from(Map.groupBy(uncertain, ({ thread }) => thread).values(), newSide));
+    addSides(channels, uncertain[0], Array.from(Map.groupBy(uncertain, ({ thread }) => thread).values(), newSide));
   }
   const connections: Connection[] = [];
   for (const sides of channels.values()) connect(sides, connections);
@@ -42,12 +42,12 @@ function addSides(channels: Map<string, Sides>, endpoint: ThreadEndpoint, added:
 }
 
 function keyOf({ of, index }: ThreadEndpoint): string {
-  return of.endpoints[index]!.key;
+  return of.endpoints[index].key;
 }
 
 /** For the format of the keys, see docs/format.md. */
 function channelOf({ of, index }: ThreadEndpoint): { readonly channel: string; readonly isLeft: boolean } {
-  const { transport, key } = of.endpoints[index]!;
+  const { transport, key } = of.endpoints[index];
   const middle = key.indexOf('>');
   if (middle >= 0) {
     const space = key.indexOf(' ', middle); // only in HTTP/2 keys, before the number of the stream
@@ -61,8 +61,8 @@ function channelOf({ of, index }: ThreadEndpoint): { readonly channel: string; r
 }
 
 function connect({ left, right }: Sides, connections: Connection[]): void {
-  if (left.length === 1 && right.length === 1 && canBePeers(left[0]!, right[0]!)) {
-    connections.push({ near: left[0]!, far: right[0]! });
+  if (left.length === 1 && right.length === 1 && canBePeers(left[0], right[0])) {
+    connections.push({ near: left[0], far: right[0] });
   } else if (left.length === 0 || right.length === 0) {
     for (const near of left) connections.push({ near, far: null });
     for (const near of right) connections.push({ near, far: null });
@@ -78,8 +78,8 @@ function connectInOrder({ left, right }: Sides, connections: Connection[]): void
   const byTime = (a: StreamSide, b: StreamSide): number => a.openedNs - b.openedNs;
   left.sort(byTime);
   right.sort(byTime);
-  const isCertain = left.length === right.length && left.every((near, index) => canBePeers(near, right[index]!));
-  if (isCertain) for (const [index, near] of left.entries()) connections.push({ near, far: right[index]! });
+  const isCertain = left.length === right.length && left.every((near, index) => canBePeers(near, right[index]));
+  if (isCertain) for (const [index, near] of left.entries()) connections.push({ near, far: right[index] });
   else for (const near of [...left, ...right]) connections.push({ near, far: 'ambiguous' });
 }
 

@@ -47,7 +47,7 @@ function connectPath(threadEndpoints: readonly ThreadEndpoint[]): readonly Conne
 
 /** Splits a key into its parts. The path may contain spaces. */
 function keyOf({ of, index }: ThreadEndpoint): readonly [role: string, detail: string, path: string] {
-  const { key } = of.endpoints[index]!;
+  const { key } = of.endpoints[index];
   const first = key.indexOf(' ');
   const second = key.indexOf(' ', first + 1);
   return [key.slice(0, first), key.slice(first + 1, second), key.slice(second + 1)];
@@ -66,7 +66,7 @@ function parseListener({ thread }: ThreadEndpoint, detail: string): Pick<Accepte
 /** Returns the accepted connections by their position among all clients; null if there may have been clients without records. */
 function orderByAcceptance(accepted: readonly Accepted[], clients: number): ReadonlyMap<number, Accepted> | null {
   const listeners = [...Map.groupBy(accepted, ({ listener }) => listener).values()];
-  listeners.sort((a, b) => a[0]!.side.openedNs - b[0]!.side.openedNs);
+  listeners.sort((a, b) => a[0].side.openedNs - b[0].side.openedNs);
   const byPosition = new Map<number, Accepted>();
   let before = 0;
   for (const group of listeners) {
@@ -79,7 +79,7 @@ function orderByAcceptance(accepted: readonly Accepted[], clients: number): Read
     before += most;
   }
   // A server that was killed may have accepted more connections than it recorded, but only after the recorded ones.
-  const mayHaveMore = listeners.length === 1 && !isComplete(accepted[0]!.side);
+  const mayHaveMore = listeners.length === 1 && !isComplete(accepted[0].side);
   return before === clients || (mayHaveMore && before < clients) ? byPosition : null;
 }
 
@@ -91,8 +91,8 @@ function connectInOrder(clients: Client[], queue: ReadonlyMap<number, Accepted>,
   clients.sort((a, b) => a.startNs - b.startNs);
   for (let first = 0; first < clients.length; ) {
     let end = first + 1;
-    for (let { endNs } = clients[first]!; end < clients.length && clients[end]!.startNs <= endNs; end++)
-      endNs = Math.max(endNs, clients[end]!.endNs);
+    for (let { endNs } = clients[first]; end < clients.length && clients[end].startNs <= endNs; end++)
+      endNs = Math.max(endNs, clients[end].endNs);
     const candidates: Accepted[] = [];
     for (let at = first; at < end; at++) if (queue.has(at)) candidates.push(queue.get(at)!);
     connectByTraffic(clients.slice(first, end), candidates, candidates.length === end - first, connections);

@@ -4,7 +4,7 @@ import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 /** Returns an address, a path, or a text such as `process 12`. For the format of the keys, see docs/format.md. */
 export function describePeer({ of, index }: ThreadEndpoint): string {
-  const { transport, key } = of.endpoints[index]!;
+  const { transport, key } = of.endpoints[index];
   if (transport === 'tcp' || transport === 'tls') return key.slice(key.indexOf('>') + 1);
   if (transport === 'http2') return key.slice(key.indexOf('>') + 1, key.indexOf(' '));
   if (transport === 'unix') return key.slice(key.indexOf(' ', key.indexOf(' ') + 1) + 1);

@@ -63,7 +63,7 @@ class NamedMessages implements MessageNames {
     if (this.#after !== null && start > this.#last) {
       return this.#after === 'bytes' ? unnamed(endpoint) : { transport: this.#after, name: '' };
     }
-    while (this.#next < this.#names.length && this.#names[this.#next]!.offset < start) this.#next++;
+    while (this.#next < this.#names.length && this.#names[this.#next].offset < start) this.#next++;
     const next = this.#names[this.#next];
     return { transport: 'http', name: next !== undefined && next.offset < end ? next.name : '' };
   }
@@ -78,23 +78,23 @@ const responses: readonly HttpMark[] = ['responseSent', 'responseReceived'];
 const byOffset = (a: HttpName, b: HttpName): number => a.offset - b.offset;
 
 function unnamed({ of, index }: ThreadEndpoint): MessageName {
-  const transport: Transport = of.endpoints[index]!.transport;
+  const transport: Transport = of.endpoints[index].transport;
   return { transport, name: '' };
 }
 
 /** Whether the side is a stream of an HTTP/2 connection. Its bytes are only those of message bodies. */
 export function isHttp2({ threadEndpoints: [endpoint] }: StreamSide): boolean {
-  return endpoint!.of.endpoints[endpoint!.index]!.transport === 'http2';
+  return endpoint.of.endpoints[endpoint.index].transport === 'http2';
 }
 
 function hasNames(side: StreamSide | null): boolean {
-  return side?.threadEndpoints.some(({ of, index }) => of.endpoints[index]!.http.length > 0) ?? false;
+  return side?.threadEndpoints.some(({ of, index }) => of.endpoints[index].http.length > 0) ?? false;
 }
 
 function namesOf(side: StreamSide | null, marks: readonly HttpMark[]): HttpName[] {
   const names: HttpName[] = [];
   for (const { of, index } of side?.threadEndpoints ?? [])
-    for (const name of of.endpoints[index]!.http) if (marks.includes(name.mark)) names.push(name);
+    for (const name of of.endpoints[index].http) if (marks.includes(name.mark)) names.push(name);
   return names;
 }
 

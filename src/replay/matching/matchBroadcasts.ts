@@ -22,7 +22,7 @@ const maxUnreceived = 1_000_000;
 export function matchBroadcasts(threadEndpoints: readonly ThreadEndpoint[], messages: MessageSink): void {
   for (const group of Map.groupBy(threadEndpoints, groupName).values()) {
     const posts = postsOf(group);
-    const facts: MessageFacts = { transport: 'broadcastChannel', bytes: null, name: nameOf(group[0]!), peer: '' };
+    const facts: MessageFacts = { transport: 'broadcastChannel', bytes: null, name: nameOf(group[0]), peer: '' };
     const known = knownUntil(group);
     const received = group.reduce((sum, endpoint) => sum + endpoint.in.length, 0);
     if (posts.length * group.length > received + maxUnreceived) {
@@ -41,11 +41,11 @@ export function broadcastName(key: string): string {
 }
 
 function nameOf({ of, index }: ThreadEndpoint): string {
-  return broadcastName(of.endpoints[index]!.key);
+  return broadcastName(of.endpoints[index].key);
 }
 
 function openSince({ of, index }: ThreadEndpoint): number {
-  return Number.parseFloat(of.endpoints[index]!.key);
+  return Number.parseFloat(of.endpoints[index].key);
 }
 
 function groupName(endpoint: ThreadEndpoint): string {
@@ -55,8 +55,8 @@ function groupName(endpoint: ThreadEndpoint): string {
 function postsOf(group: readonly ThreadEndpoint[]): readonly Post[] {
   const posts = group.flatMap((sender) =>
     Array.from(sender.out, (row): Post => {
-      const startNs = sender.of.operations.timeNs[row]!;
-      return { sender, row, startNs, endNs: startNs + sender.of.operations.bytes[row]!, delivered: false };
+      const startNs = sender.of.operations.timeNs[row];
+      return { sender, row, startNs, endNs: startNs + sender.of.operations.bytes[row], delivered: false };
     }),
   );
   return posts.sort((a, b) => a.startNs - b.startNs);
@@ -86,7 +86,7 @@ class ReceiverMatching {
 
   match(): void {
     const { of, index } = this.#receiver;
-    const { openedNs, closedNs } = of.endpoints[index]!;
+    const { openedNs, closedNs } = of.endpoints[index];
     const since = openSince(this.#receiver);
     const until = closedNs ?? (of.complete ? of.endedNs : Number.POSITIVE_INFINITY);
     const delivered = this.#posts.filter(
@@ -97,7 +97,7 @@ class ReceiverMatching {
     for (let first = 0; first < delivered.length; ) {
       const end = endOfOverlap(delivered, first);
       const posts = delivered.slice(first, end);
-      const isOrdered = posts.every(({ sender }) => sender.thread === posts[0]!.sender.thread);
+      const isOrdered = posts.every(({ sender }) => sender.thread === posts[0].sender.thread);
       const isCertain = isStartCertain && isOrdered && posts.at(-1)!.startNs <= this.#knownUntil;
       for (const post of posts) isCertain ? this.#certain(post) : this.#uncertain(post);
       first = end;
@@ -105,7 +105,7 @@ class ReceiverMatching {
     for (; this.#next < this.#receiver.in.length; this.#next++) {
       this.#messages.received(
         this.#receiver,
-        this.#receiver.in[this.#next]!,
+        this.#receiver.in[this.#next],
         Number.isFinite(this.#knownUntil) ? 'lost' : 'ambiguous',
         this.#facts,
       );
@@ -134,8 +134,8 @@ class ReceiverMatching {
 
 /** Returns the end of the range of posts, starting at `first`, in which each post overlaps an earlier one. */
 function endOfOverlap(posts: readonly Post[], first: number): number {
-  let { endNs } = posts[first]!;
+  let { endNs } = posts[first];
   let end = first + 1;
-  for (; end < posts.length && posts[end]!.startNs <= endNs; end++) endNs = Math.max(endNs, posts[end]!.endNs);
+  for (; end < posts.length && posts[end].startNs <= endNs; end++) endNs = Math.max(endNs, posts[end].endNs);
   return end;
 }

@@ -50,7 +50,7 @@ function matchSamePorts(senders: readonly Flow[], receivers: readonly Flow[], me
   const ambiguous = new Set<Flow>();
   for (const to of receivers) {
     const candidates = sendersOf.get(to)?.map(({ from }) => from) ?? [];
-    const only = candidates.length === 1 ? candidates[0]! : undefined;
+    const only = candidates.length === 1 ? candidates[0] : undefined;
     if (only !== undefined && (receiversOf.get(only)!.length === 1 || isForMany(only.peer)))
       pairUp(only, to, statuses.get(only)!, messages);
     else {
@@ -69,10 +69,10 @@ function pairUp(from: Flow, to: Flow, statuses: DeliveryStatus[], messages: Mess
   /** The end of the sends that are marked as ambiguous if they were not received. */
   let marked = 0;
   for (const [index, row] of to.endpoint.in.entries()) {
-    const { first, last } = order[index]!;
+    const { first, last } = order[index];
     if (first === last && first >= 0) {
       statuses[first] = 'received';
-      messages.pair(from.endpoint, from.endpoint.out[first]!, to.endpoint, row, factsOf(from, from.endpoint.out[first]!));
+      messages.pair(from.endpoint, from.endpoint.out[first], to.endpoint, row, factsOf(from, from.endpoint.out[first]));
       continue;
     }
     addUnmatchedReceive(to, row, first < 0 ? 'lost' : 'ambiguous', messages);
@@ -94,17 +94,17 @@ function addUnmatchedSends(from: Flow, to: Flow | undefined, statuses: readonly 
   for (const [index, row] of from.endpoint.out.entries()) {
     if (statuses[index] === 'ambiguous') messages.sent(from.endpoint, row, 'ambiguous', factsOf(from, row));
     if (statuses[index] !== 'undelivered') continue;
-    const reason = to === undefined ? 'peerNotTraced' : undeliveredReason(to.endpoint, from.endpoint.of.operations.timeNs[row]!);
+    const reason = to === undefined ? 'peerNotTraced' : undeliveredReason(to.endpoint, from.endpoint.of.operations.timeNs[row]);
     messages.sent(from.endpoint, row, reason, factsOf(from, row));
   }
 }
 
 function factsOf({ endpoint, facts }: Flow, row: number): MessageFacts {
-  return { ...facts, bytes: endpoint.of.operations.bytes[row]! };
+  return { ...facts, bytes: endpoint.of.operations.bytes[row] };
 }
 
 function readKey(endpoint: ThreadEndpoint): Flow {
-  const { key } = endpoint.of.endpoints[endpoint.index]!;
+  const { key } = endpoint.of.endpoints[endpoint.index];
   const middle = key.indexOf('>');
   const peer = key.slice(middle + 1);
   return { endpoint, own: parseAddress(key.slice(0, middle)), peer: parseAddress(peer), facts: { transport: 'udp', name: '', peer } };

@@ -33,7 +33,7 @@ export function visitMessages(threads: readonly ThreadMessages[], visit: (messag
 const portTransports: ReadonlySet<Transport> = new Set(['messagePort', 'worker', 'workerStdio', 'workerMessage']);
 
 function familyOf({ of, index }: ThreadEndpoint): 'ports' | 'broadcasts' | 'datagrams' | 'streams' {
-  const { transport } = of.endpoints[index]!;
+  const { transport } = of.endpoints[index];
   if (portTransports.has(transport)) return 'ports';
   if (transport === 'udp') return 'datagrams';
   return transport === 'broadcastChannel' ? 'broadcasts' : 'streams';

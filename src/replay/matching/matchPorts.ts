@@ -76,7 +76,7 @@ class PortMatching {
   }
 
   #holdByKey(endpoint: ThreadEndpoint): void {
-    const { transport, key } = endpoint.of.endpoints[endpoint.index]!;
+    const { transport, key } = endpoint.of.endpoints[endpoint.index];
     if (key === '') return;
     const name = `${endpoint.of.process} ${transport} ${key.slice(0, -1)}`;
     let channel = this.#channels.get(name);
@@ -103,11 +103,11 @@ class PortMatching {
       const sender = skipToNext(from.holders, from.sent, 'out');
       const receiver = sender && skipToNext(to.holders, to.received, 'in');
       if (sender === undefined || receiver === undefined) return;
-      const sendRow = sender.out[from.sent.row]!;
-      const receiveRow = receiver.in[to.received.row]!;
+      const sendRow = sender.out[from.sent.row];
+      const receiveRow = receiver.in[to.received.row];
       // If records are missing, the send and the receive can belong to different messages. Their ordinals show which one is ahead.
       const ahead =
-        from.sent.before + sender.of.operations.ordinal[sendRow]! - to.received.before - receiver.of.operations.ordinal[receiveRow]!;
+        from.sent.before + sender.of.operations.ordinal[sendRow] - to.received.before - receiver.of.operations.ordinal[receiveRow];
       if (ahead <= 0) from.sent.row++;
       if (ahead >= 0) to.received.row++;
       if (ahead < 0) this.#sinkOf(channel).sent(sender, sendRow, 'lost', channel.facts);
@@ -136,8 +136,8 @@ class PortMatching {
       sender !== undefined;
       sender = skipToNext(from.holders, from.sent, 'out')
     ) {
-      const sendRow = sender.out[from.sent.row++]!;
-      this.#sinkOf(channel).sent(sender, sendRow, this.#undeliveredReason(to, sender.of.operations.timeNs[sendRow]!), channel.facts);
+      const sendRow = sender.out[from.sent.row++];
+      this.#sinkOf(channel).sent(sender, sendRow, this.#undeliveredReason(to, sender.of.operations.timeNs[sendRow]), channel.facts);
     }
     for (
       let receiver = skipToNext(to.holders, to.received, 'in');
@@ -145,7 +145,7 @@ class PortMatching {
       receiver = skipToNext(to.holders, to.received, 'in')
     ) {
       const reason = from.holders.length === 0 ? 'peerNotTraced' : 'lost';
-      this.#sinkOf(channel).received(receiver, receiver.in[to.received.row++]!, reason, channel.facts);
+      this.#sinkOf(channel).received(receiver, receiver.in[to.received.row++], reason, channel.facts);
     }
   }
 
@@ -156,7 +156,7 @@ class PortMatching {
 
   /** Adds the messages of a port that was received in an unmatched message, so that its channel is unknown. */
   #addUnknownEndpoint(endpoint: ThreadEndpoint): void {
-    const facts = newChannel(endpoint.of.endpoints[endpoint.index]!.transport, false).facts;
+    const facts = newChannel(endpoint.of.endpoints[endpoint.index].transport, false).facts;
     for (const row of endpoint.out) this.#messages.sent(endpoint, row, 'lost', facts);
     for (const row of endpoint.in) this.#messages.received(endpoint, row, 'lost', facts);
   }
@@ -165,9 +165,9 @@ class PortMatching {
 /** Moves the cursor to the next row and returns its holder; undefined if there are no more rows, unless a later transfer adds holders. */
 function skipToNext(holders: readonly ThreadEndpoint[], cursor: Cursor, direction: 'out' | 'in'): ThreadEndpoint | undefined {
   for (; cursor.holder < holders.length; cursor.holder++, cursor.row = 0) {
-    const holder = holders[cursor.holder]!;
+    const holder = holders[cursor.holder];
     if (cursor.row < holder[direction].length) return holder;
-    const { sent, received } = holder.of.endpoints[holder.index]!;
+    const { sent, received } = holder.of.endpoints[holder.index];
     cursor.before += direction === 'out' ? sent : received;
   }
   return undefined;

@@ -36,10 +36,10 @@ function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversa
   const writes = piecesOf(from, 'out');
   const reads = piecesOf(to, 'in');
   const names = conversation.from(from);
-  const peer = describePeer(from.threadEndpoints[0]!);
+  const peer = describePeer(from.threadEndpoints[0]);
   let next = 0;
   for (const { endpoint, row, start, end } of writes) {
-    while (next < reads.length && reads[next]!.end < end) next++;
+    while (next < reads.length && reads[next].end < end) next++;
     const read = reads[next];
     const facts = { ...names.within(endpoint, start, end), bytes: end - start, peer };
     if (read === undefined || read.start >= end)
@@ -50,13 +50,13 @@ function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversa
 }
 
 function unreadReason(to: StreamSide, { of }: ThreadEndpoint, row: number): UnmatchedReason {
-  return undeliveredReason(to.threadEndpoints.at(-1)!, of.operations.timeNs[row]!);
+  return undeliveredReason(to.threadEndpoints.at(-1)!, of.operations.timeNs[row]);
 }
 
 /** Adds reads of bytes for which the other side has no write. */
 function addExcessReads(reads: readonly Piece[], written: number, names: MessageNames, messages: MessageSink): void {
-  for (let index = reads.length - 1; index >= 0 && reads[index]!.end > written; index--) {
-    const { endpoint, row, start, end } = reads[index]!;
+  for (let index = reads.length - 1; index >= 0 && reads[index].end > written; index--) {
+    const { endpoint, row, start, end } = reads[index];
     messages.received(endpoint, row, 'lost', { ...names.rest(endpoint), bytes: end - start, peer: describePeer(endpoint) });
   }
 }
@@ -83,9 +83,9 @@ function piecesOf(side: StreamSide, direction: 'out' | 'in'): readonly Piece[] {
     const { start, bytes, kind } = endpoint.of.operations;
     const rows = endpoint[direction];
     for (let index = 0; index < rows.length; index++) {
-      const row = rows[index]!;
+      const row = rows[index];
       if (kind[row] !== writeCode && kind[row] !== readCode) continue;
-      pieces.push({ endpoint, row, start: start[row]!, end: start[row]! + bytes[row]! });
+      pieces.push({ endpoint, row, start: start[row], end: start[row] + bytes[row] });
     }
   }
   return side.threadEndpoints.length === 1 ? pieces : pieces.sort((a, b) => a.start - b.start);

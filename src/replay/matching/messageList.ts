@@ -58,7 +58,7 @@ export class MessageCreator implements MessageSink {
 /** Returns why a message that was sent at `timeNs` has no receive. */
 export function undeliveredReason(receiver: ThreadEndpoint, timeNs: number): UnmatchedReason {
   const { of, index } = receiver;
-  if (of.endpoints[index]!.closedNs !== null) return 'closed';
+  if (of.endpoints[index].closedNs !== null) return 'closed';
   if (!of.complete) return 'lost';
   return of.endedNs < timeNs ? 'closed' : 'inFlight';
 }

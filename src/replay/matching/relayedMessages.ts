@@ -76,7 +76,7 @@ export class RelayedMessages implements MessageSink {
 }
 
 function peerThreadOf(sender: ThreadEndpoint, sendRow: number): number | null {
-  return decodePeerThread(sender.of.operations.bytes[sendRow]!);
+  return decodePeerThread(sender.of.operations.bytes[sendRow]);
 }
 
 function isMain({ of }: ThreadEndpoint): boolean {

@@ -9,15 +9,14 @@ export function haveConsistentTimes(one: StreamSide, other: StreamSide): boolean
 }
 
 function isReadAfterWritten(writer: StreamSide, reader: StreamSide): boolean {
-  const from = writer.threadEndpoints[0]!;
-  const to = reader.threadEndpoints[0]!;
+  const from = writer.threadEndpoints[0];
+  const to = reader.threadEndpoints[0];
   const slackNs = from.thread === to.thread ? 0 : from.of.clockErrorNs + to.of.clockErrorNs;
   let written = 0;
   let next = 0;
   for (const row of to.in) {
-    const timeNs = to.of.operations.timeNs[row]! + slackNs;
-    for (; next < from.out.length && from.of.operations.timeNs[from.out[next]!]! <= timeNs; next++)
-      written = endOfRow(from, from.out[next]!);
+    const timeNs = to.of.operations.timeNs[row] + slackNs;
+    for (; next < from.out.length && from.of.operations.timeNs[from.out[next]] <= timeNs; next++) written = endOfRow(from, from.out[next]);
     if (endOfRow(to, row) > written && !mayHaveLost(from, timeNs)) return false;
   }
   return true;
@@ -29,5 +28,5 @@ function mayHaveLost({ of }: ThreadEndpoint, timeNs: number): boolean {
 }
 
 function endOfRow({ of: { operations } }: ThreadEndpoint, row: number): number {
-  return operations.start[row]! + operations.bytes[row]!;
+  return operations.start[row] + operations.bytes[row];
 }

@@ -22,7 +22,7 @@ export function newSide(threadEndpoints: readonly ThreadEndpoint[]): StreamSide 
   let written = 0;
   let read = 0;
   for (const { of, index, out, in: incoming } of threadEndpoints) {
-    openedNs = Math.min(openedNs, of.endpoints[index]!.openedNs);
+    openedNs = Math.min(openedNs, of.endpoints[index].openedNs);
     written = Math.max(written, endOf(of, out[out.length - 1]));
     read = Math.max(read, endOf(of, incoming[incoming.length - 1]));
   }
@@ -30,7 +30,7 @@ export function newSide(threadEndpoints: readonly ThreadEndpoint[]): StreamSide 
 }
 
 function endOf({ operations }: ThreadEndpoint['of'], row: number | undefined): number {
-  return row === undefined ? 0 : operations.start[row]! + operations.bytes[row]!;
+  return row === undefined ? 0 : operations.start[row] + operations.bytes[row];
 }
 
 export function isComplete({ threadEndpoints }: StreamSide): boolean {

@@ -31,13 +31,13 @@ export function listThreadEndpoints(threads: readonly ThreadMessages[]): readonl
 function sortByEndpoint({ operations, endpoints }: ThreadMessages): (bucket: number) => Uint32Array {
   const starts = new Uint32Array(endpoints.length * 2 + 1);
   const bucketOf = (row: number): number => {
-    const kind = operations.kind[row]!;
-    return (operations.endpoint[row]! - 1) * 2 + (kind === receiveCode || kind === readCode ? 1 : 0);
+    const kind = operations.kind[row];
+    return (operations.endpoint[row] - 1) * 2 + (kind === receiveCode || kind === readCode ? 1 : 0);
   };
-  for (let row = 0; row < operations.length; row++) starts[bucketOf(row) + 1]!++;
-  for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket]! += starts[bucket - 1]!;
+  for (let row = 0; row < operations.length; row++) starts[bucketOf(row) + 1]++;
+  for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket] += starts[bucket - 1];
   const next = starts.slice();
   const rows = new Uint32Array(operations.length);
-  for (let row = 0; row < operations.length; row++) rows[next[bucketOf(row)]!++] = row;
+  for (let row = 0; row < operations.length; row++) rows[next[bucketOf(row)]++] = row;
   return (bucket) => rows.subarray(starts[bucket], starts[bucket + 1]);
 }

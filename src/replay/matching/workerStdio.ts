@@ -27,6 +27,6 @@ export class WorkerStdio implements MessageSink {
 }
 
 function factsOf(sender: ThreadEndpoint, sendRow: number, facts: MessageFacts): MessageFacts | null {
-  const stdioMessage = decodeStdio(sender.of.operations.bytes[sendRow]!);
+  const stdioMessage = decodeStdio(sender.of.operations.bytes[sendRow]);
   return stdioMessage === null ? null : { ...facts, bytes: stdioMessage.bytes, name: stdioMessage.stream };
 }

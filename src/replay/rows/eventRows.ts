@@ -30,7 +30,7 @@ export class EventRows extends GrowableColumns {
 
   /** Returns the event that caused this one; −1 if unknown. */
   causeOf(event: number): number {
-    return this.cause[event]!;
+    return this.cause[event];
   }
 
   setCause(event: number, cause: number): void {

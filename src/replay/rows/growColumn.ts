@@ -10,7 +10,7 @@ export function growColumn<Type extends Column>(column: Type, into: Type): Type 
 
 /** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length). */
 export function keepRowsOf(column: Column, rows: Uint32Array): void {
-  for (let at = 0; at < rows.length; at++) column[at] = column[rows[at]!]!;
+  for (let at = 0; at < rows.length; at++) column[at] = column[rows[at]];
   column.fill(0, rows.length);
 }
 

@@ -67,8 +67,8 @@ export class PromiseRows extends GrowableColumns {
 
   /** Returns the event that made the reaction of this derived promise ready; −1 if unknown. */
   readyBy(promise: number): number {
-    const enabledBy = this.enabledBy[promise]!;
-    return enabledBy >= 0 ? enabledBy : this.settleEvent[this.parent[promise]!]!;
+    const enabledBy = this.enabledBy[promise];
+    return enabledBy >= 0 ? enabledBy : this.settleEvent[this.parent[promise]];
   }
 
   has(promise: number): boolean {

@@ -44,8 +44,8 @@ export class Aggregates {
     const members: number[] = [];
     if (length - made < this.#firstCertain) this.#promises.needsRemoved = true;
     for (let derived = Math.max(this.#seen, length - made); derived < length; derived++) {
-      if (parent[derived]! <= 0 || site[derived] !== 0) continue;
-      members.push(parent[derived]!);
+      if (parent[derived] <= 0 || site[derived] !== 0) continue;
+      members.push(parent[derived]);
       enabledBy[derived] = ofAggregate;
     }
     this.#seen = length;

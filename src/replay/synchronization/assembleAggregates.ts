@@ -10,7 +10,7 @@ export function assembleAggregates(
   taskIndex: readonly Uint32Array[],
 ): AggregateTable {
   const rows = parts.flatMap(({ replay: { state } }, thread) =>
-    Array.from(state.aggregates.waits, ([row, { mode, members }]) => ({ thread, wait: waitRows[thread]![row]!, mode, members })),
+    Array.from(state.aggregates.waits, ([row, { mode, members }]) => ({ thread, wait: waitRows[thread][row], mode, members })),
   );
   rows.sort((a, b) => a.wait - b.wait);
   const total = rows.reduce((sum, { members }) => sum + members.length, 0);
@@ -24,14 +24,14 @@ export function assembleAggregates(
   };
   let at = 0;
   rows.forEach(({ thread, wait, mode, members }, row) => {
-    const { replay, firstEvent } = parts[thread]!;
+    const { replay, firstEvent } = parts[thread];
     const { promises } = replay.state;
     table.wait[row] = wait;
     table.mode[row] = mode;
     for (const promise of members) {
-      const owner = promises.owner[promise]!;
-      const settled = promises.settleEvent[promise]!;
-      table.memberTask[at] = owner < 0 ? -1 : taskIndex[thread]![owner]!;
+      const owner = promises.owner[promise];
+      const settled = promises.settleEvent[promise];
+      table.memberTask[at] = owner < 0 ? -1 : taskIndex[thread][owner];
       table.memberSettle[at++] = settled < 0 ? -1 : firstEvent + settled;
     }
     table.firstMember[row + 1] = at;

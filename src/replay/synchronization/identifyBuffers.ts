@@ -56,7 +56,7 @@ class Identification {
   follow(messages: readonly MatchedMessage[]): void {
     for (const { sendThread, sendRow, receiveThread } of messages) {
       if (sendThread < 0 || receiveThread < 0) continue;
-      this.#addReceived(receiveThread, sendThread, this.#threads[sendThread]!.sharing.sent.get(sendRow) ?? []);
+      this.#addReceived(receiveThread, sendThread, this.#threads[sendThread].sharing.sent.get(sendRow) ?? []);
     }
     this.#followStarts();
     for (let thread = 0; thread < this.#threads.length; thread++) this.#followReceived(thread);
@@ -64,13 +64,13 @@ class Identification {
     for (const [thread, { sharing }] of this.#threads.entries())
       for (const [buffer, { key }] of sharing.buffers.entries()) if (key !== '') this.#identify({ thread, buffer }, ++last);
     for (let next = this.#identified.pop(); next !== undefined; next = this.#identified.pop())
-      for (const notify of this.#waiting[next.thread]!.get(next.buffer) ?? []) notify(next.identity);
+      for (const notify of this.#waiting[next.thread].get(next.buffer) ?? []) notify(next.identity);
   }
 
   #addReceived(into: number, from: number, buffers: readonly number[]): void {
     for (const id of buffers) {
-      const isKnown = this.identities[from]![id - 1] !== undefined;
-      this.#received[into]!.push(isKnown ? { thread: from, buffer: id - 1 } : undefined);
+      const isKnown = this.identities[from][id - 1] !== undefined;
+      this.#received[into].push(isKnown ? { thread: from, buffer: id - 1 } : undefined);
     }
   }
 
@@ -87,20 +87,20 @@ class Identification {
         const child = threadOf.get(keyOf(process, threadId));
         if (child === undefined) continue;
         this.#addReceived(child, creator, buffers);
-        const { workerDataReceived } = this.#threads[child]!.sharing;
+        const { workerDataReceived } = this.#threads[child].sharing;
         if (workerDataReceived.length !== buffers.length) continue;
         for (const [position, id] of buffers.entries())
           this.#whenIdentified({ thread: creator, buffer: id - 1 }, (identity) =>
-            this.#identify({ thread: child, buffer: workerDataReceived[position]! - 1 }, identity),
+            this.#identify({ thread: child, buffer: workerDataReceived[position] - 1 }, identity),
           );
       }
     }
   }
 
   #followReceived(thread: number): void {
-    const received = this.#received[thread]!;
+    const received = this.#received[thread];
     if (received.includes(undefined)) return;
-    const own = this.#threads[thread]!.sharing.buffers.map(({ bytes, key }, buffer) => ({ thread, buffer, bytes, key }));
+    const own = this.#threads[thread].sharing.buffers.map(({ bytes, key }, buffer) => ({ thread, buffer, bytes, key }));
     const bySize = Map.groupBy(own, ({ bytes }) => bytes);
     const sizes = new Map<number, SameSize>();
     for (const [bytes, buffers] of bySize) {
@@ -110,7 +110,7 @@ class Identification {
     // A clone of the thread's own buffer has no key either, so the buffers that it created are candidates too.
     const created = own.filter(({ key }) => key !== '');
     for (const source of [...(received as readonly BufferOfThread[]), ...created]) {
-      const sameSize = sizes.get(this.#threads[source.thread]!.sharing.buffers[source.buffer]!.bytes);
+      const sameSize = sizes.get(this.#threads[source.thread].sharing.buffers[source.buffer].bytes);
       if (sameSize === undefined) continue;
       sameSize.unknown++;
       this.#whenIdentified(source, (identity) => this.#addCandidate(sameSize, identity));
@@ -125,15 +125,15 @@ class Identification {
   }
 
   #whenIdentified({ thread, buffer }: BufferOfThread, notify: (identity: number) => void): void {
-    const waiting = this.#waiting[thread]!.get(buffer);
-    if (waiting === undefined) this.#waiting[thread]!.set(buffer, [notify]);
+    const waiting = this.#waiting[thread].get(buffer);
+    if (waiting === undefined) this.#waiting[thread].set(buffer, [notify]);
     else waiting.push(notify);
   }
 
   /** Does nothing if the buffer does not exist or is already identified. */
   #identify({ thread, buffer }: BufferOfThread, identity: number): void {
-    if (this.identities[thread]![buffer] !== 0) return;
-    this.identities[thread]![buffer] = identity;
+    if (this.identities[thread][buffer] !== 0) return;
+    this.identities[thread][buffer] = identity;
     this.#identified.push({ thread, buffer, identity });
   }
 }

@@ -18,10 +18,10 @@ export function findFinallySource(promise: number, reaction: number, promises: P
   if (reaction !== promise + 4 || reaction >= promises.length) return 0;
   for (let at = promise; at <= reaction; at++) {
     const isDerived = at === promise + 2;
-    if (parent[at]! > 0 !== isDerived || creator[at] !== creator[promise] || (at > promise && site[at] !== 0)) return 0;
+    if (parent[at] > 0 !== isDerived || creator[at] !== creator[promise] || (at > promise && site[at] !== 0)) return 0;
   }
-  const followed = parent[promise + 2]!;
-  const settled = settleEvent[promise + 1]!;
-  const isBrought = settled >= 0 && settleEvent[followed]! >= 0 && events.causeOf(settled) === settleEvent[followed];
+  const followed = parent[promise + 2];
+  const settled = settleEvent[promise + 1];
+  const isBrought = settled >= 0 && settleEvent[followed] >= 0 && events.causeOf(settled) === settleEvent[followed];
   return isBrought ? followed : 0;
 }

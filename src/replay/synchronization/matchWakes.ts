@@ -68,7 +68,7 @@ class WakeMatching {
   }
 
   #listCandidates(mayMatch: (sleep: number, notify: number) => boolean): void {
-    const order = this.#notifies.map((_, index) => index).sort((a, b) => this.#notifies[a]!.startNs - this.#notifies[b]!.startNs);
+    const order = this.#notifies.map((_, index) => index).sort((a, b) => this.#notifies[a].startNs - this.#notifies[b].startNs);
     const longest = this.#notifies.reduce((most, { startNs, endNs }) => Math.max(most, endNs - startNs), 0);
     /** Position in `order` of the first notify whose list of sleeps is incomplete. */
     let crowdedFrom = Number.POSITIVE_INFINITY;
@@ -77,9 +77,9 @@ class WakeMatching {
       const possible: number[] = [];
       const first = this.#firstFrom(order, startNs - longest);
       for (let at = first; at < order.length && possible.length <= maxCandidates && compared <= maxCompared; at++, compared++) {
-        const notify = order[at]!;
-        if (this.#notifies[notify]!.startNs > endNs) break;
-        if (this.#notifies[notify]!.endNs >= startNs && mayMatch(sleep, notify)) possible.push(notify);
+        const notify = order[at];
+        if (this.#notifies[notify].startNs > endNs) break;
+        if (this.#notifies[notify].endNs >= startNs && mayMatch(sleep, notify)) possible.push(notify);
       }
       if (possible.length > maxCandidates || compared > maxCompared) {
         crowdedFrom = Math.min(crowdedFrom, first);
@@ -87,9 +87,9 @@ class WakeMatching {
         return;
       }
       this.#candidates.push(new Set(possible));
-      for (const notify of possible) this.#sleepers[notify]!.add(sleep);
+      for (const notify of possible) this.#sleepers[notify].add(sleep);
     });
-    for (let at = crowdedFrom; at < order.length; at++) this.#isCrowded[order[at]!] = true;
+    for (let at = crowdedFrom; at < order.length; at++) this.#isCrowded[order[at]] = true;
   }
 
   /** Returns the position in `order` of the first notify that starts at `timeNs` or later. O(log notifies). */
@@ -98,7 +98,7 @@ class WakeMatching {
     let high = order.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.#notifies[order[middle]!]!.startNs < timeNs) low = middle + 1;
+      if (this.#notifies[order[middle]].startNs < timeNs) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -116,43 +116,43 @@ class WakeMatching {
   /** Matches a sleep that has only one possible notify. */
   #trySleep(sleep: number): void {
     const candidates = this.#candidates[sleep];
-    if (candidates?.size !== 1 || this.#notifyOf[sleep]! >= 0 || !this.#sleeps[sleep]!.isWoken) return;
+    if (candidates?.size !== 1 || this.#notifyOf[sleep] >= 0 || !this.#sleeps[sleep].isWoken) return;
     for (const notify of candidates) this.#assign(sleep, notify);
   }
 
   /** Matches a notify that woke as many threads as it has possible sleeps. */
   #tryNotify(notify: number): void {
-    const sleepers = this.#sleepers[notify]!;
-    if (this.#missing[notify]! === 0 || this.#isCrowded[notify] || sleepers.size !== this.#missing[notify]!) return;
+    const sleepers = this.#sleepers[notify];
+    if (this.#missing[notify] === 0 || this.#isCrowded[notify] || sleepers.size !== this.#missing[notify]) return;
     for (const sleep of [...sleepers]) this.#assign(sleep, notify);
   }
 
   #assign(sleep: number, notify: number): void {
-    if (this.#missing[notify]! === 0 || this.#notifyOf[sleep]! >= 0) return;
+    if (this.#missing[notify] === 0 || this.#notifyOf[sleep] >= 0) return;
     this.#notifyOf[sleep] = notify;
-    this.#missing[notify]!--;
-    this.#sleepers[notify]!.delete(sleep);
+    this.#missing[notify]--;
+    this.#sleepers[notify].delete(sleep);
     for (const other of this.#candidates[sleep] ?? []) {
       if (other === notify) continue;
-      this.#sleepers[other]!.delete(sleep);
+      this.#sleepers[other].delete(sleep);
       this.#changedNotifies.push(other);
     }
     this.#candidates[sleep] = new Set([notify]);
-    if (this.#missing[notify]! > 0) {
+    if (this.#missing[notify] > 0) {
       this.#changedNotifies.push(notify);
       return;
     }
-    for (const other of this.#sleepers[notify]!) {
+    for (const other of this.#sleepers[notify]) {
       this.#candidates[other]?.delete(notify);
       this.#changedSleeps.push(other);
     }
-    this.#sleepers[notify]!.clear();
+    this.#sleepers[notify].clear();
   }
 
   result(): WakeMatches {
     return {
       notifyOf: this.#notifyOf,
-      isAmbiguous: this.#candidates.map((candidates, sleep) => this.#notifyOf[sleep]! < 0 && candidates?.size !== 0),
+      isAmbiguous: this.#candidates.map((candidates, sleep) => this.#notifyOf[sleep] < 0 && candidates?.size !== 0),
       missing: this.#missing,
     };
   }

@@ -50,14 +50,14 @@ export function wakeMessages(threads: readonly WakingThread[], messages: readonl
 function groupByLocation(threads: readonly WakingThread[], identities: BufferIdentities): ReadonlyMap<string, WaitLocation> {
   const locations = new Map<string, WaitLocation>();
   const locationOf = (thread: number, { buffer, offset }: Sleep | Notify): WaitLocation => {
-    const { process, sharing } = threads[thread]!;
+    const { process, sharing } = threads[thread];
     const key = `${process} ${sharing.buffers[buffer - 1]?.bytes} ${offset}`;
     const known = locations.get(key) ?? { process, sleeps: [], notifies: [] };
     locations.set(key, known);
     return known;
   };
   threads.forEach(({ sharing }, thread) => {
-    const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ thread, of, identity: identities[thread]![of.buffer - 1] ?? 0 });
+    const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ thread, of, identity: identities[thread][of.buffer - 1] ?? 0 });
     for (const sleep of sharing.sleeps) locationOf(thread, sleep).sleeps.push(at(sleep));
     for (const notify of sharing.notifies) locationOf(thread, notify).notifies.push(at(notify));
   });
@@ -69,14 +69,14 @@ function matchLocation({ sleeps, notifies }: WaitLocation, unknownFromNs: number
     sleeps.map(({ of }) => ({ startNs: of.startNs, endNs: of.endNs, isWoken: of.event >= 0 })),
     notifies.map(({ of }) => of),
     (sleep, notify) => {
-      const [one, other] = [sleeps[sleep]!.identity, notifies[notify]!.identity];
+      const [one, other] = [sleeps[sleep].identity, notifies[notify].identity];
       return one === 0 || other === 0 || one === other;
     },
   );
   const wakes: WakeMessage[] = [];
   sleeps.forEach(({ thread, of: { event, endNs } }, sleep) => {
     // If records are missing at this time, an unrecorded notify may have ended the sleep.
-    const notify = endNs > unknownFromNs ? undefined : notifies[notifyOf[sleep]!];
+    const notify = endNs > unknownFromNs ? undefined : notifies[notifyOf[sleep]];
     if (event < 0) {
       if (notify !== undefined) wakes.push(wake(notify.thread, notify.of.event, -1, -1, 'lost'));
       return;
@@ -86,7 +86,7 @@ function matchLocation({ sleeps, notifies }: WaitLocation, unknownFromNs: number
   });
   const someAreAmbiguous = isAmbiguous.includes(true);
   notifies.forEach(({ thread, of: { event } }, notify) => {
-    if (missing[notify]! > 0) wakes.push(wake(thread, event, -1, -1, someAreAmbiguous ? 'ambiguous' : 'lost'));
+    if (missing[notify] > 0) wakes.push(wake(thread, event, -1, -1, someAreAmbiguous ? 'ambiguous' : 'lost'));
   });
   return wakes;
 }

@@ -16,22 +16,22 @@ export function groupTotals({ texts, sources }: ThreadPart, { replay, tasks, rem
   const first = firstOfGroups(tasks);
   const rows = groups.list.map(({ name, site }, group) => ({
     kind: 0,
-    name: texts[name]!,
+    name: texts[name],
     source: sources[site] ?? 0,
     rejected: 0,
     ...removed.sumsOf(group),
   }));
   for (let task = 0; task < tasks.length; task++) {
-    const group = tasks.group[task]!;
-    const row = rows[group]!;
+    const group = tasks.group[task];
+    const row = rows[group];
     row.tasks++;
-    row.runningNs += tasks.runningNs[task]!;
-    row.waitingNs += tasks.waitingNs[task]!;
-    row.readyNs += tasks.readyNs[task]!;
+    row.runningNs += tasks.runningNs[task];
+    row.waitingNs += tasks.waitingNs[task];
+    row.readyNs += tasks.readyNs[task];
     if (tasks.outcome[task] === outcomeCode.pending) row.pending++;
     if (tasks.outcome[task] === outcomeCode.rejected) row.rejected++;
   }
-  return rows.flatMap((row, group) => (first[group] === undefined ? [] : [{ ...row, kind: tasks.kind[first[group]]! }]));
+  return rows.flatMap((row, group) => (first[group] === undefined ? [] : [{ ...row, kind: tasks.kind[first[group]] }]));
 }
 
 /** Returns the same tasks as `pendingTasks` for a trace, in the order of `Trace.tasks`. O(tasks + pending log pending). */
@@ -42,14 +42,14 @@ export function pendingTotals(part: ThreadPart, thread: ThreadTotals): readonly 
   return findPending(part, thread)
     .sort((a, b) => compareTasks(tasks, a, b))
     .map((task) => {
-      const group = tasks.group[task]!;
-      const { name, site } = groups.list[group]!;
-      const wait = tasks.openWait[task]!;
+      const group = tasks.group[task];
+      const { name, site } = groups.list[group];
+      const wait = tasks.openWait[task];
       return {
         group: firstGroup + group,
-        name: texts[name]!,
+        name: texts[name],
         source: sources[site] ?? 0,
-        wait: wait < 0 ? null : { reason: waits.reason[wait]!, source: sources[waits.source[wait]!] ?? 0 },
+        wait: wait < 0 ? null : { reason: waits.reason[wait], source: sources[waits.source[wait]] ?? 0 },
       };
     });
 }
@@ -59,22 +59,22 @@ function findPending({ sources }: ThreadPart, { tasks, waits, timers }: ThreadTo
   const withTimers = timers.parents();
   for (let task = 0; task < tasks.length; task++) {
     if (tasks.outcome[task] !== outcomeCode.pending) continue;
-    const kind = tasks.kind[task]!;
-    if (kind === taskCode.timer || kind === taskCode.interval) withTimers.add(tasks.parent[task]!);
+    const kind = tasks.kind[task];
+    if (kind === taskCode.timer || kind === taskCode.interval) withTimers.add(tasks.parent[task]);
     if (functionCodes.has(kind)) pending.push(task);
   }
-  const waitOf = (task: number): number => tasks.openWait[task]!;
-  const awaited = new Set(pending.map((task) => (waitOf(task) < 0 ? -1 : waits.awaited[waitOf(task)]!)));
+  const waitOf = (task: number): number => tasks.openWait[task];
+  const awaited = new Set(pending.map((task) => (waitOf(task) < 0 ? -1 : waits.awaited[waitOf(task)])));
   return pending.filter((task) => {
     const wait = waitOf(task);
     const sourceOf = (site: number): number => sources[site] ?? 0;
     return !isBackgroundTask({
-      kind: tasks.kind[task]!,
+      kind: tasks.kind[task],
       isAwaited: awaited.has(task),
       hasTimer: withTimers.has(task),
-      reason: wait < 0 ? -1 : waits.reason[wait]!,
-      source: wait < 0 ? 0 : sourceOf(waits.source[wait]!),
-      earlier: [tasks.lastSource[task]!, tasks.secondLastSource[task]!].map(sourceOf),
+      reason: wait < 0 ? -1 : waits.reason[wait],
+      source: wait < 0 ? 0 : sourceOf(waits.source[wait]),
+      earlier: [tasks.lastSource[task], tasks.secondLastSource[task]].map(sourceOf),
     });
   });
 }

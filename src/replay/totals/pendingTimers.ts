@@ -40,17 +40,17 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
   prepare(first: readonly number[]): void {
     this.#first = first;
     const rows = Uint32Array.from({ length: this.length }, (_, row) => row).filter((row) => !Number.isNaN(this.createdNs[row]));
-    this.#servers = Array.from(rows, (row) => this.#servers[row]!);
+    this.#servers = Array.from(rows, (row) => this.#servers[row]);
     this.keepRows(rows);
   }
 
   store(asyncId: number, { task, createdNs, parent, site, server }: Resource): boolean {
     const { tasks, groups } = this.#thread;
-    const group = tasks.group[task]!;
-    const wait = tasks.openWait[task]!;
+    const group = tasks.group[task];
+    const wait = tasks.openWait[task];
     const isPending = tasks.kind[task] === taskCode.timer && this.#waits.reason[wait] === reasonCode.start;
-    const isLast = this.length === 0 || this.asyncId[this.length - 1]! < asyncId;
-    if (!isPending || !isLast || this.#first[group] === task || groups.list[group]!.site !== site) return false;
+    const isLast = this.length === 0 || this.asyncId[this.length - 1] < asyncId;
+    if (!isPending || !isLast || this.#first[group] === task || groups.list[group].site !== site) return false;
     const row = this.nextRow();
     this.asyncId[row] = asyncId;
     this.createdNs[row] = createdNs;
@@ -66,14 +66,14 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
   }
 
   take(asyncId: number): Resource | undefined {
-    const row = countBefore(this.length, (at) => this.asyncId[at]! < asyncId);
-    const createdNs = this.createdNs[row]!;
+    const row = countBefore(this.length, (at) => this.asyncId[at] < asyncId);
+    const createdNs = this.createdNs[row];
     if (row === this.length || this.asyncId[row] !== asyncId || Number.isNaN(createdNs)) return undefined;
     this.createdNs[row] = Number.NaN;
     const { groups } = this.#thread;
-    const group = this.group[row]!;
-    const parent = this.parent[row]!;
-    const { site } = groups.list[group]!;
+    const group = this.group[row];
+    const parent = this.parent[row];
+    const { site } = groups.list[group];
     const task = this.#thread.createLate(taskCode.timer, group, parent, createdNs);
     this.#thread.openWait(task, createdNs, reasonCode.start, site);
     this.#waits.count--;
@@ -85,7 +85,7 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
       site,
       task,
       reentryCount: 0,
-      server: this.#servers[row]!,
+      server: this.#servers[row],
       isOpen: true,
       hasClients: false,
     };
@@ -99,13 +99,13 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
   /** Adds the waits up to `endNs`, at the end of the run. */
   addOpen(endNs: number): void {
     for (let row = 0; row < this.length; row++) {
-      const createdNs = this.createdNs[row]!;
-      if (!Number.isNaN(createdNs)) this.#removed.addPending(this.group[row]!, endNs - createdNs);
+      const createdNs = this.createdNs[row];
+      if (!Number.isNaN(createdNs)) this.#removed.addPending(this.group[row], endNs - createdNs);
     }
   }
 
   replaceRows({ parent }: RowReplacer): void {
-    for (let row = 0; row < this.length; row++) this.parent[row] = parent(this.parent[row]!);
+    for (let row = 0; row < this.length; row++) this.parent[row] = parent(this.parent[row]);
   }
 
   protected override resizeColumns(capacity: number): void {

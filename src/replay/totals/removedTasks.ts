@@ -25,13 +25,13 @@ export class RemovedTasks {
 
   /** `name`: that of the task's group. */
   add(tasks: TaskSums, task: number, name: string): void {
-    const sums = this.sumsOf(tasks.group[task]!);
+    const sums = this.sumsOf(tasks.group[task]);
     this.count++;
     sums.tasks++;
-    sums.runningNs += tasks.runningNs[task]!;
-    sums.waitingNs += tasks.waitingNs[task]!;
-    sums.readyNs += tasks.readyNs[task]!;
-    if (isRequest(tasks.kind[task]!, name)) this.requests.push(tasks.createdNs[task]!, tasks.endOfRequest(task));
+    sums.runningNs += tasks.runningNs[task];
+    sums.waitingNs += tasks.waitingNs[task];
+    sums.readyNs += tasks.readyNs[task];
+    if (isRequest(tasks.kind[task], name)) this.requests.push(tasks.createdNs[task], tasks.endOfRequest(task));
   }
 
   /** A removed task has a row again. It had no slices and no finished waits. */

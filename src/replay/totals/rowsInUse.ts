@@ -21,12 +21,12 @@ export class RowsInUse {
     this.promises[0] = 1;
     this.promises[promises.removed] = 1;
     for (let row = 0; row < tasks.length; row++) {
-      const isOld = tasks.settleEvent[row]! >= 0 && tasks.settledNs[row]! < settledBeforeNs;
+      const isOld = tasks.settleEvent[row] >= 0 && tasks.settledNs[row] < settledBeforeNs;
       // Awaiting the promise of a rejected task has another result.
       if (row === 0 || !isOld || tasks.outcome[row] === outcomeCode.rejected) this.tasks[row] = 1;
     }
     for (let row = 1; row < promises.length; row++) {
-      if (promises.settleEvent[row]! < 0 || promises.settledNs[row]! >= settledBeforeNs) this.promises[row] = 1;
+      if (promises.settleEvent[row] < 0 || promises.settledNs[row] >= settledBeforeNs) this.promises[row] = 1;
     }
     for (const row of first) if (row !== undefined) this.tasks[row] = 1;
     this.#addReferences();
@@ -60,15 +60,15 @@ export class RowsInUse {
     };
     for (let row = 1; row < promises.length; row++) {
       if (this.promises[row] === 0) continue;
-      add(this.tasks, promises.owner[row]!);
-      if (promises.settleEvent[row]! >= 0) continue;
-      add(this.promises, promises.parent[row]!);
-      add(this.promises, promises.follows[row]!);
+      add(this.tasks, promises.owner[row]);
+      if (promises.settleEvent[row] >= 0) continue;
+      add(this.promises, promises.parent[row]);
+      add(this.promises, promises.follows[row]);
     }
     for (let row = 0; row < tasks.length; row++) {
       if (this.tasks[row] === 0) continue;
-      add(this.promises, tasks.promise[row]!);
-      if (tasks.openWait[row]! >= 0) add(this.promises, tasks.awaited[row]!);
+      add(this.promises, tasks.promise[row]);
+      if (tasks.openWait[row] >= 0) add(this.promises, tasks.awaited[row]);
     }
     return hasAdded;
   }

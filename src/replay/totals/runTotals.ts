@@ -35,7 +35,7 @@ export function totalsOf(
   const byReplay = new Map(replayed.map((totals) => [totals.replay, totals]));
   const threads = parts.map(({ replay }) => byReplay.get(replay)!);
   parts.forEach((part, thread) => {
-    endThread(part, threads[thread]!, header.durationNs);
+    endThread(part, threads[thread], header.durationNs);
   });
   const counted = assembleCounters(metadata, activityOf(threads, header.durationNs));
   return {
@@ -50,8 +50,8 @@ export function totalsOf(
       events: parts.at(-1)?.endEvent ?? 0,
     },
     runningNs: Float64Array.from(threads, ({ slices }) => slices.runningNs),
-    groups: parts.flatMap((part, thread) => groupTotals(part, threads[thread]!)),
-    pending: parts.flatMap((part, thread) => pendingTotals(part, threads[thread]!)),
+    groups: parts.flatMap((part, thread) => groupTotals(part, threads[thread])),
+    pending: parts.flatMap((part, thread) => pendingTotals(part, threads[thread])),
     messages: messageTotals(metadata),
     stalls: stallTotals(parts, threads),
     counters: counted.counters,

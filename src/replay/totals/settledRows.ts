@@ -44,8 +44,8 @@ export class SettledRows {
   #addRemoved(kept: Uint8Array): void {
     const { replay, tasks, removed } = this.#thread;
     const { groups, texts } = replay.state;
-    const names = groups.list.map(({ name }) => texts.texts[name]!);
-    for (let task = 0; task < tasks.length; task++) if (kept[task] === 0) removed.add(tasks, task, names[tasks.group[task]!]!);
+    const names = groups.list.map(({ name }) => texts.texts[name]);
+    for (let task = 0; task < tasks.length; task++) if (kept[task] === 0) removed.add(tasks, task, names[tasks.group[task]]);
   }
 }
 
@@ -62,15 +62,15 @@ function keepRows(thread: Thread, kept: RowsInUse): void {
   promises.removed = promise(promises.removed);
   replay.keepRows(keptTasks, keptPromises, task);
   for (let row = 0; row < tasks.length; row++) {
-    tasks.parent[row] = task(tasks.parent[row]!);
-    tasks.promise[row] = promise(tasks.promise[row]!);
-    tasks.awaited[row] = promise(tasks.awaited[row]!);
+    tasks.parent[row] = task(tasks.parent[row]);
+    tasks.promise[row] = promise(tasks.promise[row]);
+    tasks.awaited[row] = promise(tasks.awaited[row]);
   }
   for (let row = 1; row < promises.length; row++) {
-    promises.parent[row] = promise(promises.parent[row]!);
-    promises.follows[row] = promise(promises.follows[row]!);
-    promises.owner[row] = task(promises.owner[row]!);
-    promises.creator[row] = task(promises.creator[row]!);
+    promises.parent[row] = promise(promises.parent[row]);
+    promises.follows[row] = promise(promises.follows[row]);
+    promises.owner[row] = task(promises.owner[row]);
+    promises.creator[row] = task(promises.creator[row]);
   }
   if (promises.removed > 0) promises.clearRemoved();
 }
@@ -85,6 +85,6 @@ function rowsOf(kept: Uint8Array): Uint32Array {
 /** Returns a function from old to new rows. `length`: number of old rows. It also converts the row that will be added next. */
 function numberRows(kept: Uint32Array, length: number, removed: number): (row: number) => number {
   const numbers = new Int32Array(length).fill(removed);
-  for (let at = 0; at < kept.length; at++) numbers[kept[at]!] = at;
-  return (row) => (row < 0 ? row : row < length ? numbers[row]! : row - length + kept.length);
+  for (let at = 0; at < kept.length; at++) numbers[kept[at]] = at;
+  return (row) => (row < 0 ? row : row < length ? numbers[row] : row - length + kept.length);
 }

@@ -23,7 +23,7 @@ export function stallTotals(parts: readonly ThreadPart[], threads: readonly Thre
   const kept = keptSlices(threads);
   blameStalls(spans, kept, kept.slices);
   return stalls.map((span) => ({
-    thread: spans.thread[span]!,
+    thread: spans.thread[span],
     startNs: spans.startNs.at(span),
     endNs: spans.endNs.at(span),
     name: nameOf(spans, span, kept, parts),
@@ -31,11 +31,11 @@ export function stallTotals(parts: readonly ThreadPart[], threads: readonly Thre
 }
 
 function nameOf(spans: SpanTable, span: number, kept: KeptSlices, parts: readonly ThreadPart[]): number {
-  const task = spans.task[span]!;
+  const task = spans.task[span];
   if (task < 0) return 0;
-  const { replay, texts } = parts[kept.thread[task]!]!;
+  const { replay, texts } = parts[kept.thread[task]];
   const { tasks, groups } = replay.state;
-  return texts[groups.list[tasks.group[kept.taskOf[task]!]!]!.name]!;
+  return texts[groups.list[tasks.group[kept.taskOf[task]]].name];
 }
 
 /** The slices that overlap stalls. Their tasks are numbered in the order of `Trace.tasks`. */
@@ -59,19 +59,19 @@ function keptSlices(threads: readonly ThreadTotals[]): KeptSlices {
   for (const [thread, { slices, replay }] of threads.entries()) {
     const { kept } = slices;
     const order = Uint32Array.from({ length: kept.length }, (_, row) => row).sort(
-      (a, b) => compareTasks(replay.state.tasks, kept.task[a]!, kept.task[b]!) || a - b,
+      (a, b) => compareTasks(replay.state.tasks, kept.task[a], kept.task[b]) || a - b,
     );
     let last = -1;
     for (const row of order) {
       if (kept.task[row] !== last) {
-        last = kept.task[row]!;
+        last = kept.task[row];
         threadOf.push(thread);
         taskOf.push(last);
       }
       task[at] = taskOf.length - 1;
-      depth[at] = kept.depth[row]!;
-      startNs[at] = kept.startNs[row]!;
-      endNs[at] = kept.endNs[row]!;
+      depth[at] = kept.depth[row];
+      startNs[at] = kept.startNs[row];
+      endNs[at] = kept.endNs[row];
       at++;
     }
   }

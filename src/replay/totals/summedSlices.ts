@@ -43,24 +43,24 @@ export class SummedSlices extends SliceRows {
 
   override end(row: number, endNs: number): void {
     this.endNs[row] = endNs;
-    const task = this.task[row]!;
-    const startNs = this.startNs[row]!;
-    this.#tasks.runningNs[task]! += endNs - startNs;
+    const task = this.task[row];
+    const startNs = this.startNs[row];
+    this.#tasks.runningNs[task] += endNs - startNs;
     if (row === 0) this.runningNs += Math.max(0, endNs - Math.max(startNs, this.#fromNs));
-    else this.#tasks.runningNs[this.task[row - 1]!]! -= endNs - startNs;
+    else this.#tasks.runningNs[this.task[row - 1]] -= endNs - startNs;
     if (this.#windows.length > 0 && this.#isInWindow(startNs, endNs)) this.kept.end(this.kept.add(task, startNs, row), endNs);
   }
 
   /** Ends all running slices at `endNs`. */
   endAll(endNs: number): void {
     for (let row = this.length - 1; row >= 0; row--) {
-      if (Number.isNaN(this.endNs[row])) this.end(row, Math.max(endNs, this.startNs[row]!));
+      if (Number.isNaN(this.endNs[row])) this.end(row, Math.max(endNs, this.startNs[row]));
     }
   }
 
   replaceRows({ task }: RowReplacer): void {
-    for (let row = 0; row < this.length; row++) if (Number.isNaN(this.endNs[row])) this.task[row] = task(this.task[row]!);
-    for (let row = 0; row < this.kept.length; row++) this.kept.task[row] = task(this.kept.task[row]!);
+    for (let row = 0; row < this.length; row++) if (Number.isNaN(this.endNs[row])) this.task[row] = task(this.task[row]);
+    for (let row = 0; row < this.kept.length; row++) this.kept.task[row] = task(this.kept.task[row]);
   }
 
   #isInWindow(startNs: number, endNs: number): boolean {
@@ -68,10 +68,10 @@ export class SummedSlices extends SliceRows {
     let high = this.#windows.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.#windows[middle]!.endNs <= startNs) low = middle + 1;
+      if (this.#windows[middle].endNs <= startNs) low = middle + 1;
       else high = middle;
     }
-    return low < this.#windows.length && this.#windows[low]!.startNs < endNs;
+    return low < this.#windows.length && this.#windows[low].startNs < endNs;
   }
 
   /** Does nothing, because the number of rows is only the depth of the stack. */

@@ -38,10 +38,10 @@ export class SummedWaits extends WaitRows {
 
   /** The values of the row stay readable until the next wait starts. */
   override end(row: number, endNs: number): void {
-    const task = this.task[row]!;
+    const task = this.task[row];
     const readyNs = this.#add(row, endNs);
-    this.#tasks.endWait(task, this.source[row]!);
-    if (endNs - readyNs > 0 && callbackKinds.has(this.#tasks.kind[task]!)) this.delays.push(readyNs, endNs);
+    this.#tasks.endWait(task, this.source[row]);
+    if (endNs - readyNs > 0 && callbackKinds.has(this.#tasks.kind[task])) this.delays.push(readyNs, endNs);
     this.forget(row);
   }
 
@@ -55,20 +55,20 @@ export class SummedWaits extends WaitRows {
   addOpen(endNs: number, visit: (task: number, row: number) => void): void {
     for (let row = 0; row < this.length; row++) {
       if (this.task[row] === free) continue;
-      visit(this.task[row]!, row);
+      visit(this.task[row], row);
       this.#add(row, endNs);
     }
   }
 
   replaceRows({ task }: RowReplacer): void {
-    for (let row = 0; row < this.length; row++) if (this.task[row] !== free) this.task[row] = task(this.task[row]!);
+    for (let row = 0; row < this.length; row++) if (this.task[row] !== free) this.task[row] = task(this.task[row]);
   }
 
   /** Adds a wait to the sums. @returns its ready time; NaN if unknown */
   #add(row: number, endNs: number): number {
     const isReadyKnown = this.#hasWakers || this.reason[row] === reasonCode['Atomics.wait'];
-    const readyNs = isReadyKnown ? this.readyNs[row]! : Number.NaN;
-    this.#tasks.addWait(this.task[row]!, endNs - this.startNs[row]!, Number.isNaN(readyNs) ? 0 : endNs - readyNs);
+    const readyNs = isReadyKnown ? this.readyNs[row] : Number.NaN;
+    this.#tasks.addWait(this.task[row], endNs - this.startNs[row], Number.isNaN(readyNs) ? 0 : endNs - readyNs);
     return readyNs;
   }
 

@@ -21,20 +21,20 @@ export class TaskSums extends TaskRows {
   }
 
   addWait(task: number, waitingNs: number, readyNs: number): void {
-    this.waitingNs[task]! += waitingNs;
-    this.readyNs[task]! += readyNs;
+    this.waitingNs[task] += waitingNs;
+    this.readyNs[task] += readyNs;
   }
 
   /** To be called after {@link addWait}, if the wait has ended. */
   endWait(task: number, source: number): void {
-    this.secondLastSource[task] = this.lastSource[task]!;
+    this.secondLastSource[task] = this.lastSource[task];
     this.lastSource[task] = source;
   }
 
   /** Returns when a request to the thread pool ended: at the start of its callback; NaN if it is pending. */
   endOfRequest(task: number): number {
-    const startedNs = this.startedNs[task]!;
-    return Number.isNaN(startedNs) ? this.settledNs[task]! : startedNs;
+    const startedNs = this.startedNs[task];
+    return Number.isNaN(startedNs) ? this.settledNs[task] : startedNs;
   }
 
   protected override resizeColumns(capacity: number): void {

@@ -20,8 +20,8 @@ export class EditedColumns {
     let line = 0;
     for (let index = 0; index < edits.length; index++) {
       const edit = edits[index]!;
-      while (line + 1 < starts.length && starts[line + 1] <= edit.at) line++;
-      const lineEdit = { at: edit.at - starts[line], added: textOf(edit, firstSite).length, removed: edit.remove };
+      while (line + 1 < starts.length && starts[line + 1]! <= edit.at) line++;
+      const lineEdit = { at: edit.at - starts[line]!, added: textOf(edit, firstSite).length, removed: edit.remove };
       const others = lines.get(line + 1);
       if (others === undefined) lines.set(line + 1, [lineEdit]);
       else others.push(lineEdit);

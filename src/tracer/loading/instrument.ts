@@ -84,7 +84,7 @@ const topLevelAwait = `${runtimeGlobal}.r(${runtimeGlobal}.m,`;
 function keepDetectable(source: string, edits: readonly Edit[]): readonly Edit[] {
   if (!edits.some(({ text }) => text.includes(topLevelAwait))) return edits;
   const at = /^#!.*(?:\r\n|[\n\r\u2028\u2029])/.exec(source)?.[0].length ?? 0;
-  const first = edits[0];
+  const first = edits[0]!;
   const joined = first.at === at ? { ...first, text: `export{};${first.text}` } : { at, remove: 0, text: 'export{};' };
   return first.at === at ? [joined, ...edits.slice(1)] : [joined, ...edits];
 }

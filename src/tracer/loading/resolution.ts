@@ -76,7 +76,7 @@ export class ImportResolution {
 function needsHook(source: string, path: string, resolveAsTypeScript: ResolveAsTypeScript): boolean {
   const folder = dirname(path);
   if (/\.[cm]?tsx?$/.test(path) && computedImport.test(source)) return true;
-  for (const [, , specifier] of source.matchAll(specifiers)) {
+  for (const [, , specifier = ''] of source.matchAll(specifiers)) {
     if (canNodeResolve(specifier, folder)) continue;
     if (attempt(() => resolveAsTypeScript(specifier, folder))) return true;
   }

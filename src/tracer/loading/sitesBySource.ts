@@ -31,6 +31,6 @@ export function groupSitesBySource(path: string, { sites, edits }: Instrumentati
   for (const group of bySource.values()) for (const { index } of group) renumbered[index] = next++;
   return {
     sources: [...bySource].map(([source, group]) => ({ path: source, sites: group.map(({ site }) => site) })),
-    edits: edits.map((edit) => (edit.sites === undefined ? edit : { ...edit, sites: edit.sites.map((site) => renumbered[site]) })),
+    edits: edits.map((edit) => (edit.sites === undefined ? edit : { ...edit, sites: edit.sites.map((site) => renumbered[site]!) })),
   };
 }

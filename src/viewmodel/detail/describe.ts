@@ -3,10 +3,10 @@
 import { type ClockIndex, clockOf } from '../../analysis/clocks.ts';
 import type { Finding } from '../../analysis/finding.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t, translateText } from '../../layout/translate.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { threadOfEvent } from '../../model/trace.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
+import { t, translateText } from '../../text/translate.ts';
 import { plainText, threadTitle } from '../labels.ts';
 import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';

@@ -1,11 +1,11 @@
 // Describes a wait for several promises: "for the last of fetchPage #3, fetchPage #4 and a promise, which was fetchPage #4".
 
 import { wakerOf } from '../../analysis/waits.ts';
-import { formatCount } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t, translatable } from '../../layout/translate.ts';
 import { type AggregateMode, aggregateModes } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
+import { formatCount } from '../../text/format.ts';
+import { t, translatable } from '../../text/translate.ts';
 import { taskPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 

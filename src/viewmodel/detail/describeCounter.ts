@@ -1,15 +1,15 @@
 // Describes a counter at a point in time: its values, and their mean and maximum over the whole run.
 
 import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
-import { formatCount, formatDuration, formatInstant, formatPercent } from '../../layout/format.ts';
 import type { Range } from '../../layout/stepPyramid.ts';
 import { taskEnd, taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t, translatable } from '../../layout/translate.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { isPoolWork } from '../../replay/resourceTypes.ts';
+import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
+import { t, translatable } from '../../text/translate.ts';
 import { type Description, noStory } from './description.ts';
 
 const layerLabels: Readonly<Record<CounterKind, string>> = {

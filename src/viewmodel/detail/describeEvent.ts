@@ -1,10 +1,10 @@
 // Describes an event, such as a mark, a send or a spawn.
 
-import { formatCount, formatInstant } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t } from '../../layout/translate.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { formatCount, formatInstant } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { type Description, noStory, sourceOfEvent } from './description.ts';

@@ -1,11 +1,11 @@
 // Describes a lane: a machine, a process, a thread or a function.
 
-import { formatCount, formatDuration, formatInstant, formatPercent } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
-import { t, translatable } from '../../layout/translate.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
+import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
 import { type Description, noStory } from './description.ts';
 import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';

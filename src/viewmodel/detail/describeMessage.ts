@@ -1,11 +1,11 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
-import { formatBytes, formatDuration, formatInstant } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t, translatable } from '../../layout/translate.ts';
 import { threadOfEvent } from '../../model/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
+import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
+import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
 import { translatePhrases } from '../translatePhrases.ts';

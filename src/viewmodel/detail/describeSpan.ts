@@ -1,9 +1,9 @@
 // Describes a span: garbage collection, a stall, a `performance.measure` or a gap in the recording.
 
-import { formatDuration, formatInstant } from '../../layout/format.ts';
 import { endOfSpan } from '../../layout/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t } from '../../layout/translate.ts';
+import { formatDuration, formatInstant } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { taskPhrase, threadPhrase } from '../labels.ts';
 import { type Description, noStory, sourceOrTask } from './description.ts';

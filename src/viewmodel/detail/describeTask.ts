@@ -1,12 +1,12 @@
 // Describes a task, a slice or a wait.
 
-import { formatCount, formatDuration, formatInstant } from '../../layout/format.ts';
 import { taskEnd, taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
-import { t, translatable, translateCount } from '../../layout/translate.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
+import { t, translatable, translateCount } from '../../text/translate.ts';
 import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';

@@ -1,12 +1,12 @@
 // Facts about hardware and operating system: of the machine, of a process and of a thread.
 
 import { type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
-import { formatBytes, formatPercent } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t, translateCount } from '../../layout/translate.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { formatBytes, formatPercent } from '../../text/format.ts';
+import { t, translateCount } from '../../text/translate.ts';
 
 type Facts = Detail['facts'];
 

@@ -1,10 +1,10 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { t } from '../../layout/translate.ts';
 import { type Trace, threadOfEvent } from '../../model/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
+import { t } from '../../text/translate.ts';
 import { threadTitle, transportLabel } from '../labels.ts';
 
 const atomics = codeOf(transports, 'atomics');

@@ -1,14 +1,14 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
 import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
-import { formatCount, formatDuration } from '../../layout/format.ts';
 import { taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
-import { t, translatable } from '../../layout/translate.ts';
 import { threadOfEvent } from '../../model/trace.ts';
 import { type EventKind, eventKinds, outcomes, type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t, translatable } from '../../text/translate.ts';
 import { otherThread, sourcePhrases, taskPhrase, taskTitle } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { messagePhrase } from './messageLabel.ts';

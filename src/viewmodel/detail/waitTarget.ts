@@ -1,13 +1,13 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
 import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
-import { formatDuration } from '../../layout/format.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
-import { t } from '../../layout/translate.ts';
 import { aggregateOfWait, threadOfEvent } from '../../model/trace.ts';
 import { codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
+import { formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { aggregatePhrases } from './describeAggregate.ts';

@@ -1,12 +1,12 @@
 // Searches a trace by name: matches each distinct string once, then scans the tables for matching strings.
 
-import { formatDuration } from '../../layout/format.ts';
 import { taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
-import { t, translatable, translateCount } from '../../layout/translate.ts';
 import { threadOfEvent } from '../../model/trace.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
+import { formatDuration } from '../../text/format.ts';
+import { t, translatable, translateCount } from '../../text/translate.ts';
 import { eventKindLabel, spanKindLabel } from '../kindLabels.ts';
 import { messageTitle, taskTitle, threadTitle, transportLabel } from '../labels.ts';
 import { timeOf } from '../locate.ts';

@@ -1,7 +1,7 @@
 // Parses the query language of the search box: words to match names, and the filters `lane:`, `kind:` and `dur:`.
 
-import { t } from '../../layout/translate.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { t } from '../../text/translate.ts';
 
 const searchKinds = ['task', 'slice', 'wait', 'message', 'mark', 'span', 'lane'] as const;
 export type SearchKind = (typeof searchKinds)[number];

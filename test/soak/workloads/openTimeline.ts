@@ -7,7 +7,7 @@ const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume))
 const rowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 
 const startedMs = performance.now();
-const source = openRun(readRecordedRun(process.argv[2]!), pause)();
+const source = openRun(readRecordedRun(process.argv[2]), pause)();
 const { rows } = await source.rows(rowOptions);
 const firstRowsMs = performance.now() - startedMs;
 await source.whenComplete?.();

@@ -25,7 +25,7 @@ const changes: readonly Change[] = [
 ];
 
 function changeField(records: RawRecord[], at: number, random: Random): void {
-  const [name, ...fields] = records[at]!;
+  const [name, ...fields] = records[at];
   const field = random(Math.max(1, fields.length));
   const changed = fields.map((value, index) => (index === field ? changedValue(value, random) : value));
   records[at] = [name, ...changed];
@@ -34,7 +34,7 @@ function changeField(records: RawRecord[], at: number, random: Random): void {
 function changedValue(value: FieldValue, random: Random): FieldValue {
   if (typeof value === 'number') {
     const sign = value < 0 ? -1 : 1;
-    return random(2) === 0 ? sign * interesting[random(interesting.length)]! : Math.max(0, value + random(5) - 2);
+    return random(2) === 0 ? sign * interesting[random(interesting.length)] : Math.max(0, value + random(5) - 2);
   }
   // Also changes numbers in the JSON of headers.
   if (typeof value === 'string') return value.replaceAll(/\d+/g, (digits) => (random(4) === 0 ? String(random(5)) : digits));
@@ -47,8 +47,8 @@ export function mutatedTrace(seed: number, recorded: Uint8Array, maxRecords: num
   const { manifest, threads } = readRun(recorded);
   const mutated = threads.map(({ frames }) => frames.flatMap(({ payload }) => decodeRecords(payload)));
   for (let count = 1 + random(maxChanges); count > 0; count--) {
-    const records = mutated[random(mutated.length)]!;
-    if (records.length > 1) changes[random(changes.length)]!(records, random(records.length), random, maxRecords - records.length);
+    const records = mutated[random(mutated.length)];
+    if (records.length > 1) changes[random(changes.length)](records, random(records.length), random, maxRecords - records.length);
   }
   return traceBytes(
     mutated.map((records) => records.reduce((bytes, record) => bytes.add(record), new RecordBytes())),

@@ -39,7 +39,7 @@ const rare: ReadonlySet<RecordName> = new Set(['thread', 'end', 'padding', 'chec
 const common = (Object.keys(recordFields) as RecordName[]).filter((name) => !rare.has(name));
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {
-  return items[random(items.length)]!;
+  return items[random(items.length)];
 }
 
 /** Most numbers are small, because these refer to records that exist. */

@@ -101,7 +101,7 @@ export class RecordBytes {
   }
 
   #fields(types: string, values: readonly FieldValue[]): void {
-    for (let at = 0; at < types.length; at++) this.#field(types[at] as FieldType, values[at]!);
+    for (let at = 0; at < types.length; at++) this.#field(types[at] as FieldType, values[at]);
   }
 
   #field(type: FieldType, value: FieldValue): void {

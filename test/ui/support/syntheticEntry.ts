@@ -1,6 +1,6 @@
 // Entry point of the page for tests of the view with a synthetic trace. The URL fragment selects its contents.
 
-import { setLocale, type Translations } from '../../../src/layout/translate.ts';
+import { setLocale, type Translations } from '../../../src/text/translate.ts';
 import { createPageHost } from '../../../webview/pageHost.ts';
 import { defaultRowOptions } from '../../../webview/state/viewState.ts';
 import { startView } from '../../../webview/view/startView.ts';

@@ -102,7 +102,7 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
   };
   const rowOf = (lane: number): number => rows.findIndex((row) => row.lane === lane);
   const sliceAt = (selection: Selection): SyntheticSlice =>
-    slices[selection.kind === 'message' ? slices.indexOf(messages[selection.index]!.from) : selection.index % slices.length]!;
+    slices[selection.kind === 'message' ? slices.indexOf(messages[selection.index].from) : selection.index % slices.length];
   const placeOf = (selection: Selection): TimelinePosition => {
     if (selection.kind === 'lane') return { fromNs: 0, toNs: durationNs, row: rowOf(selection.index), lanes: [] };
     const slice = sliceAt(selection);
@@ -161,14 +161,14 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
     detail: async (selection) =>
       detailOf(
         selection,
-        selection.kind === 'lane' ? lanes[selection.index]!.label : sliceAt(selection).name,
+        selection.kind === 'lane' ? lanes[selection.index].label : sliceAt(selection).name,
         messages.findIndex(({ from }) => selection.kind === 'slice' && from === slices[selection.index]),
       ),
     locate: async (selection) => placeOf(selection),
     neighbor: async (selection, direction) => {
       if (selection.kind !== 'slice') return null;
       const index = selection.index + (direction === 'next' || direction === 'effect' ? 1 : -1);
-      return slices[index]?.row === slices[selection.index]!.row ? { kind: 'slice', index } : null;
+      return slices[index]?.row === slices[selection.index].row ? { kind: 'slice', index } : null;
     },
     search: async (query, limit) => {
       const found = slices.flatMap((slice, index) =>

@@ -42,7 +42,7 @@ describe('vector clocks', () => {
         clocks.forEach((clock, event) => {
           expect([...clockOf(index, event)]).toEqual(clock);
           expect([...walkClock(index, event)]).toEqual(clock);
-          expect([...all[event]!]).toEqual(clock);
+          expect([...all[event]]).toEqual(clock);
         });
       }),
       { numRuns: 500 },
@@ -54,7 +54,7 @@ describe('vector clocks', () => {
       fc.property(executions, fc.nat(), fc.nat(), (execution, first, second) => {
         const { trace, clocks } = execute(execution);
         const [a, b] = [first % clocks.length, second % clocks.length];
-        const below = a !== b && clocks[a]!.every((value, thread) => value <= clocks[b]![thread]!);
+        const below = a !== b && clocks[a].every((value, thread) => value <= clocks[b][thread]);
         expect(happensBefore(indexClocks(trace), a, b)).toBe(below);
       }),
       { numRuns: 500 },
@@ -79,7 +79,7 @@ describe('visitClocks', () => {
         { thread: 1, from: 1 },
       ],
     });
-    const [first, second] = [trace.threads[0]!.firstEvent, trace.threads[1]!.firstEvent];
+    const [first, second] = [trace.threads[0].firstEvent, trace.threads[1].firstEvent];
     trace.events.cause[first] = second + 1;
     trace.events.cause[second] = first + 1;
     const visited: number[] = [];

@@ -65,7 +65,7 @@ describe('criticalPath', () => {
   it('property: its steps never take more time than the run, whatever was recorded', () => {
     fc.assert(
       fc.property(randomRun, ({ threads, sizes }) => {
-        const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread]!, records, sizes), cutBytes: 0 }));
+        const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 }));
         const trace = replay({ ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, segments);
         const path = criticalPath(trace);
         expect(Math.min(...path.map(({ ns }) => ns), 1)).toBeGreaterThan(0);

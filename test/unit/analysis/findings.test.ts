@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/analysis/finding.ts';
 import { collectFindings } from '../../../src/analysis/findings.ts';
-import { translateText } from '../../../src/layout/translate.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { translatableText } from '../../../src/model/translatableText.ts';
 import { codeOf, markKinds, spanKinds, taskKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
@@ -21,10 +21,10 @@ describe('findUnsettled', () => {
   it('names the line where a function waits, and groups its calls that wait at the same line', () => {
     const trace = traceFromText('A: enter(f) await(f) resume(f) exit(f) enter(f) await(f) enter(f) await(f) exit', normalExit);
     const [finding] = collectFindings(trace);
-    expect(findingToText(finding!)).toBe('never-settled f:2 ×2');
-    expect(finding!.severity).toBe('warning');
+    expect(findingToText(finding)).toBe('never-settled f:2 ×2');
+    expect(finding.severity).toBe('warning');
     const { tasks, waits } = trace;
-    const waiting = finding!.evidence.map(({ kind, index }) => [kind, waits.task[index], Number.isNaN(waits.endNs.at(index))]);
+    const waiting = finding.evidence.map(({ kind, index }) => [kind, waits.task[index], Number.isNaN(waits.endNs.at(index))]);
     expect(waiting).toEqual([...Array(tasks.count).keys()].filter((task) => tasks.outcome[task] === 0).map((task) => ['wait', task, true]));
   });
 
@@ -75,7 +75,7 @@ describe('findUnsettled', () => {
     expect(listFindings(trace(0.5e9))).toEqual(['never-settled f:2 ×1']);
     const [finding] = collectFindings(trace(0.5e9));
     expect(finding).toMatchObject({ severity: 'information', suggestion: null });
-    expect(translateText(finding!.message)).toBe('f had been waiting for 1.50 s when the program was stopped.');
+    expect(translateText(finding.message)).toBe('f had been waiting for 1.50 s when the program was stopped.');
     expect(listFindings(trace(1.5e9))).toEqual([]);
   });
 });
@@ -91,7 +91,7 @@ describe('collectFindings, for an unhandled rejection', () => {
       name: 'f',
       location: { line: 2 },
     });
-    expect(finding!.evidence.map(({ kind }) => kind)).toEqual(['task', 'event']);
+    expect(finding.evidence.map(({ kind }) => kind)).toEqual(['task', 'event']);
   });
 
   it('names the function that threw first, and lists the function whose promise was not handled as related', () => {
@@ -165,15 +165,15 @@ describe('collectFindings, for stalls', () => {
       }),
     ]);
     const [finding] = collectFindings(trace);
-    expect(findingToText(finding!)).toBe('event-loop-blocked f:1 ×2');
-    expect(finding!.severity).toBe('warning');
-    expect(translateText(finding!.message)).toBe('f blocked the event loop 2 times, for up to 300 ms (359 ms in total).');
-    expect(finding!.evidence.map(({ index }) => trace.spans.startNs.at(index))).toEqual([100e6, 1e6]);
+    expect(findingToText(finding)).toBe('event-loop-blocked f:1 ×2');
+    expect(finding.severity).toBe('warning');
+    expect(translateText(finding.message)).toBe('f blocked the event loop 2 times, for up to 300 ms (359 ms in total).');
+    expect(finding.evidence.map(({ index }) => trace.spans.startNs.at(index))).toEqual([100e6, 1e6]);
 
     const onBusyMachine = { ...trace, spans: { ...trace.spans, waitedNs: Float64Array.of(0, 200e6) } };
     const [delayed] = collectFindings(onBusyMachine);
-    expect(delayed!.severity).toBe('information');
-    expect(translateText(delayed!.message)).toBe(
+    expect(delayed.severity).toBe('information');
+    expect(translateText(delayed.message)).toBe(
       'f blocked the event loop 2 times, for up to 300 ms (359 ms in total, 200 ms of it because the machine was busy).',
     );
   });

@@ -27,7 +27,7 @@ export const executions: fc.Arbitrary<Execution> = fc.integer({ min: 1, max: 6 }
 export function execute({ threads, steps }: Execution): { readonly trace: Trace; readonly clocks: readonly (readonly number[])[] } {
   const own: { time: number }[][] = Array.from({ length: threads }, () => []);
   steps.forEach(({ thread }, index) => {
-    own[thread]!.push({ time: 1000 + index });
+    own[thread].push({ time: 1000 + index });
   });
   const segments = own.map((events, thread) =>
     segmentOf({ pid: 1 + thread, name: `t${thread}`, startNs: thread }, (records) => {
@@ -41,12 +41,12 @@ export function execute({ threads, steps }: Execution): { readonly trace: Trace;
     return thread.firstEvent;
   });
   for (const { thread, from } of steps) {
-    const event = last[thread]! + 1;
-    const before = clocks[last[thread]!]!;
-    const cause = from === thread ? before : clocks[last[from]!]!;
-    if (from !== thread) trace.events.cause[event] = last[from]!;
-    clocks[event] = before.map((value, other) => Math.max(value, cause[other]!));
-    clocks[event]![thread]!++;
+    const event = last[thread] + 1;
+    const before = clocks[last[thread]];
+    const cause = from === thread ? before : clocks[last[from]];
+    if (from !== thread) trace.events.cause[event] = last[from];
+    clocks[event] = before.map((value, other) => Math.max(value, cause[other]));
+    clocks[event][thread]++;
     last[thread] = event;
   }
   return { trace, clocks };

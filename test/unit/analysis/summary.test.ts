@@ -18,7 +18,7 @@ describe('selfTimeByTask', () => {
 A:         enter(f)  enter(g)  exit(g)    exit(f)             exit
 `);
     const own = selfTimeByTask(trace, selfTimes(trace));
-    const byName = Object.fromEntries(Array.from(own, (ns, task) => [trace.strings[trace.tasks.name[task]!], ns]));
+    const byName = Object.fromEntries(Array.from(own, (ns, task) => [trace.strings[trace.tasks.name[task]], ns]));
     expect(byName).toEqual({ 'top-level code': 20_500, f: 21_000, g: 10_000 });
   });
 });
@@ -101,8 +101,8 @@ describe('threadActivity', () => {
       fc.property(randomRecords, fc.integer({ min: 1, max: 40 }), (random, steps) => {
         const segments = [segmentOf({}, (records) => writeRandomRecords(records, random))];
         const { stepNs, busy } = threadActivity(replay(testManifest, segments), steps);
-        const ran = summarize(totalsOf(testManifest, segments)).threads[0]!.runningNs;
-        const sum = busy[0]!.reduce((all, part) => all + part * stepNs, 0);
+        const ran = summarize(totalsOf(testManifest, segments)).threads[0].runningNs;
+        const sum = busy[0].reduce((all, part) => all + part * stepNs, 0);
         expect(Math.abs(sum - ran)).toBeLessThanOrEqual(1e-3 * (ran + steps));
       }),
     );

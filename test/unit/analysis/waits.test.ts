@@ -8,18 +8,18 @@ import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
-const nameOf = (trace: Trace, task: number): string => (task < 0 ? '' : trace.strings[trace.tasks.name[task]!]!);
+const nameOf = (trace: Trace, task: number): string => (task < 0 ? '' : trace.strings[trace.tasks.name[task]]);
 
 function hopToText(trace: Trace, hop: CauseHop): string {
   const line = hop.source === 0 ? '' : ` line ${trace.sources.line[hop.source]}`;
   return hop.kind === 'event'
-    ? `${eventKinds[trace.events.kind[hop.event]!]} ${nameOf(trace, hop.task)}${line}`
+    ? `${eventKinds[trace.events.kind[hop.event]]} ${nameOf(trace, hop.task)}${line}`
     : `waited ${hop.durationNs} ${nameOf(trace, hop.task)}${line}`;
 }
 
 function waitOf(trace: Trace, name: string): number {
   const task = trace.tasks.name.findIndex((text) => trace.strings[text] === name);
-  return trace.tasks.firstWait[task]!;
+  return trace.tasks.firstWait[task];
 }
 
 describe('findWaitCauses', () => {
@@ -37,7 +37,7 @@ A: enter(f) enter(g) enter(h) await(h) await(g,h) await(f,g)  resume(h) exit(h) 
         "block h line 22",
       ]
     `);
-    expect(nameOf(trace, trace.events.task[wakerOf(trace, wait)]!)).toBe('g');
+    expect(nameOf(trace, trace.events.task[wakerOf(trace, wait)])).toBe('g');
   });
 
   it('follows a wait that ended at the same clock reading as the settle', () => {

@@ -142,7 +142,7 @@ describe('export', () => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'x.ctrace'), validTrace);
     const { stdout } = await runCli(folder, 'export', 'x.ctrace', '--format', 'ndjson', '-o', '-', '--to', '1ms');
-    expect(JSON.parse(stdout.split('\n', 1)[0]!)).toMatchObject({ type: 'trace', excerpt: { fromNs: 0, toNs: 1e6 } });
+    expect(JSON.parse(stdout.split('\n', 1)[0])).toMatchObject({ type: 'trace', excerpt: { fromNs: 0, toNs: 1e6 } });
   });
 
   it('asks for a part of a run that does not fit into memory', async () => {

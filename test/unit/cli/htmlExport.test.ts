@@ -25,7 +25,7 @@ function traceIn(page: string): Buffer {
     /^<title>€<\/title><script type="application\/octet-stream" id="trace">([A-Za-z0-9+/]*=*)<\/script><script>\$& \$1<\/script>$/.exec(
       page,
     )!;
-  return gunzipSync(Buffer.from(encoded!, 'base64'));
+  return gunzipSync(Buffer.from(encoded, 'base64'));
 }
 
 /** Yields the parts in one reused buffer, as `packRun` does. */

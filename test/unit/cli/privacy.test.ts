@@ -73,7 +73,7 @@ describe.runIf(process.platform !== 'win32')('files of a run', () => {
     const modes = JSON.parse((await start(folder, 'sh', ['-c', line]).ended).stdout) as readonly (readonly [string, string])[];
     expect(modes.map(([name]) => name.replace(/[\d-]+\.segment/, '*'))).toEqual(expect.arrayContaining(['', '/run.json', '/*']));
     expect(modes.filter(([name, mode]) => mode !== (name === '' ? '700' : '600'))).toEqual([]);
-    const trace = join(folder, '.trace-concurrency', traces(folder)[0]!);
+    const trace = join(folder, '.trace-concurrency', traces(folder)[0]);
     expect((statSync(trace).mode & 0o777).toString(8)).toBe('600');
   });
 

@@ -39,7 +39,7 @@ describe('run', () => {
     expect([stdout, code]).toEqual(['done\n', 0]);
     expect(traces(folder)).toEqual([expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-app\.ctrace$/)]);
     expect(stderr).toContain('Exit code 0');
-    expect(stderr).toContain(join('.trace-concurrency', traces(folder)[0]!));
+    expect(stderr).toContain(join('.trace-concurrency', traces(folder)[0]));
   });
 
   it('prints the summary as one line of JSON with --json', async () => {
@@ -124,7 +124,7 @@ describe('run, with signals', () => {
   it('writes a trace when the program is killed with SIGKILL', async () => {
     const folder = makeFolder({ 'app.mjs': 'process.kill(process.pid, "SIGKILL")' });
     expect(await runCli(folder, 'run', '--quiet', 'app.mjs')).toMatchObject({ code: null, signal: 'SIGKILL' });
-    expect((await runCli(folder, 'info', join('.trace-concurrency', traces(folder)[0]!))).stdout).toContain('Killed by SIGKILL');
+    expect((await runCli(folder, 'info', join('.trace-concurrency', traces(folder)[0]))).stdout).toContain('Killed by SIGKILL');
   });
 
   it.each(['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2'] as const)('forwards %s to the program once', async (signal) => {
@@ -151,7 +151,7 @@ describe('run, with signals', () => {
     const running = startCli(folder, 'run', '--quiet', 'app.mjs');
     const program = Number((await running.output('ready')).split(' ')[1]);
     running.child.kill('SIGKILL');
-    const run = join('.trace-concurrency', traces(folder)[0]!);
+    const run = join('.trace-concurrency', traces(folder)[0]);
     const during = await runCli(folder, 'info', run, '--json');
     process.kill(program, 'SIGKILL');
     const after = await runCli(folder, 'export', run, '--format', 'ndjson', '-o', 'out.ndjson');
@@ -178,7 +178,7 @@ describe('run, when recording fails', () => {
     // `ulimit -f 8` limits every file to 8 KiB. Further writes fail as on a full disk.
     const limited = `ulimit -f 8; exec "${process.execPath}" "${commandLine}" run --quiet app.mjs`;
     expect(await start(folder, 'bash', ['-c', limited]).ended).toMatchObject({ stdout: 'done\n', code: 6 });
-    const info = await runCli(folder, 'info', '--json', join('.trace-concurrency', traces(folder)[0]!));
+    const info = await runCli(folder, 'info', '--json', join('.trace-concurrency', traces(folder)[0]));
     expect(JSON.parse(info.stdout).gaps).not.toEqual([]);
   });
 

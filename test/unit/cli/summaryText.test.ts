@@ -48,7 +48,7 @@ const summary: Summary = {
 describe('summaryLines', () => {
   it('says which part of a long run it covers', () => {
     const coverageOf = (fromNs: number, toNs: number): string =>
-      summaryLines({ ...summary, excerpt: { fromNs, toNs, runNs: 90e9 } }, style)[1]!;
+      summaryLines({ ...summary, excerpt: { fromNs, toNs, runNs: 90e9 } }, style)[1];
     expect(coverageOf(88e9, 90e9)).toBe('The following covers the last 2.00 s, and more of threads with few records:');
     expect(coverageOf(10e9, 12e9)).toBe('The following covers the time from 10.0 s to 12.0 s, and more of threads with few records:');
   });
@@ -126,21 +126,21 @@ describe('summaryLines', () => {
 
   it('fits 80 columns with very long names, and keeps the end of paths', () => {
     const long = 'aVeryLongName'.repeat(12);
-    const functions = [{ ...summary.functions[0]!, name: long, source: { ...source, file: `/far/${long}/end.ts` } }];
-    const lines = summaryLines({ ...summary, functions, threads: [{ ...summary.threads[0]!, name: long }], gaps: [] }, style);
+    const functions = [{ ...summary.functions[0], name: long, source: { ...source, file: `/far/${long}/end.ts` } }];
+    const lines = summaryLines({ ...summary, functions, threads: [{ ...summary.threads[0], name: long }], gaps: [] }, style);
     for (const line of lines) expect(widthOf(line)).toBeLessThanOrEqual(80);
     expect(lines.join('\n')).toContain('/end.ts:31');
   });
 
   it('removes terminal control characters from names', () => {
-    const functions = [{ ...summary.functions[0]!, name: '\u001b[2J\u202egone\n' }];
+    const functions = [{ ...summary.functions[0], name: '\u001b[2J\u202egone\n' }];
     const text = summaryLines({ ...summary, functions, gaps: ['\u001b]0;title\u0007'] }, style).join('');
     for (const command of ['\u001b', '\u0007', '\u202e', '\n']) expect(text).not.toContain(command);
     expect(text).toContain('\ufffdgone');
   });
 
   it('prints how the program ended', () => {
-    const first = (ended: Summary['ended']): string => summaryLines({ ...summary, ended }, style)[0]!;
+    const first = (ended: Summary['ended']): string => summaryLines({ ...summary, ended }, style)[0];
     expect(first({ code: 0, signal: null })).toBe('Exit code 0 after 1.46 s');
     expect(first({ code: null, signal: 'SIGTERM' })).toBe('Killed by SIGTERM after 1.46 s');
     expect(first(null)).toBe('No exit status after 1.46 s: still running, or the launcher was killed');

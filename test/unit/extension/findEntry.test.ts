@@ -11,7 +11,7 @@ import { isPackageTarget } from '../../../src/extension/lenses/packageTargets.ts
 /** The text of the entry line, or null if the file has none. */
 const entryOf = (text: string): string | null => {
   const line = findEntry(text);
-  return line === null ? null : text.split('\n')[line]!;
+  return line === null ? null : text.split('\n')[line];
 };
 
 describe('findEntry', () => {

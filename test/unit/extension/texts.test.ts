@@ -11,7 +11,7 @@ const readTexts = (file: string): Translations => JSON.parse(readFileSync(join(r
 const languages = ['es', 'pt-br'];
 
 /** Components with translated texts: the extension uses `vscode.l10n.t`, the others use `t` and related functions. */
-const components = ['src/analysis', 'src/extension', 'src/viewmodel', 'src/layout', 'src/protocol', 'webview'];
+const components = ['src/analysis', 'src/extension', 'src/viewmodel', 'src/layout', 'src/text', 'src/protocol', 'webview'];
 const text = String.raw`'((?:[^'\\]|\\.)+)'`;
 const calls = [
   new RegExp(String.raw`l10n\.t\(\s*${text}`, 'g'),
@@ -52,7 +52,7 @@ describe('translations', () => {
       expect(placeholdersIn(translation)).toEqual(placeholdersIn(text));
     const english = readTexts('package.nls.json');
     for (const [name, translation] of Object.entries(readTexts(`package.nls.${language}.json`)))
-      expect(placeholdersIn(translation)).toEqual(placeholdersIn(english[name]!));
+      expect(placeholdersIn(translation)).toEqual(placeholdersIn(english[name]));
   });
 
   it('contain every text that package.json refers to', () => {

@@ -32,9 +32,9 @@ describe('RecordCount', () => {
     expect(count.read()).toBe(3);
     const [segment] = listSegments(folder);
     const next = framed(new Uint8Array(5));
-    appendFileSync(segment!.path, next.subarray(0, 9));
+    appendFileSync(segment.path, next.subarray(0, 9));
     expect(count.read()).toBe(3);
-    appendFileSync(segment!.path, next.subarray(9));
+    appendFileSync(segment.path, next.subarray(9));
     expect(count.read()).toBe(8);
     expect(count.read()).toBe(8);
   });

@@ -61,17 +61,17 @@ describe('readSegment', () => {
   it('does not join the first frames of a thread, so that damage to a small trace leaves some of them', () => {
     const frames = Array.from({ length: 4 }, () => new Uint8Array(60_000).fill(7));
     const run = readRecordedRun(writeRunFolder([{ pid: 1, startNs: 0, frames }]));
-    expect(run.threads[0]!.frames.map(({ records }) => records)).toEqual([60_000, 60_000, 60_000, 60_000]);
+    expect(run.threads[0].frames.map(({ records }) => records)).toEqual([60_000, 60_000, 60_000, 60_000]);
   });
 
   it('joins small frames of later files up to 1 MiB, and keeps a larger one', () => {
     const [large, small] = [3_000_000, 500_000].map((length) => new Uint8Array(length).map((_, index) => index));
-    const folder = writeRunFolder([{ pid: 1, startNs: 0, fileIndex: 1, frames: [small!, small!, small!, large!, new Uint8Array([8])] }]);
-    const { frames } = readRecordedRun(folder).threads[0]!;
+    const folder = writeRunFolder([{ pid: 1, startNs: 0, fileIndex: 1, frames: [small, small, small, large, new Uint8Array([8])] }]);
+    const { frames } = readRecordedRun(folder).threads[0];
     expect(frames.map(({ records, payload }) => [records, payload.length, payload.at(-1)])).toEqual([
-      [1_000_000, 1_000_000, small!.at(-1)],
-      [500_000, 500_000, small!.at(-1)],
-      [3_000_000, 3_000_000, large!.at(-1)],
+      [1_000_000, 1_000_000, small.at(-1)],
+      [500_000, 500_000, small.at(-1)],
+      [3_000_000, 3_000_000, large.at(-1)],
       [1, 1, 8],
     ]);
   });

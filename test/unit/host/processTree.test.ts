@@ -20,7 +20,7 @@ describe('descendantsOf and endProcesses', () => {
     expect(tree.length).toBe(2);
     await endProcesses(() => tree.filter(({ pid }) => isRunning(pid)));
     expect(child.signalCode).toBe('SIGTERM');
-    expect(isRunning(tree[1]!.pid)).toBe(false);
+    expect(isRunning(tree[1].pid)).toBe(false);
   });
 });
 

@@ -98,7 +98,7 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     onTestFinished(() => void stranger.kill('SIGKILL'));
     const { folder, parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
     const [segment] = readdirSync(join(folder, 'run')).filter((name) => name.startsWith(`${pids[0]}-`));
-    cpSync(join(folder, 'run', segment!), join(folder, 'run', `${stranger.pid}-1000-0.segment`));
+    cpSync(join(folder, 'run', segment), join(folder, 'run', `${stranger.pid}-1000-0.segment`));
     process.kill(parentPid, 'SIGKILL');
     await waitFor(() => !isRunning(launcher), 'the command line to end');
     expect([pids.some(isRunning), stranger.exitCode, stranger.signalCode]).toEqual([false, null, null]);
@@ -119,8 +119,8 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     const { parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
     process.kill(launcher, 'SIGSTOP');
     process.kill(parentPid, 'SIGKILL');
-    process.kill(pids[0]!, 'SIGKILL');
-    await waitFor(() => !isRunning(parentPid) && !isRunning(pids[0]!), 'both processes to end');
+    process.kill(pids[0], 'SIGKILL');
+    await waitFor(() => !isRunning(parentPid) && !isRunning(pids[0]), 'both processes to end');
     process.kill(launcher, 'SIGCONT');
     const found = isLinux ? pids : pids.slice(0, 3);
     await waitFor(() => !found.some(isRunning), 'the processes to end');

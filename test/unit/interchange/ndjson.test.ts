@@ -85,7 +85,7 @@ describe('exportNdjson', () => {
       const thread = threadOfEvent(trace, event);
       const entries = [...clockOf(index, event)].flatMap((count, at) => (count > 0 ? [[threadLanes[at], count]] : []));
       if (entries.length > 1) merged++;
-      expect(clocks.get(`${threadLanes[thread]}:${event - trace.threads[thread]!.firstEvent + 1}`)).toEqual(Object.fromEntries(entries));
+      expect(clocks.get(`${threadLanes[thread]}:${event - trace.threads[thread].firstEvent + 1}`)).toEqual(Object.fromEntries(entries));
     }
     expect(merged).toBeGreaterThan(100);
   });
@@ -106,7 +106,7 @@ describe('exportNdjson', () => {
   it('writes the number of lost records, or its upper bound', () => {
     const [exact] = linesOf({ ...trace, header: { ...trace.header, lost: 3, lostAtMost: 3 } });
     const [bound] = linesOf({ ...trace, header: { ...trace.header, lost: 3, lostAtMost: 70 } });
-    expect([exact!.lost, exact!.lostAtMost, bound!.lost, bound!.lostAtMost]).toEqual([3, undefined, undefined, 70]);
+    expect([exact.lost, exact.lostAtMost, bound.lost, bound.lostAtMost]).toEqual([3, undefined, undefined, 70]);
   });
 
   it('writes each span with its thread, and each counter value with its lane', () => {

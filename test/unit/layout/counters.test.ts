@@ -41,7 +41,7 @@ function areaOf({ counters }: Tile, row: number, wanted: number): number {
   let area = 0;
   for (let i = 0; i < counters.from.length; i++) {
     if (counters.row[i] === row && counters.layer[i] === wanted)
-      area += (counters.to[i]! - counters.from[i]!) * (counters.mean[i]! - counters.base[i]!);
+      area += (counters.to[i] - counters.from[i]) * (counters.mean[i] - counters.base[i]);
   }
   return area;
 }
@@ -89,12 +89,12 @@ describe('counter rows', () => {
         const { counters } = layoutTile(index, layout, { fromNs: 0, toNs: span, firstRow: 0, endRow: 99, nsPerPixel: span / pixels });
         const last = new Map<string, number>();
         for (let i = 0; i < counters.from.length; i++) {
-          expect(Math.min(counters.base[i]!, counters.mean[i]!)).toBeGreaterThanOrEqual(0);
+          expect(Math.min(counters.base[i], counters.mean[i])).toBeGreaterThanOrEqual(0);
           expect(counters.high[i]).toBeLessThanOrEqual(1);
-          expect(counters.mean[i]).toBeGreaterThanOrEqual(counters.base[i]!);
+          expect(counters.mean[i]).toBeGreaterThanOrEqual(counters.base[i]);
           const key = `${counters.row[i]} ${counters.layer[i]}`;
           expect(counters.from[i]).toBeGreaterThanOrEqual(last.get(key) ?? 0);
-          last.set(key, counters.to[i]!);
+          last.set(key, counters.to[i]);
         }
       }),
       { numRuns: 40 },
@@ -114,6 +114,6 @@ describe('counter rows', () => {
     const tile = layoutTile(index, layout, { fromNs: 0, toNs: 3 * ms, firstRow: 0, endRow: 99, nsPerPixel: ms / 100 });
     const row = rowOf('main thread · CPU');
     const hit = hitTest(tile, { atNs: 1.5 * ms, row, yPart: 0.5, reachNs: 0 });
-    expect([hit?.kind, hit?.index]).toEqual(['counter', layout.rows[row]!.lane]);
+    expect([hit?.kind, hit?.index]).toEqual(['counter', layout.rows[row].lane]);
   });
 });

@@ -22,7 +22,7 @@ const steps = fc.array(fc.record({ length: fc.integer({ min: 1, max: 20 }), valu
 function walk({ fromNs, value, endNs }: StepPyramid, from: number, to: number): { low: number; high: number; sum: number; length: number } {
   const all = { low: Infinity, high: -Infinity, sum: 0, length: 0 };
   value.forEach((now, step) => {
-    const length = Math.min(to, fromNs[step + 1] ?? endNs) - Math.max(from, fromNs[step]!);
+    const length = Math.min(to, fromNs[step + 1] ?? endNs) - Math.max(from, fromNs[step]);
     if (length <= 0) return;
     all.low = Math.min(all.low, now);
     all.high = Math.max(all.high, now);

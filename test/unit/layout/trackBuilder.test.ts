@@ -15,7 +15,7 @@ it('property: TrackBuilder equals a track built in one step, after any sequence 
     fc.property(steps, (sequence) => {
       const start: number[] = [];
       const end: number[] = [];
-      const column = (values: readonly number[]) => ({ at: (item: number) => values[item]! });
+      const column = (values: readonly number[]) => ({ at: (item: number) => values[item] });
       const intervals: Intervals = { start: column(start), end: column(end), weightFrom: column(start), openEnd: 1e9 };
       const track = new TrackBuilder();
       let kept: number[] = [];
@@ -23,7 +23,7 @@ it('property: TrackBuilder equals a track built in one step, after any sequence 
         const count = Math.max(0, track.count - cut);
         if (count < track.count) kept = kept.slice(0, kept.indexOf(track.itemAt(count)));
         track.truncate(intervals, count);
-        let time = kept.length === 0 ? 0 : start[kept.at(-1)!]!;
+        let time = kept.length === 0 ? 0 : start[kept.at(-1)!];
         for (const [passed, length] of added) {
           time += passed;
           const item = start.push(time) - 1;

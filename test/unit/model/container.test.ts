@@ -92,7 +92,7 @@ describe('encodeContainer and decodeContainer', () => {
     const file = encodeContainer([...chunks, end]);
     for (let bit = 0; bit < file.length * 8; bit++) {
       const damaged = file.slice();
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
+      damaged[bit >> 3] ^= 1 << (bit & 7);
       if (bit >> 3 < containerHeaderBytes) {
         expect(codeOf(damaged)).toMatch(/TRACE_NOT_A_TRACE|TRACE_VERSION_NEWER/);
       } else {

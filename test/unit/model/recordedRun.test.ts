@@ -39,17 +39,17 @@ describe('readRun', () => {
       [[20], 70],
     ]);
     expect(bytesRead).toBeLessThan(2000);
-    expect(run.threads[1]!.frames[0]!.payload).toEqual(frames[2]!.payload);
+    expect(run.threads[1].frames[0].payload).toEqual(frames[2].payload);
   });
 
   it('reports damaged records when they are read, and keeps those of other threads', () => {
     const damaged = file.slice();
-    damaged[file.length - end.payload.length - 2 * chunkHeaderBytes - 10_001]! ^= 1;
+    damaged[file.length - end.payload.length - 2 * chunkHeaderBytes - 10_001] ^= 1;
     const run = readRun(damaged);
     expect(run.damage).toBeNull();
-    expect(() => run.threads[0]!.frames[1]!.payload).toThrow(/^byte \d+: expected a chunk with checksum/);
+    expect(() => run.threads[0].frames[1].payload).toThrow(/^byte \d+: expected a chunk with checksum/);
     expect(run.damage).toMatch(/^byte \d+: expected a chunk with checksum/);
-    expect(run.threads[1]!.frames[0]!.payload).toEqual(frames[2]!.payload);
+    expect(run.threads[1].frames[0].payload).toEqual(frames[2].payload);
   });
 
   it.each([1e300, -1, Number.NaN])('rejects a run that ended at the time %s', (atNs) => {

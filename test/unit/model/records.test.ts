@@ -245,7 +245,7 @@ describe('RecordWriter, for combined records', () => {
         let time = 0;
         let promises = 0;
         for (const { which, task, passed } of steps) {
-          const { write, read } = combined[which]!;
+          const { write, read } = combined[which];
           time += passed;
           if (which === 0) promises++;
           write(writer, time, task, promises);

@@ -18,8 +18,8 @@ function blamedTask(write: (records: RecordWriter) => void, waitedNs = 0): strin
   const trace = replay(testManifest, [segment]);
   const spans = { ...trace.spans, waitedNs: new Float64Array(trace.spans.count).fill(waitedNs) };
   blameStalls(spans, trace.tasks, trace.slices);
-  const task = spans.task[spans.kind.indexOf(stall)]!;
-  return task < 0 ? null : trace.strings[trace.tasks.name[task]!]!;
+  const task = spans.task[spans.kind.indexOf(stall)];
+  return task < 0 ? null : trace.strings[trace.tasks.name[task]];
 }
 
 describe('blameStalls', () => {
@@ -82,6 +82,6 @@ describe('blameStalls', () => {
       records.span(300e6, stall, 90e6, 80e6, '');
     });
     const { spans, strings, tasks } = replay(testManifest, [busy, idle]);
-    expect(Array.from(spans.task, (task) => (task < 0 ? null : strings[tasks.name[task]!]))).toEqual(['inner', null]);
+    expect(Array.from(spans.task, (task) => (task < 0 ? null : strings[tasks.name[task]]))).toEqual(['inner', null]);
   });
 });

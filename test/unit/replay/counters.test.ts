@@ -21,7 +21,7 @@ function traceOf(...segments: readonly SegmentInput[]): Trace {
 /** One line per series, such as `CPU ▸ memory: memory 1ms 5, 2ms 7 until 9ms`. */
 function textOf({ counters, lanes }: Trace): readonly string[] {
   const path = (lane: number): string =>
-    lanes[lane]!.kind === 'system' ? `${path(lanes[lane]!.parent)} ▸ ${lanes[lane]!.name}` : lanes[lane]!.name;
+    lanes[lane].kind === 'system' ? `${path(lanes[lane].parent)} ▸ ${lanes[lane].name}` : lanes[lane].name;
   return counters.series.map(({ lane, kind, firstSample, endSample, endNs }) => {
     const steps = Array.from({ length: endSample - firstSample }, (_, at) => {
       const sample = firstSample + at;
@@ -74,7 +74,7 @@ describe('replay, for counters', () => {
       segmentOf({ osThread: 1, startNs: 2 * ms }, endAt(9)),
       samplerSegment([{ kind: 'running', pid: 1, osThread: 0, values: [7] }]),
     );
-    const [process] = trace.lanes.flatMap((lane, at) => (lane.name === 'CPU' ? [trace.lanes[lane.parent]!.name, at] : []));
+    const [process] = trace.lanes.flatMap((lane, at) => (lane.name === 'CPU' ? [trace.lanes[lane.parent].name, at] : []));
     expect(process).toBe('app.ts (pid 1)');
     expect(trace.lanes.filter(({ name }) => name === 'CPU')).toHaveLength(1);
   });

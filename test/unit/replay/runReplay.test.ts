@@ -19,7 +19,7 @@ function framesOf(lists: readonly Parameters<typeof writeRandomRecords>[1][]): F
       ends.push(records.output.payload.length);
     }
   });
-  return ends.map((end, at) => ({ records: lists[at]!.length + 1, payload: bytes.slice(at === 0 ? 0 : ends[at - 1], end) }));
+  return ends.map((end, at) => ({ records: lists[at].length + 1, payload: bytes.slice(at === 0 ? 0 : ends[at - 1], end) }));
 }
 
 describe('RunReplay', () => {

@@ -28,7 +28,7 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
 /** The first wait of function `f`. */
 function waitOfF(trace: Trace): number {
   const task = trace.tasks.name.findIndex((name) => trace.strings[name] === 'f');
-  return trace.tasks.firstWait[task]!;
+  return trace.tasks.firstWait[task];
 }
 
 const chainOfF = (trace: Trace): readonly string[] =>
@@ -107,8 +107,8 @@ describe('replay, for the waker of a wait', () => {
     });
     const waker = wakerOf(trace, waitOfF(trace));
     expect(eventToText(trace, waker)).toContain('settle timer.1');
-    const reaction = trace.tasks.parent[trace.events.task[waker]!]!;
-    expect(taskToText(trace, trace.tasks.parent[reaction]!)).toBe('f.1');
+    const reaction = trace.tasks.parent[trace.events.task[waker]];
+    expect(taskToText(trace, trace.tasks.parent[reaction])).toBe('f.1');
   });
 
   it('leaves the waker unknown when the runtime does not report it', () => {
@@ -155,8 +155,8 @@ describe('replay, for tasks', () => {
       for (const at of [4000, 5000]) records.asyncAfter(at, 9);
     });
     const task = trace.tasks.count - 1;
-    const slice = trace.tasks.firstSlice[task]!;
+    const slice = trace.tasks.firstSlice[task];
     expect([trace.slices.startNs.at(slice), trace.slices.endNs.at(slice)]).toEqual([2000, 5000]);
-    expect(trace.tasks.firstSlice[task + 1]! - slice).toBe(1);
+    expect(trace.tasks.firstSlice[task + 1] - slice).toBe(1);
   });
 });

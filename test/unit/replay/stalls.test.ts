@@ -25,7 +25,7 @@ function isServerDelayed(clients: number): boolean {
       records.end(90e6, 0, 0);
     }),
   ]);
-  return spans.delayed[0]! >= 0;
+  return spans.delayed[0] >= 0;
 }
 
 describe('a stall', () => {

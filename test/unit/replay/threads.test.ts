@@ -153,20 +153,20 @@ describe('replay, for lost records', () => {
     const lossy = replay(testManifest, [segmentOf({}, (records) => records.end(1, 0, 7))]);
     expect([lossy.header.lost, lossy.header.lostAtMost]).toEqual([7, 7]);
     const died = replay(testManifest, [{ ...segmentOf({}, (records) => records.mark(1, 0, 'm')), cutBytes: 5 }]);
-    expect([died.header.lost, died.header.lostAtMost, died.threads[0]!.complete]).toEqual([0, 1029, false]);
+    expect([died.header.lost, died.header.lostAtMost, died.threads[0].complete]).toEqual([0, 1029, false]);
     const name = 'The main thread of process 1 (app.ts)';
     expect(died.header.gaps).toEqual([`${name} was stopped before it wrote its last records: up to 1029 bytes are missing.`]);
   });
 
   it('is complete only if it has its last record, even if it was recorded without a buffer', () => {
     const isComplete = (write: (records: RecordWriter) => void): boolean =>
-      replay(testManifest, [segmentOf({ bufferBytes: 0 }, write)]).threads[0]!.complete;
+      replay(testManifest, [segmentOf({ bufferBytes: 0 }, write)]).threads[0].complete;
     expect([isComplete((records) => records.end(1, 0, 0)), isComplete((records) => records.mark(1, 0, 'm'))]).toEqual([true, false]);
   });
 
   it('reports no loss while the program runs', () => {
     const live = replay(testManifest, [segmentOf({}, (records) => records.mark(1, 0, 'm'))], { live: true });
-    expect([live.header.lostAtMost, live.header.gaps, live.threads[0]!.endNs]).toEqual([0, [], Number.NaN]);
+    expect([live.header.lostAtMost, live.header.gaps, live.threads[0].endNs]).toEqual([0, [], Number.NaN]);
   });
 
   it('keeps the records before a damaged one', () => {
@@ -186,7 +186,7 @@ describe('ThreadReplay', () => {
       fc.property(randomRecords, fc.nat(), (random, place) => {
         const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
         const ends = recordEnds(bytes);
-        const cut = ends[place % ends.length]!;
+        const cut = ends[place % ends.length];
         const whole = new ThreadReplay();
         whole.push(bytes);
         const incremental = new ThreadReplay();

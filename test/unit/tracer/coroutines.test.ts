@@ -20,7 +20,7 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
     const source = `const T = globalThis.__tc$; ${body}`;
     const run = await runTraced(`require('node:vm').runInThisContext(${JSON.stringify(`(() => { ${source} })()`)})`, options);
     expect(run.stderr).toBe('');
-    return run.segments[0]!.lines;
+    return run.segments[0].lines;
   }
 
   describe('of an async function', () => {
@@ -49,7 +49,7 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
       ]);
       for (const [index, line] of lines.entries()) {
         // No user code runs between an exit and its settle.
-        if (line.name === 'settle') expect(line.timeNs).toBe(lines[index - 1]!.timeNs);
+        if (line.name === 'settle') expect(line.timeNs).toBe(lines[index - 1].timeNs);
       }
     });
 
@@ -116,7 +116,7 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
       const lines = await records('Promise.resolve().then(() => { const s = performance.now(); while (performance.now() < s + 3); });');
       expect(taskRecords(lines)).toEqual(['promise 0', 'settle 1', 'promise 1', 'reactionStart 2', 'settle 2', 'reactionEnd 2']);
       const [start, end] = ['reactionStart', 'reactionEnd'].map((name) => lines.find((line) => line.name === name)!.timeNs!);
-      expect(end! - start!).toBeGreaterThanOrEqual(3e6);
+      expect(end - start).toBeGreaterThanOrEqual(3e6);
     });
   });
 
@@ -144,13 +144,13 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
       const pending = new Promise(() => {}); let resolve; const other = new Promise((r) => { resolve = r; });
       const f = async () => { const c = T.e(1); try { return T.t(c, pending); } finally { T.x(c); } }; f(); busy(5); resolve();`);
       const [exit, settle] = ['exit', 'settle'].map((name) => lines.find((line) => line.name === name)!.timeNs!);
-      expect(settle! - exit!).toBeGreaterThanOrEqual(5e6);
+      expect(settle - exit).toBeGreaterThanOrEqual(5e6);
     });
 
     it('record the time of a reaction separately when the program ran without a record before it', async () => {
       const lines = await records(`${busy} Promise.resolve().then(() => {}); busy(5);`);
       const [settle, start] = ['settle', 'reactionStart'].map((name) => lines.find((line) => line.name === name)!.timeNs!);
-      expect(start! - settle!).toBeGreaterThanOrEqual(5e6);
+      expect(start - settle).toBeGreaterThanOrEqual(5e6);
     });
 
     it('record times of the system clock that never decrease', async () => {
@@ -169,9 +169,9 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
       const at = (name: string): number[] => lines.filter((line) => line.name === name).map((line) => line.timeNs!);
       const [enter, suspend, resume, exit] = [at('enter'), at('suspend'), at('resume'), at('exit')];
       for (const i of [0, 1, 2, 3, 4]) {
-        expect(suspend[i]! - enter[i]!).toBeGreaterThanOrEqual(4e6);
-        expect(exit[i]! - resume[i]!).toBeGreaterThanOrEqual(6e6);
-        expect(resume[i]!).toBeGreaterThanOrEqual(suspend[i]!);
+        expect(suspend[i] - enter[i]).toBeGreaterThanOrEqual(4e6);
+        expect(exit[i] - resume[i]).toBeGreaterThanOrEqual(6e6);
+        expect(resume[i]).toBeGreaterThanOrEqual(suspend[i]);
       }
     });
   });

@@ -27,7 +27,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
     { message: 'x', recordsOutput: false },
   ])('takes no location from a message that became $message, with output: $recordsOutput', async ({ message, recordsOutput }) => {
     const program = `const error = new Error('x\\n    at hunter2 (/hunter2:1:1)'); error.stack; error.message = '${message}'; throw error;`;
-    const { lines } = (await runTraced(program, { contract: { recordsOutput } })).segments[0]!;
+    const { lines } = (await runTraced(program, { contract: { recordsOutput } })).segments[0];
     const files = JSON.stringify(lines.filter(({ name }) => name === 'sourceFile'));
     expect(files).not.toContain('hunter2');
     expect(files).toContain('program.cjs');

@@ -73,7 +73,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
         "performance.mark('old'); setTimeout(() => require('child_process').spawnSync('kill', ['-9', String(process.pid)]), 70)",
       );
       expect(run.signal).toBe('SIGKILL');
-      expect(run.segments[0]!.lines.some((line) => line.name === 'mark' && line.fields[1] === 'old')).toBe(true);
+      expect(run.segments[0].lines.some((line) => line.name === 'mark' && line.fields[1] === 'old')).toBe(true);
     });
 
     it('does not disturb the program when the run folder is missing', async () => {

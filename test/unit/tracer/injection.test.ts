@@ -102,7 +102,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
         { copiesTracer: true },
       );
       expect([run.stderr, run.stdout]).toEqual(['', 'worker []\nchild\nsync child\n']);
-      const notes = run.segments[0]!.lines.map(({ fields }) => fields[1]).filter((text) => String(text).includes('not traced'));
+      const notes = run.segments[0].lines.map(({ fields }) => fields[1]).filter((text) => String(text).includes('not traced'));
       expect(notes).toEqual(["Worker late was not traced because the tracer's files can't be read any more."]);
     });
 
@@ -112,7 +112,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       new Worker('process.exit(3)', { eval: true, name: 'three' }).on('exit', () => {
         cp.spawn('sh', ['-c', 'exit 4']).on('exit', () => { cp.spawnSync('sh', ['-c', 'kill -9 $$']); });
       });`);
-      const lines = run.segments[0]!.lines.filter((line) => /^(spawn|thread|process)(Thread|Process|Exited)/.test(line.name));
+      const lines = run.segments[0].lines.filter((line) => /^(spawn|thread|process)(Thread|Process|Exited)/.test(line.name));
       expect(lines.map((line) => [line.name, ...line.fields.slice(1)])).toEqual([
         ['spawnThread', 'three'],
         ['threadExited', 3],

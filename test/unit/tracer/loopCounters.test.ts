@@ -40,7 +40,7 @@ async function record(platform: NodeJS.Platform, waits: readonly number[]): Prom
 }
 
 const seriesOf = (lines: readonly string[]): readonly string[] =>
-  lines.flatMap((line) => (line.startsWith('series ') ? [counterKinds[Number(line.split(' ')[1])]!] : []));
+  lines.flatMap((line) => (line.startsWith('series ') ? [counterKinds[Number(line.split(' ')[1])]] : []));
 const samplesOf = (lines: readonly string[]): readonly string[] => lines.filter((line) => line.startsWith('sample '));
 
 describe('LoopCounters', () => {
@@ -55,7 +55,7 @@ describe('LoopCounters', () => {
   it('also samples the CPU time and memory of its process on other platforms', async () => {
     const lines = await record('darwin', [110]);
     expect(seriesOf(lines)).toEqual(['eventLoop', 'heap', 'running', 'memory']);
-    expect(Number(samplesOf(lines)[3]!.split(' ')[2])).toBeGreaterThan(10e6);
+    expect(Number(samplesOf(lines)[3].split(' ')[2])).toBeGreaterThan(10e6);
   });
 
   it('samples at most ten times per second', async () => {

@@ -25,7 +25,7 @@ function spans(run: TracedRun): readonly Span[] {
     .flatMap((segment) => segment.lines)
     .filter((line) => line.name === 'span')
     .map(({ timeNs, fields }) => ({
-      kind: spanKinds[Number(fields[0])]!,
+      kind: spanKinds[Number(fields[0])],
       startMs: (timeNs! - Number(fields[1])) / 1e6,
       agoMs: Number(fields[1]) / 1e6,
       ms: Number(fields[2]) / 1e6,
@@ -117,9 +117,9 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       const measures = spans(run).filter((span) => span.kind !== 'gc');
       expect(measures).toHaveLength(1);
       const [measure] = measures;
-      expect([measure!.kind, measure!.text]).toEqual(['performance.measure', 'from a to b']);
-      expect(measure!.ms).toBeGreaterThanOrEqual(5);
-      expect(measure!.agoMs).toBeGreaterThanOrEqual(measure!.ms);
+      expect([measure.kind, measure.text]).toEqual(['performance.measure', 'from a to b']);
+      expect(measure.ms).toBeGreaterThanOrEqual(5);
+      expect(measure.agoMs).toBeGreaterThanOrEqual(measure.ms);
     });
 
     it('records uncaught exceptions, including those that the program handles, and unhandled rejections', async () => {

@@ -116,8 +116,8 @@ describe('Recorder', () => {
     recorder.end(0);
     const lines = readLines(readFileSync(path));
     expect(lines.map((line) => line.name)).toEqual(['enter', 'sourceFile', 'sourceFile', 'mark', 'end']);
-    expect(lines[1]!.fields[1]).toEqual(sites);
-    expect(String(lines[3]!.fields[1])).toHaveLength(16_384);
+    expect(lines[1].fields[1]).toEqual(sites);
+    expect(String(lines[3].fields[1])).toHaveLength(16_384);
   });
 
   it('keeps records that it could not write, and writes them later', () => {
@@ -145,9 +145,9 @@ describe('Recorder', () => {
     recorder.end(5);
     const lines = readLines(readFileSync(path));
     expect(lines.map(({ name }) => name)).toEqual(['checkpoint', 'end']);
-    expect(lines[0]!.fields[0]).toMatchObject({ records, lost: records, tasks: records + 1 });
-    expect(toText(lines[1]!)).toBe(`end 5 ${records}`);
-    expect(Math.abs(lines[1]!.timeNs! - recorder.clock.time)).toBeLessThan(2);
+    expect(lines[0].fields[0]).toMatchObject({ records, lost: records, tasks: records + 1 });
+    expect(toText(lines[1])).toBe(`end 5 ${records}`);
+    expect(Math.abs(lines[1].timeNs! - recorder.clock.time)).toBeLessThan(2);
   });
 
   it('writes each string once', () => {

@@ -106,7 +106,7 @@ describe('SegmentWriter', () => {
     expect(callsIn(trace)).toBe(170);
     expect([trace.header.dropped, trace.header.lost, gapsIn(trace)]).toEqual([5000 * recordsPerCall, 0, 1]);
     expect(trace.header.gaps).toEqual([expect.stringContaining(`${5000 * recordsPerCall} records between 1.601 s and 32.601 s`)]);
-    expect(trace.threads[0]!.complete).toBe(false);
+    expect(trace.threads[0].complete).toBe(false);
   });
 
   it('can be paused from the start to the end of a thread', () => {
@@ -116,7 +116,7 @@ describe('SegmentWriter', () => {
     const trace = thread.end();
     // The record of the source file is dropped as well.
     expect([callsIn(trace), trace.header.dropped]).toEqual([0, 300 * recordsPerCall + 1]);
-    expect(trace.threads[0]!.exitCode).toBe(0);
+    expect(trace.threads[0].exitCode).toBe(0);
   });
 
   it('continues tasks and promises that began before or during a gap', () => {
@@ -144,7 +144,7 @@ describe('SegmentWriter', () => {
     const { waits } = trace;
     expect(callsIn(trace)).toBe(2);
     const wait = Array.from({ length: waits.count }, (_, at) => at).find((at) => waits.startNs.at(at) === 2e6)!;
-    expect([waits.readyNs.at(wait), waits.wokenBy[wait]! >= 0]).toEqual([2 * second, true]);
+    expect([waits.readyNs.at(wait), waits.wokenBy[wait] >= 0]).toEqual([2 * second, true]);
   });
 
   it('exceeds the rate limit by at most one frame', () => {
@@ -183,7 +183,7 @@ describe('SegmentWriter, in several files', () => {
     expect(readdirSync(folder).length).toBeGreaterThan(4);
     const trace = thread.end();
     expect([callsIn(trace), trace.header.dropped, trace.header.gaps]).toEqual([10_000, 0, []]);
-    expect(trace.threads[0]!.complete).toBe(true);
+    expect(trace.threads[0].complete).toBe(true);
   });
 
   it('writes sections that can be read without the earlier ones', () => {
@@ -194,7 +194,7 @@ describe('SegmentWriter, in several files', () => {
     const traces = ranges.map((range) => traceOf(excerptOf(run, range)));
     expect(ranges.length).toBeGreaterThan(2);
     for (const [part, { header }] of traces.entries()) {
-      expect(header.excerpt).toMatchObject({ fromNs: ranges[part]!.fromNs, runNs: thread.timeNs });
+      expect(header.excerpt).toMatchObject({ fromNs: ranges[part].fromNs, runNs: thread.timeNs });
       expect([header.dropped, header.lostAtMost, header.gaps]).toEqual([0, 0, []]);
       expect(header.ended === null).toBe(part < ranges.length - 1);
     }

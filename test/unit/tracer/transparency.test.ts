@@ -92,7 +92,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
     it('neither keeps the program alive nor wakes it while it is idle', async () => {
       const run = await runTraced('setTimeout(() => {}, 300)');
       expect(run.code).toBe(0);
-      const times = run.segments[0]!.lines.flatMap((line) => line.timeNs ?? []);
+      const times = run.segments[0].lines.flatMap((line) => line.timeNs ?? []);
       expect(times.length).toBeLessThan(20);
     });
 
@@ -104,7 +104,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
         performance.mark('after'); setTimeout(() => console.log(JSON.stringify(fs.readFileSync(file, 'utf8'))), 60);
       }, 40);`);
       expect(run.stdout).toBe('""\n');
-      expect(run.segments[0]!.lines.map((line) => line.fields[1])).toContain('after');
+      expect(run.segments[0].lines.map((line) => line.fields[1])).toContain('after');
     });
 
     it('does not reuse the descriptor of a standard stream that the program closed', async () => {
@@ -115,7 +115,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
         setTimeout(() => fs.writeSync(2, 'number ' + fs.openSync(__dirname + '/mine.txt', 'w') + '\\n'), 60);
       }, 40);`);
       expect(run.stderr).toBe('number 1\n');
-      expect(run.segments[0]!.lines.map((line) => line.fields[1])).toEqual(expect.arrayContaining(['after', 'number 1']));
+      expect(run.segments[0].lines.map((line) => line.fields[1])).toEqual(expect.arrayContaining(['after', 'number 1']));
     });
   });
 });

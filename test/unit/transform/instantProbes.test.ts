@@ -6,7 +6,7 @@ import { instrument } from './instrument.ts';
 /** The operands of the awaits of `async () => { body }` whose resume is an instant probe, in source order. */
 function instantAwaits(body: string): readonly string[] {
   const code = instrument(`export const f = async (a, b) => { ${body} };`);
-  return [...code.matchAll(/__tc\$\.q\(__tc\$c,await __tc\$\.s\(__tc\$c,\d+,(\w+)/g)].map((match) => match[1]!);
+  return [...code.matchAll(/__tc\$\.q\(__tc\$c,await __tc\$\.s\(__tc\$c,\d+,(\w+)/g)].map((match) => match[1]);
 }
 
 describe('findInstantProbes, for an await', () => {

@@ -18,7 +18,7 @@ export function createTaskModel(): TaskModel {
   const mistakes: string[] = [];
   let current = 1;
   const leave = (task: number): void => {
-    current = callers[task]!;
+    current = callers[task];
     callers[task] = 0;
   };
   const suspend = (task: number, _site: number, value: unknown): unknown => {

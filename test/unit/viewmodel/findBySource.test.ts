@@ -18,7 +18,7 @@ describe('findBySource', () => {
   it('returns the tasks of the function that starts on the line, in order of time', () => {
     const { scope, total, selections } = findBySource(trace, { files, line: 1, body: null }, 10);
     expect([scope, total]).toEqual(['line', 2]);
-    expect(selections.map(({ index }) => trace.strings[trace.tasks.name[index]!])).toEqual(['f', 'f']);
+    expect(selections.map(({ index }) => trace.strings[trace.tasks.name[index]])).toEqual(['f', 'f']);
     const starts = selections.map(({ index }) => trace.tasks.createdNs.at(index));
     expect(starts).toEqual(starts.toSorted((a, b) => a - b));
   });
@@ -65,7 +65,7 @@ describe('createTimelineSource, for a finding', () => {
       traceFromText('A: enter(f) await(f) resume(f) exit(f) enter(f) await(f) exit', { atNs: 1e6, code: 0, signal: null }),
     );
     const [finding] = await source.findings();
-    const { facts } = await source.detail(finding!.evidence[0]!);
+    const { facts } = await source.detail(finding.evidence[0]);
     expect(facts[0]).toEqual({ name: 'finding', value: [{ text: 'f never settled: it was still waiting when the program ended.' }] });
     const namesOf = async (index: number): Promise<readonly string[]> =>
       (await source.detail({ kind: 'task', index })).facts.map(({ name }) => name);

@@ -16,7 +16,7 @@ function naive(end: Int32Array, slice: number): readonly number[] {
     events.task[event] === slices.task[slice] &&
     events.timeNs.at(event) >= slices.startNs.at(slice) &&
     events.timeNs.at(event) <= slices.endNs.at(slice);
-  return Array.from({ length: messages.count }, (_, message) => message).filter((message) => isWithin(end[message]!));
+  return Array.from({ length: messages.count }, (_, message) => message).filter((message) => isWithin(end[message]));
 }
 
 describe('eventsOfSlice and messagesOfTask', () => {
@@ -33,7 +33,7 @@ describe('eventsOfSlice and messagesOfTask', () => {
 
   it('return the same messages for a task as for its slices', () => {
     for (let task = 0; task < tasks.count; task++) {
-      const own = Array.from({ length: tasks.firstSlice[task + 1]! - tasks.firstSlice[task]! }, (_, at) => tasks.firstSlice[task]! + at);
+      const own = Array.from({ length: tasks.firstSlice[task + 1] - tasks.firstSlice[task] }, (_, at) => tasks.firstSlice[task] + at);
       expect(messagesOfTask(index, task)).toEqual(own.flatMap((slice) => eventsOfSlice(index, slice).messages).slice(0, 200));
     }
   });

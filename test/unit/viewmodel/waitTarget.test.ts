@@ -19,7 +19,7 @@ const sites = [
 async function explainWait(trace: Trace, matches: (wait: number) => boolean): Promise<string> {
   const wait = Array.from({ length: trace.waits.count }, (_, index) => index).find(matches)!;
   const { story } = await createTimelineSource(trace).detail({ kind: 'wait', index: wait });
-  return story.lines[0]!.text.map(({ text }) => text).join('');
+  return story.lines[0].text.map(({ text }) => text).join('');
 }
 
 describe('createTimelineSource, for a wait for several promises', () => {
@@ -92,7 +92,7 @@ describe('createTimelineSource, for a thread that sleeps in Atomics.wait', () =>
         records.end(50, 0, 0);
       }),
     ]);
-    return explainWait(trace, (wait) => waitReasons[trace.waits.reason[wait]!] === 'Atomics.wait');
+    return explainWait(trace, (wait) => waitReasons[trace.waits.reason[wait]] === 'Atomics.wait');
   };
 
   it('names the function that notified it', async () => {

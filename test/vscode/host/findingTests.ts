@@ -98,7 +98,7 @@ export const findingTests: readonly HostTest[] = [
       const ownActions = actions.filter(({ command }) => command?.command === 'traceConcurrency.showFinding');
       assert.equal(ownActions.length, 1);
       assert.equal(typeof problem.code === 'object' && problem.code.target.scheme, 'command');
-      await vscode.commands.executeCommand(ownActions[0]!.command!.command, ...(ownActions[0]!.command!.arguments ?? []));
+      await vscode.commands.executeCommand(ownActions[0].command!.command, ...(ownActions[0].command!.arguments ?? []));
       await waitFor(() => timelineTabs(context).some((path) => path.endsWith('wrong.ctrace')), 'the timeline');
     },
   },

@@ -139,8 +139,8 @@ export const hostTests: readonly HostTest[] = [
       const { vscode, workspace } = context;
       const [trace] = tracesIn(workspace);
       await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-      await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(trace!));
-      await waitFor(() => timelineTabs(context).includes(trace!), 'the custom editor');
+      await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(trace));
+      await waitFor(() => timelineTabs(context).includes(trace), 'the custom editor');
     },
   },
 ];

@@ -40,8 +40,8 @@ describe('SeriesLog', () => {
         // A rate is set in every pass until its thread ends.
         const rates = values.map(([running, memory]) => [running ?? 0, memory] as const);
         const [rate] = countersOf(write(rates));
-        expect(rates.map((_, pass) => valueAt(rate!, (pass + 0.5) * passNs))).toEqual(rates.map(([running]) => running));
-        expect(valueAt(rate!, (rates.length + 0.5) * passNs)).toBeUndefined();
+        expect(rates.map((_, pass) => valueAt(rate, (pass + 0.5) * passNs))).toEqual(rates.map(([running]) => running));
+        expect(valueAt(rate, (rates.length + 0.5) * passNs)).toBeUndefined();
       }),
       { numRuns: 60 },
     );
@@ -54,7 +54,7 @@ describe('SeriesLog', () => {
         let last: number | undefined;
         values.slice(0, -1).forEach(([, memoryId], pass) => {
           last = memoryId ?? last;
-          expect(valueAt(memory!, (pass + 1.5) * passNs)).toBe(last);
+          expect(valueAt(memory, (pass + 1.5) * passNs)).toBe(last);
         });
       }),
       { numRuns: 60 },

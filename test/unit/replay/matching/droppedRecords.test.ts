@@ -25,7 +25,7 @@ it('property: matchMessages matches messages by their ordinal, even when earlier
       const missing = [Math.min(first, count), Math.min(second, count)] as const;
       const threads = [oneSide(0, 'send', count, missing[0]), oneSide(1, 'receive', count, missing[1])];
       const messages = matchMessages(threads);
-      const numberOf = (thread: number, row: number): number => threads[thread]!.operations.event[row]!;
+      const numberOf = (thread: number, row: number): number => threads[thread].operations.event[row];
       const pairs = messages.filter(({ reason }) => reason === 'none');
       expect(pairs.map(({ sendRow }) => numberOf(0, sendRow))).toEqual(pairs.map(({ receiveRow }) => numberOf(1, receiveRow)));
       expect(pairs).toHaveLength(count - Math.max(...missing));

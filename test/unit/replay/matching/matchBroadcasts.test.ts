@@ -20,11 +20,11 @@ function runBroadcasts(choices: Choices, gap: () => number, length: () => number
   while (choices.hasMore) {
     run.timeNs += gap();
     const sender = choices.below(threads);
-    if (busyUntil[sender]! >= run.timeNs) continue;
+    if (busyUntil[sender] >= run.timeNs) continue;
     const bytes = length();
     const endNs = run.timeNs + bytes;
     busyUntil[sender] = endNs;
-    posts.push({ place: run.record('send', sender, endpoints[sender]!, 0, bytes), sender, endNs });
+    posts.push({ place: run.record('send', sender, endpoints[sender], 0, bytes), sender, endNs });
   }
   run.timeNs += 1000;
   for (const { place, sender } of posts.toSorted((a, b) => a.endNs - b.endNs)) {

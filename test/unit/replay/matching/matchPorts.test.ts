@@ -27,9 +27,9 @@ function runPorts(threads: number, choices: Choices): SimulatedRun {
     const [one, other] = [a, b].map(
       ([thread, endpoint]): PortEnd => ({ thread, endpoint, queue: [], peer: undefined, isInTransit: false }),
     );
-    one!.peer = other;
-    other!.peer = one;
-    ends.push(one!, other!);
+    one.peer = other;
+    other.peer = one;
+    ends.push(one, other);
   };
   for (let worker = 1; worker < threads; worker++) {
     addChannel([0, run.endpoint(0, 'worker', `${worker}p`)], [worker, run.endpoint(worker, 'worker', `${worker}c`)]);
@@ -55,7 +55,7 @@ function runPorts(threads: number, choices: Choices): SimulatedRun {
       if (ready.length > 0) receive(run, choices.of(ready));
     },
   ];
-  while (choices.hasMore) choices.of([...steps, steps[3]!, steps[1]!])();
+  while (choices.hasMore) choices.of([...steps, steps[3], steps[1]])();
   return run;
 }
 

@@ -32,8 +32,8 @@ function read(run: SimulatedRun, flow: Flow, bytes: number): void {
   if (bytes === 0) return;
   const place = run.record('read', flow.to.thread, flow.to.endpoint, flow.read, bytes);
   flow.read += bytes;
-  for (; flow.known < flow.writes.length && flow.writes[flow.known]!.end <= flow.read; flow.known++)
-    run.expectPair(flow.writes[flow.known]!.place, place);
+  for (; flow.known < flow.writes.length && flow.writes[flow.known].end <= flow.read; flow.known++)
+    run.expectPair(flow.writes[flow.known].place, place);
 }
 
 /** Simulates connections between three threads, with writes and reads of random sizes. */
@@ -86,10 +86,10 @@ describe('matchMessages, on byte streams', () => {
     const run = new SimulatedRun(2, [1, 2]);
     for (let use = 0; use < 3; use++) {
       const [request, response] = connect(run, 0, 1, '10.0.0.2:5000');
-      write(run, request!, 10 + use);
-      read(run, request!, 10 + use);
-      write(run, response!, 5);
-      read(run, response!, 5);
+      write(run, request, 10 + use);
+      read(run, request, 10 + use);
+      write(run, response, 5);
+      read(run, response, 5);
     }
     const records = run.threads();
     expect(pairsOf(matchMessages(records)).toSorted()).toEqual(run.expectedPairs(records).toSorted());
@@ -98,8 +98,8 @@ describe('matchMessages, on byte streams', () => {
   it('reports messages as ambiguous when addresses were reused and one connection was not traced on both sides', () => {
     const run = new SimulatedRun(2, [1, 2]);
     const [request] = connect(run, 0, 1, '10.0.0.2:5000');
-    write(run, request!, 10);
-    read(run, request!, 10);
+    write(run, request, 10);
+    read(run, request, 10);
     const again = run.endpoint(0, 'tcp', '10.0.0.2:5000>10.0.0.1:80');
     run.record('write', 0, again, 0, 4);
     expect(matchMessages(run.threads()).map(({ reason }) => reason)).toEqual(['ambiguous', 'ambiguous', 'ambiguous']);
@@ -108,18 +108,18 @@ describe('matchMessages, on byte streams', () => {
   it('reports messages as ambiguous when more bytes were read than written', () => {
     const run = new SimulatedRun(2, [1, 2]);
     const [request] = connect(run, 0, 1, '10.0.0.2:5000');
-    write(run, request!, 10);
-    run.record('read', 1, request!.to.endpoint, 0, 11);
+    write(run, request, 10);
+    run.record('read', 1, request.to.endpoint, 0, 11);
     expect(matchMessages(run.threads()).map(({ reason }) => reason)).toEqual(['ambiguous', 'ambiguous']);
   });
 
   it('uses the HTTP name that the receiver recorded when the sender has none', () => {
     const run = new SimulatedRun(2, [1, 2]);
     const [request] = connect(run, 0, 1, '10.0.0.2:5000');
-    write(run, request!, 10);
-    write(run, request!, 20);
-    read(run, request!, 30);
-    run.http(1, request!.to.endpoint, 'requestReceived', 0, 'GET /raw');
+    write(run, request, 10);
+    write(run, request, 20);
+    read(run, request, 30);
+    run.http(1, request.to.endpoint, 'requestReceived', 0, 'GET /raw');
     expect(matchMessages(run.threads()).map(({ transport, name }) => `${transport} ${name}`)).toEqual(['http GET /raw', 'http ']);
   });
 
@@ -130,10 +130,10 @@ describe('matchMessages, on byte streams', () => {
   ] as const)('reports unread bytes as %s', (reason, kept, closes) => {
     const run = new SimulatedRun(2, [1, 2]);
     const [request] = connect(run, 0, 1, '10.0.0.2:5000');
-    write(run, request!, 10);
-    write(run, request!, 20);
-    read(run, request!, 10);
-    if (closes) run.close(1, request!.to.endpoint);
+    write(run, request, 10);
+    write(run, request, 20);
+    read(run, request, 10);
+    if (closes) run.close(1, request.to.endpoint);
     else run.endpoint(1, 'tcp', '');
     expect(
       matchMessages(run.threads([1, kept]))
@@ -145,17 +145,17 @@ describe('matchMessages, on byte streams', () => {
   it('names the first write of each HTTP request and response, but not the other writes', () => {
     const run = new SimulatedRun(2, [1, 2]);
     const [request, response] = connect(run, 0, 1, '10.0.0.2:5000');
-    run.http(0, request!.from.endpoint, 'requestSent', 0, 'POST /a');
-    write(run, request!, 100);
-    write(run, request!, 50);
-    read(run, request!, 150);
-    run.http(1, response!.from.endpoint, 'requestReceived', 0, 'POST /a');
-    run.http(1, response!.from.endpoint, 'responseSent', 0, '201');
-    write(run, response!, 30);
-    read(run, response!, 30);
-    run.http(0, request!.from.endpoint, 'requestSent', 150, 'GET /b');
-    write(run, request!, 10);
-    read(run, request!, 10);
+    run.http(0, request.from.endpoint, 'requestSent', 0, 'POST /a');
+    write(run, request, 100);
+    write(run, request, 50);
+    read(run, request, 150);
+    run.http(1, response.from.endpoint, 'requestReceived', 0, 'POST /a');
+    run.http(1, response.from.endpoint, 'responseSent', 0, '201');
+    write(run, response, 30);
+    read(run, response, 30);
+    run.http(0, request.from.endpoint, 'requestSent', 150, 'GET /b');
+    write(run, request, 10);
+    read(run, request, 10);
     const found = matchMessages(run.threads()).map(
       ({ transport, name, bytes, reason }) => `${transport} ${name || '-'} ${bytes} ${reason}`,
     );
@@ -196,10 +196,10 @@ describe('matchMessages, on byte streams', () => {
       write(run, flow!, bytes);
       read(run, flow!, bytes);
     };
-    run.http(0, request!.from.endpoint, 'requestSent', 0, 'GET /chat');
+    run.http(0, request.from.endpoint, 'requestSent', 0, 'GET /chat');
     exchange(request, 100);
     exchange(response, 50);
-    run.http(0, request!.from.endpoint, 'responseReceived', 0, '101 websocket for GET /chat');
+    run.http(0, request.from.endpoint, 'responseReceived', 0, '101 websocket for GET /chat');
     exchange(request, 10);
     exchange(response, 20);
     const found = matchMessages(run.threads()).map(({ transport, name, bytes }) => `${transport} ${name || '-'} ${bytes}`);

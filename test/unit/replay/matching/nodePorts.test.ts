@@ -25,7 +25,7 @@ function runThreadMessages(choices: Choices): SimulatedRun {
     up: [] as PendingMessage[],
     down: [] as PendingMessage[],
   }));
-  const workerOf = (thread: number) => workers[thread - 1]!;
+  const workerOf = (thread: number) => workers[thread - 1];
   const deliver = (thread: number, endpoint: number, message: PendingMessage): void => {
     const listens = choices.below(4) > 0;
     const place = run.record('receive', thread, endpoint, 0, listens ? 0 : noListener);
@@ -39,7 +39,7 @@ function runThreadMessages(choices: Choices): SimulatedRun {
     () => {
       const worker = choices.of(workers);
       // `null`: an internal message of Node. 9: a thread that does not exist.
-      const to = [null, 0, 1, 2, 3, 9][choices.below(6)]!;
+      const to = [null, 0, 1, 2, 3, 9][choices.below(6)];
       const origin = run.record('send', worker.thread, worker.own, 0, to === null ? nodeInternal : encodePeerThread(to));
       worker.up.push({ origin, from: worker.thread, to });
     },

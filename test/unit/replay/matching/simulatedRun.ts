@@ -29,7 +29,7 @@ export class SimulatedRun {
 
   endpoint(thread: number, transport: Transport, key: string): number {
     this.#addStep(thread, (builder, timeNs) => builder.endpoint(timeNs, codeOf(transports, transport), key));
-    return ++this.#endpoints[thread]!;
+    return ++this.#endpoints[thread];
   }
 
   close(thread: number, endpoint: number): void {
@@ -49,7 +49,7 @@ export class SimulatedRun {
     moved: readonly number[] = [],
   ): RecordPosition {
     this.#addStep(thread, (builder, timeNs) => builder.add(kind, timeNs, 0, endpoint, start, bytes, moved));
-    return { thread, row: this.#rows[thread]!++ };
+    return { thread, row: this.#rows[thread]++ };
   }
 
   /** Adds an expected pair: `to` received the message that `from` sent. */
@@ -78,7 +78,7 @@ export class SimulatedRun {
 
   /** The expected pairs whose two records are both in `threads`. */
   expectedPairs(threads: readonly ThreadMessages[]): readonly string[] {
-    const isKept = (thread: string, row: string): boolean => Number(row) < threads[Number(thread)]!.operations.length;
+    const isKept = (thread: string, row: string): boolean => Number(row) < threads[Number(thread)].operations.length;
     return this.#expectedPairs.filter((pair) => {
       const [sendThread = '', sendRow = '', receiveThread = '', receiveRow = ''] = pair.split(' ');
       return isKept(sendThread, sendRow) && isKept(receiveThread, receiveRow);
@@ -86,7 +86,7 @@ export class SimulatedRun {
   }
 
   #addStep(thread: number, run: Step): void {
-    this.#steps[thread]!.push({ timeNs: this.timeNs++, run });
+    this.#steps[thread].push({ timeNs: this.timeNs++, run });
   }
 }
 
@@ -132,6 +132,6 @@ export class Choices {
   }
 
   of<Item>(items: readonly Item[]): Item {
-    return items[this.below(items.length)]!;
+    return items[this.below(items.length)];
   }
 }

@@ -38,7 +38,7 @@ function execute(steps: readonly Step[]): Execution {
     const woken = list.splice(0, next.most);
     if (woken.length === 0) return;
     for (const sleep of woken) {
-      Object.assign(sleeps[sleep]!, { isWoken: true, endNs: now + sleeps[sleep]!.late });
+      Object.assign(sleeps[sleep], { isWoken: true, endNs: now + sleeps[sleep].late });
       truth[sleep] = notifies.length;
     }
     notifies.push({ startNs: now - next.early, endNs: now + next.late, woken: woken.length });

@@ -22,10 +22,10 @@ function wakesOf(trace: Trace): readonly string[] {
   const threadIn = (event: number): string =>
     event < 0 ? '?' : String(trace.threads.findIndex(({ firstEvent, endEvent }) => event >= firstEvent && event < endEvent));
   return Array.from({ length: trace.messages.count }, (_, row) => row)
-    .filter((row) => transports[trace.messages.transport[row]!] === 'atomics')
+    .filter((row) => transports[trace.messages.transport[row]] === 'atomics')
     .map((row) => {
       const { send, receive, reason } = trace.messages;
-      return `${threadIn(send[row]!)} ${threadIn(receive[row]!)} ${unmatchedReasons[reason[row]!]}`;
+      return `${threadIn(send[row])} ${threadIn(receive[row])} ${unmatchedReasons[reason[row]]}`;
     });
 }
 
@@ -58,18 +58,18 @@ describe('replay, for a thread that sleeps in Atomics.wait', () => {
     const spans = (task: number): string[] => {
       const { tasks, slices, waits } = trace;
       const found: string[] = [];
-      for (let at = tasks.firstSlice[task]!; at < tasks.firstSlice[task + 1]!; at++)
+      for (let at = tasks.firstSlice[task]; at < tasks.firstSlice[task + 1]; at++)
         found.push(`ran ${slices.startNs.at(at)}-${slices.endNs.at(at)}`);
-      for (let at = tasks.firstWait[task]!; at < tasks.firstWait[task + 1]!; at++)
+      for (let at = tasks.firstWait[task]; at < tasks.firstWait[task + 1]; at++)
         found.push(
-          `${waitReasons[waits.reason[at]!]} ${waits.startNs.at(at)}-${waits.endNs.at(at)} line ${trace.sources.line[waits.source[at]!]}`,
+          `${waitReasons[waits.reason[at]]} ${waits.startNs.at(at)}-${waits.endNs.at(at)} line ${trace.sources.line[waits.source[at]]}`,
         );
       return found;
     };
     expect(spans(0)).toEqual(['ran 0-20', 'ran 50-70', 'Atomics.wait 20-50 line 0']);
     expect(spans(1)).toEqual(['ran 10-20', 'ran 50-60', 'Atomics.wait 20-50 line 2']);
     const wake = Array.from(trace.events.kind).findIndex((kind) => eventKinds[kind] === 'wake');
-    expect(trace.strings[trace.events.name[wake]!]).toBe('timed-out');
+    expect(trace.strings[trace.events.name[wake]]).toBe('timed-out');
   });
 
   it('shows an open wait when the thread is never woken', () => {
@@ -195,8 +195,8 @@ describe('replay, for a promise of Atomics.waitAsync', () => {
     const trace = run(-1, 60);
     expect(wakesOf(trace)).toEqual(['1 0 none']);
     const settle = Array.from(trace.events.kind).findIndex((kind) => eventKinds[kind] === 'settle');
-    const receive = trace.events.cause[settle]!;
-    expect(eventKinds[trace.events.kind[receive]!]).toBe('receive');
+    const receive = trace.events.cause[settle];
+    expect(eventKinds[trace.events.kind[receive]]).toBe('receive');
     expect(trace.messages.receive[0]).toBe(receive);
   });
 

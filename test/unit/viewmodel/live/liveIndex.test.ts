@@ -14,9 +14,9 @@ it.each(['full', 'light'] as const)(
     fc.assert(
       fc.property(randomRun, ({ threads, sizes, turns }) => {
         const run = new LiveRun({ ...testManifest, level }, threads.length);
-        const rest = threads.map((random, thread) => framesOf(headers[thread]!, random, sizes));
+        const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
         for (const [at, turn] of turns.entries()) {
-          run.push(turn, rest[turn]!.splice(0, 1));
+          run.push(turn, rest[turn].splice(0, 1));
           // Sometimes several frames arrive in one update.
           if (at % 4 === 3) continue;
           expect(compareLiveIndex(run.grow(), run.assemble(true))).toEqual([]);

@@ -65,12 +65,12 @@ describe('LiveTrace', () => {
   it('property: returns the same as a finished trace in the end, whatever views requested before', async () => {
     await fc.assert(
       fc.asyncProperty(randomRun, async ({ threads, sizes, turns }) => {
-        const frames = threads.map((random, thread) => framesOf(headers[thread]!, random, sizes));
+        const frames = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
         const live = new LiveTrace(testManifest, new ManualClock());
         const source = live.open();
         const rest = frames.map((own) => [...own]);
         for (const turn of turns) {
-          live.push(String(turn), rest[turn]!.splice(0, 1));
+          live.push(String(turn), rest[turn].splice(0, 1));
           await source.advance();
         }
         for (const [thread, own] of rest.entries()) live.push(String(thread), own);
@@ -91,10 +91,10 @@ describe('LiveTrace', () => {
     fc.assert(
       fc.property(randomRun, ({ threads, sizes, turns }) => {
         const run = new LiveRun(testManifest, threads.length);
-        const rest = threads.map((random, thread) => framesOf(headers[thread]!, random, sizes));
+        const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
         let before: FullTrace | null = null;
         for (const [at, turn] of turns.entries()) {
-          run.push(turn, rest[turn]!.splice(0, 1));
+          run.push(turn, rest[turn].splice(0, 1));
           if (at % 3 !== 0) continue;
           const after = run.assemble(true);
           if (before !== null) expect(checkRemapping(before.trace, after.trace, remapBetween(before, after)).join('\n')).toBe('');
@@ -156,7 +156,7 @@ describe('LiveTrace', () => {
     const generation = await source.advance();
     const remapped = await source.remap({ generation: generation - 1, rowOptions: nothing, selections: selected });
     const titles = await Promise.all(remapped.selections.map(async (selection) => (await source.detail(selection!)).title));
-    expect(titles.every((title, at) => title.includes(matches[at]!.title))).toBe(true);
+    expect(titles.every((title, at) => title.includes(matches[at].title))).toBe(true);
   });
 
   it('notifies views again when there was no time to update messages and counters', async () => {
@@ -197,8 +197,8 @@ describe('LiveTrace', () => {
       selection ??= (await source.search('top-level code', 9)).matches.find((match) => match.selection.kind === 'task')!.selection;
       return (await source.detail(selection)).plain;
     };
-    const before = await growWith(first!);
-    expect(await growWith(rest[0]!)).toBe(before);
+    const before = await growWith(first);
+    expect(await growWith(rest[0])).toBe(before);
     const generations: number[] = [];
     source.onChange(({ generation }) => generations.push(generation));
     clock.runFor(1000);
@@ -249,7 +249,7 @@ describe('LiveTrace, for change notifications', () => {
       clock.runFor(50);
     }
     expect(changes.map(({ atMs }) => atMs)).toEqual([0, 1000, 2000]);
-    live.push('one', [frames[0]!]);
+    live.push('one', [frames[0]]);
     clock.runFor(1);
     expect(changes.at(-1)?.generation).toBe(52);
   });

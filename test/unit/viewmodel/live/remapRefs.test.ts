@@ -26,7 +26,7 @@ it('remapRefs distinguishes the messages of one broadcast when another receiver 
   run.push(3, [...reader(1).frames]);
   const after = run.assemble(true);
   const readers = ({ trace }: FullTrace, message: number): number => {
-    const event = trace.messages.receive[message]!;
+    const event = trace.messages.receive[message];
     return trace.threads.find(({ firstEvent, endEvent }) => event >= firstEvent && event < endEvent)!.threadId;
   };
   expect([before.trace.messages.count, after.trace.messages.count]).toEqual([2, 3]);

@@ -47,7 +47,7 @@ it('a double click opens the line of the item that its clicks selected, even if 
   const row = rows.findIndex(({ label }) => label === 'f');
   surface.click(15, row * 28 + 14);
   surface.click(15, row * 28 + 14);
-  const other = tile.slices.slice[tile.slices.row.indexOf(rows.findIndex(({ label }) => label === 'g'))]!;
+  const other = tile.slices.slice[tile.slices.row.indexOf(rows.findIndex(({ label }) => label === 'g'))];
   tile = { ...tile, slices: { ...tile.slices, slice: tile.slices.slice.map(() => other) } };
   surface.dispatchEvent(new Event('dblclick'));
   expect(await opened).toBe(1);

@@ -8,7 +8,7 @@ it('property: SortedRows keeps its rows in order and returns the first position 
   fc.assert(
     fc.property(fc.array(fc.array(fc.nat(20), { maxLength: 8 }), { maxLength: 12 }), (batches) => {
       const keys: number[] = [];
-      const compare = (one: number, other: number): number => keys[one]! - keys[other]! || one - other;
+      const compare = (one: number, other: number): number => keys[one] - keys[other] || one - other;
       const rows = new SortedRows();
       const list = (): number[] => Array.from({ length: rows.length }, (_, at) => rows.at(at));
       for (const batch of batches) {

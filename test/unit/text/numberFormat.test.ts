@@ -1,8 +1,8 @@
 // Number formats of the display languages.
 
 import { afterEach, describe, expect, it } from 'vitest';
-import { formatBytes, formatCount, formatDuration, formatInstant } from '../../../src/layout/format.ts';
-import { fixed, rounded, setNumberFormat } from '../../../src/layout/numberFormat.ts';
+import { formatBytes, formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
+import { fixed, rounded, setNumberFormat } from '../../../src/text/numberFormat.ts';
 
 const written = (): readonly string[] => [
   formatCount(1_234_567),

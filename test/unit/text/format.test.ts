@@ -1,7 +1,7 @@
 // Numbers and times, formatted for display.
 
 import { describe, expect, it } from 'vitest';
-import { formatBytes, formatCount, formatDuration, formatInstant, formatPercent, formatQuantity } from '../../../src/layout/format.ts';
+import { formatBytes, formatCount, formatDuration, formatInstant, formatPercent, formatQuantity } from '../../../src/text/format.ts';
 
 describe('formatDuration', () => {
   it.each([

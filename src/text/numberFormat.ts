@@ -41,7 +41,7 @@ export function fixed(value: number, decimals: number): string {
 /** Formats a number with at most `maxDecimals` decimals, without trailing zeros: `0.5`. */
 export function rounded(value: number, maxDecimals: number): string {
   const [whole, decimals = null] = String(Number(value.toFixed(maxDecimals))).split('.');
-  return joinDecimals(whole, decimals);
+  return joinDecimals(whole!, decimals);
 }
 
 /** Joins an integer part and its decimals: `4,200.123`. `decimals` is null if there are none. */
