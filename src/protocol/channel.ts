@@ -3,7 +3,9 @@
 // Every request gets exactly one response, `ok` or `err`. Closing the client rejects all pending requests.
 
 import { isChangeMessage } from './checkChange.ts';
-import type { LiveSource, TraceChange } from './liveSource.ts';
+import type { ParameterChecks } from './checks.ts';
+import { forwardMethods } from './forward.ts';
+import { type LiveSource, liveSourceMethods, type TraceChange } from './liveSource.ts';
 
 /**
  * The methods of the server: a {@link LiveSource}, preceded by a call that opens its trace.
@@ -16,6 +18,8 @@ interface TimelineService extends Omit<LiveSource, 'onChange'> {
    */
   open(bytes: ArrayBuffer): Promise<void>;
 }
+
+export const serviceMethods: ParameterChecks<TimelineService> = { ...liveSourceMethods, open: [(value) => value instanceof ArrayBuffer] };
 
 export type ServiceMethod = keyof TimelineService;
 
@@ -68,11 +72,8 @@ export function connect(transport: MessageTransport): TimelineClient {
     else call.resolve(message.ok);
   });
 
-  function call<Method extends ServiceMethod>(
-    method: Method,
-    ...parameters: Parameters<TimelineService[Method]>
-  ): ReturnType<TimelineService[Method]> {
-    const response = new Promise<unknown>((resolve, reject) => {
+  function call(method: ServiceMethod, parameters: unknown[]): Promise<unknown> {
+    return new Promise((resolve, reject) => {
       if (closed !== null) {
         reject(new Error(closed));
         return;
@@ -86,27 +87,10 @@ export function connect(transport: MessageTransport): TimelineClient {
         reject(error instanceof Error ? error : new Error(String(error)));
       }
     });
-    // The server responds with the result of its method of the same name.
-    return response as ReturnType<TimelineService[Method]>;
   }
 
   return {
-    open: (bytes) => call('open', bytes),
-    whenComplete: () => call('whenComplete'),
-    load: (atNs) => call('load', atNs),
-    overview: () => call('overview'),
-    rows: (rowOptions) => call('rows', rowOptions),
-    tile: (request) => call('tile', request),
-    minimap: (columns) => call('minimap', columns),
-    detail: (selection) => call('detail', selection),
-    locate: (selection) => call('locate', selection),
-    neighbor: (selection, direction) => call('neighbor', selection, direction),
-    search: (query, limit) => call('search', query, limit),
-    statistics: () => call('statistics'),
-    findings: () => call('findings'),
-    findBySource: (range, limit) => call('findBySource', range, limit),
-    advance: () => call('advance'),
-    remap: (refs) => call('remap', refs),
+    ...forwardMethods<TimelineService>(serviceMethods, call),
     onChange(listener) {
       listeners.add(listener);
       // Reports the last change to late listeners too: it may have been the final one.

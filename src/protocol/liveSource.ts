@@ -5,7 +5,8 @@
 
 import type { RowOptions } from '../layout/rows.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import type { Selection, TimelineSource } from './timelineSource.ts';
+import { isIndex, listOf, type ParameterChecks, shape } from './checks.ts';
+import { isRowOptions, isSelection, type Selection, sourceMethods, type TimelineSource } from './timelineSource.ts';
 
 export interface LiveSource extends TimelineSource {
   /**
@@ -18,6 +19,12 @@ export interface LiveSource extends TimelineSource {
   /** Converts indexes of the current or previous snapshot to indexes of the current one. */
   remap(refs: ViewRefs): Promise<RemappedRefs>;
 }
+
+export const liveSourceMethods: ParameterChecks<Omit<LiveSource, 'onChange'>> = {
+  ...sourceMethods,
+  advance: [],
+  remap: [shape({ generation: isIndex, rowOptions: isRowOptions, selections: listOf(isSelection, 1000) })],
+};
 
 /** The state of the recording. `advance` makes it available. */
 export interface TraceChange {

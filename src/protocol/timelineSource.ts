@@ -9,6 +9,20 @@ import type { RowOptions } from '../layout/rows.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import {
+  type Check,
+  integer,
+  isBoolean,
+  isIndex,
+  isNumber,
+  isPositive,
+  listOf,
+  nullOr,
+  oneOf,
+  type ParameterChecks,
+  shape,
+  text,
+} from './checks.ts';
 
 export interface TimelineSource {
   /**
@@ -31,7 +45,7 @@ export interface TimelineSource {
   /** The time range and row of an item. The caller expands the lanes that hide it. */
   locate(selection: Selection): Promise<TimelinePosition>;
   /** The target of keyboard navigation: the next or previous item of the same task, the item's cause or its effect. */
-  neighbor(selection: Selection, direction: 'next' | 'previous' | 'cause' | 'effect'): Promise<Selection | null>;
+  neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
   statistics(): Promise<Statistics>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
@@ -40,14 +54,39 @@ export interface TimelineSource {
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
 }
 
+const directions = ['next', 'previous', 'cause', 'effect'] as const;
+const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const;
+
+const isItem = shape({ kind: oneOf(itemKinds), index: isIndex });
+const isCounter = shape({ kind: oneOf(['counter'] as const), index: isIndex, atNs: isNumber });
+const isLimit = integer(0, 100_000);
+export const isSelection: Check<Selection> = (value) => isItem(value) || isCounter(value);
+export const isRowOptions: Check<RowOptions> = shape({ toggled: listOf(isIndex), oneTaskPerRow: listOf(isIndex), hideIdle: isBoolean });
+
+/** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
+export const sourceMethods: ParameterChecks<TimelineSource> = {
+  whenComplete: [],
+  load: [isNumber],
+  overview: [],
+  rows: [isRowOptions],
+  tile: [shape({ fromNs: isNumber, toNs: isNumber, firstRow: isNumber, endRow: isNumber, nsPerPixel: isPositive })],
+  minimap: [integer(1, 100_000)],
+  detail: [isSelection],
+  locate: [isSelection],
+  neighbor: [isSelection, oneOf(directions)],
+  search: [text(10_000), isLimit],
+  statistics: [],
+  findings: [],
+  findBySource: [
+    shape({ files: listOf(text(), 10), line: isIndex, body: nullOr(shape({ firstLine: isIndex, lastLine: isIndex })) }),
+    isLimit,
+  ],
+};
+
+type ItemKind = (typeof itemKinds)[number];
+
 export type Selection =
-  | { readonly kind: 'task'; readonly index: number }
-  | { readonly kind: 'slice'; readonly index: number }
-  | { readonly kind: 'wait'; readonly index: number }
-  | { readonly kind: 'event'; readonly index: number }
-  | { readonly kind: 'message'; readonly index: number }
-  | { readonly kind: 'span'; readonly index: number }
-  | { readonly kind: 'lane'; readonly index: number }
+  | { [Kind in ItemKind]: { readonly kind: Kind; readonly index: number } }[ItemKind]
   /** A counter at a point in time. `index` is its lane. */
   | { readonly kind: 'counter'; readonly index: number; readonly atNs: Nanoseconds };
 

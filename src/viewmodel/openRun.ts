@@ -5,7 +5,7 @@ import { divideRun, excerptOf, maxLoadedRecords } from '../model/excerpt.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { RunReplay } from '../replay/runReplay.ts';
-import { type LoadedTrace, RunSource } from './runSource.ts';
+import { type LoadedTrace, RunView } from './runSource.ts';
 
 /** Records to replay before the first response. About a thousand for each of 10 to 15 threads, enough to show activity in every lane. */
 const firstRecords = 15_000;
@@ -33,7 +33,7 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
     if (!isLoaded) last = { part, trace: loadTrace(excerptOf(run, ranges[part]), pause) };
     return last!.trace;
   };
-  return () => new RunSource(run, ranges, load);
+  return () => new RunView(run, ranges, load).source;
 }
 
 function loadTrace(run: RecordedRun, pause: Pause): LoadedTrace {

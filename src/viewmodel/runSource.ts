@@ -5,7 +5,8 @@ import type { TraceIndex } from '../layout/traceIndex.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { RecordedRun } from '../model/recordedRun.ts';
 import type { Lane } from '../model/trace.ts';
-import type { Overview, TimelineSource } from '../protocol/timelineSource.ts';
+import { forwardSource } from '../protocol/forward.ts';
+import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { createIndexedSource } from './createTimelineSource.ts';
 import { remapRefs } from './live/remapRefs.ts';
 
@@ -21,7 +22,24 @@ export interface LoadedTrace {
 const noRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 
 /** Answers one view, from the part of a run that is loaded. */
-export class RunSource implements TimelineSource {
+export class RunView {
+  readonly source: TimelineSource = {
+    ...forwardSource((call) => call(this.#current)),
+    whenComplete: () => this.#complete,
+    load: async (atNs) => this.#showExcerpt(atNs),
+    overview: async () => ({ ...(await this.#current.overview()), isPartial: this.#trace.complete !== null }),
+    rows: async (options) => {
+      const list = await this.#current.rows(options);
+      this.#rows = { options, lanes: this.#trace.index.trace.lanes, generation: list.generation };
+      return list;
+    },
+    findings: async () => {
+      // Tasks that never settled are known only when the whole trace is loaded.
+      await this.#complete;
+      return this.#current.findings();
+    },
+  };
+
   readonly #run: RecordedRun;
   readonly #ranges: readonly TimeRange[];
   readonly #load: (part: number) => LoadedTrace;
@@ -70,11 +88,7 @@ export class RunSource implements TimelineSource {
     return remapRefs(lanes, target, { rowOptions: options, selections: [] }).rowOptions;
   }
 
-  whenComplete(): Promise<RowOptions | null> {
-    return this.#complete;
-  }
-
-  async load(atNs: number): Promise<RowOptions | null> {
+  #showExcerpt(atNs: number): RowOptions | null {
     const part = this.#ranges.findIndex(({ toNs }) => atNs < toNs);
     if (part === this.#part) return null;
     this.#part = part;
@@ -84,30 +98,5 @@ export class RunSource implements TimelineSource {
     this.#current = this.#createSource();
     this.#complete = this.#awaitComplete();
     return this.#convertRowOptions();
-  }
-
-  async overview(): Promise<Overview> {
-    return { ...(await this.#current.overview()), isPartial: this.#trace.complete !== null };
-  }
-
-  async rows(options: RowOptions): ReturnType<TimelineSource['rows']> {
-    const list = await this.#current.rows(options);
-    this.#rows = { options, lanes: this.#trace.index.trace.lanes, generation: list.generation };
-    return list;
-  }
-
-  readonly tile: TimelineSource['tile'] = (request) => this.#current.tile(request);
-  readonly minimap: TimelineSource['minimap'] = (columns) => this.#current.minimap(columns);
-  readonly detail: TimelineSource['detail'] = (selection) => this.#current.detail(selection);
-  readonly locate: TimelineSource['locate'] = (selection) => this.#current.locate(selection);
-  readonly neighbor: TimelineSource['neighbor'] = (selection, direction) => this.#current.neighbor(selection, direction);
-  readonly search: TimelineSource['search'] = (query, limit) => this.#current.search(query, limit);
-  readonly statistics: TimelineSource['statistics'] = () => this.#current.statistics();
-  readonly findBySource: TimelineSource['findBySource'] = (range, limit) => this.#current.findBySource(range, limit);
-
-  async findings(): ReturnType<TimelineSource['findings']> {
-    // Tasks that never settled are known only when the whole trace is loaded.
-    await this.#complete;
-    return this.#current.findings();
   }
 }

@@ -1,6 +1,5 @@
 // The server of the timeline protocol: exactly one response per request, even after errors.
 
-import { assertUnreachable } from '../model/assertUnreachable.ts';
 import type { MessageTransport, ServiceMethod, ServiceRequest, ServiceResponse } from '../protocol/channel.ts';
 import type { ChangeMessage } from '../protocol/checkChange.ts';
 import { checkRequest, requestId } from '../protocol/checkRequest.ts';
@@ -57,45 +56,10 @@ export function serve(transport: MessageTransport, open: (bytes: ArrayBuffer) =>
 const transferredMethods: ReadonlySet<ServiceMethod> = new Set(['tile', 'minimap']);
 
 function callSource(source: TimelineSource | LiveSource, request: Exclude<ServiceRequest, { method: 'open' }>): Promise<unknown> {
-  switch (request.method) {
-    case 'whenComplete':
-      return source.whenComplete();
-    case 'load':
-      return source.load(...request.parameters);
-    case 'overview':
-      return source.overview();
-    case 'rows':
-      return source.rows(...request.parameters);
-    case 'tile':
-      return source.tile(...request.parameters);
-    case 'minimap':
-      return source.minimap(...request.parameters);
-    case 'detail':
-      return source.detail(...request.parameters);
-    case 'locate':
-      return source.locate(...request.parameters);
-    case 'neighbor':
-      return source.neighbor(...request.parameters);
-    case 'search':
-      return source.search(...request.parameters);
-    case 'statistics':
-      return source.statistics();
-    case 'findings':
-      return source.findings();
-    case 'findBySource':
-      return source.findBySource(...request.parameters);
-    case 'advance':
-      return requireLive(source).advance();
-    case 'remap':
-      return requireLive(source).remap(...request.parameters);
-    default:
-      return assertUnreachable(request);
-  }
-}
-
-function requireLive(source: TimelineSource | LiveSource): LiveSource {
-  if (!('advance' in source)) throw new Error('this trace is not live');
-  return source;
+  const methods: Partial<LiveSource> = source;
+  const method = methods[request.method];
+  if (method === undefined) throw new Error('this trace is not live');
+  return Reflect.apply(method, source, request.parameters);
 }
 
 /** The buffers of all typed arrays in a result. */

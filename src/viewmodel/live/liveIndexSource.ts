@@ -2,6 +2,7 @@
 
 import { layoutRows, type RowLayout } from '../../layout/rows.ts';
 import { layoutTile } from '../../layout/tile.ts';
+import { forwardSource } from '../../protocol/forward.ts';
 import type { Selection, TimelineSource } from '../../protocol/timelineSource.ts';
 import { toTimelinePosition } from '../locate.ts';
 import { minimapOf } from '../minimap.ts';
@@ -42,6 +43,7 @@ export function createLiveIndexSource(
   };
 
   return {
+    ...forwardSource((call) => queryFullTrace(null, (trace) => call(trace.source))),
     whenComplete: async () => null,
     load: async () => null,
     overview: async () => overviewOf(index.metadata, counts, damage),
@@ -74,9 +76,6 @@ export function createLiveIndexSource(
       return toTimelinePosition(index, currentLayout(), anchor, time);
     },
     neighbor: (selection, direction) => queryFullTrace(selection, (trace) => trace.source.neighbor(find(trace, selection), direction)),
-    search: (query, limit) => queryFullTrace(null, (trace) => trace.source.search(query, limit)),
-    statistics: () => queryFullTrace(null, (trace) => trace.source.statistics()),
     findings: () => queryFullTrace(null, async ({ findings }) => findings.list()),
-    findBySource: (range, limit) => queryFullTrace(null, (trace) => trace.source.findBySource(range, limit)),
   };
 }

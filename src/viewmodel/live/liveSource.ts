@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../analysis/finding.ts';
 import type { Lane } from '../../model/trace.ts';
+import { forwardSource } from '../../protocol/forward.ts';
 import type { LiveSource, TraceChange } from '../../protocol/liveSource.ts';
 import type { Selection, TimelineSource } from '../../protocol/timelineSource.ts';
 import { remapRefs } from './remapRefs.ts';
@@ -56,6 +57,7 @@ export function openLiveSource({ takeSnapshot, lastSnapshot, onChange, measureUp
   };
 
   return {
+    ...forwardSource(async (call) => call(await currentSource())),
     onChange,
     advance: async () => advance(),
     async remap(refs) {
@@ -66,7 +68,6 @@ export function openLiveSource({ takeSnapshot, lastSnapshot, onChange, measureUp
     // A snapshot is complete from the start. Newer data is reported through `onChange`.
     whenComplete: async () => null,
     load: async () => null,
-    overview: async () => (await currentSource()).overview(),
     async rows(rowOptions) {
       const source = await currentSource();
       const list = await measureUpdate(() => source.rows(rowOptions));
@@ -81,17 +82,11 @@ export function openLiveSource({ takeSnapshot, lastSnapshot, onChange, measureUp
       const source = await currentSource();
       return measureUpdate(() => source.minimap(columns));
     },
-    detail: async (selection) => (await currentSource()).detail(selection),
-    locate: async (selection) => (await currentSource()).locate(selection),
-    neighbor: async (selection, direction) => (await currentSource()).neighbor(selection, direction),
-    search: async (query, limit) => (await currentSource()).search(query, limit),
-    statistics: async () => (await currentSource()).statistics(),
     async findings() {
       if (current === null) advance();
       // Not measured: the Problems panel calls this without a view, and limits its own frequency.
       findings ??= current!.findings();
       return findings;
     },
-    findBySource: async (range, limit) => (await currentSource()).findBySource(range, limit),
   };
 }

@@ -1,7 +1,8 @@
-// A small synthetic trace that implements TimelineSource, for tests of the view. Long because it implements every method of the interface.
+// A small synthetic trace that implements TimelineSource, for tests of the view. Long because it has data for every part of the view.
 
 import type { Row, Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import type { RowOptions } from '../../../src/layout/rows.ts';
+import { forwardSource } from '../../../src/protocol/forward.ts';
 import type { Detail, Selection, Statistics, TimelinePosition, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 
 const millisecond = 1_000_000;
@@ -117,6 +118,7 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
   };
 
   return {
+    ...forwardSource(() => Promise.reject(new Error('the synthetic trace does not answer this request'))),
     whenComplete: async () => null,
     load: async () => null,
     overview: async () => ({
@@ -187,7 +189,6 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
     },
     statistics: async () => statisticsOf(),
     findings: async () => [],
-    findBySource: async () => ({ scope: 'line', total: 0, selections: [] }),
   };
 }
 
