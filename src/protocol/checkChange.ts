@@ -1,15 +1,12 @@
 // Validates the messages that notify a view of changes to a live trace.
 
+import { type Check, isBoolean, isIndex, isNumber, shape } from './checks.ts';
 import type { TraceChange } from './liveSource.ts';
 
 export interface ChangeMessage {
   readonly changed: TraceChange;
 }
 
-export function isChangeMessage(message: unknown): message is ChangeMessage {
-  if (typeof message !== 'object' || message === null || !('changed' in message)) return false;
-  const { changed } = message;
-  if (typeof changed !== 'object' || changed === null) return false;
-  const { generation, durationNs, events, live } = changed as Record<string, unknown>;
-  return Number.isSafeInteger(generation) && Number.isFinite(durationNs) && Number.isSafeInteger(events) && typeof live === 'boolean';
-}
+export const isChangeMessage: Check<ChangeMessage> = shape({
+  changed: shape({ generation: isIndex, durationNs: isNumber, events: isIndex, live: isBoolean }),
+});

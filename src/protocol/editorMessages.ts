@@ -1,7 +1,7 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
 import type { SourceLocation } from '../model/sourceLocation.ts';
-import { requestId } from './checkRequest.ts';
+import { type Check, integer, isIndex, isRecord, shape, text } from './checks.ts';
 import type { SourceRange } from './timelineSource.ts';
 
 /** From the webview. */
@@ -36,46 +36,19 @@ export type EditorMessage =
 
 export type ShowTarget = { readonly kind: 'finding'; readonly id: string } | { readonly kind: 'source'; readonly range: SourceRange };
 
-const maxCopyLength = 10_000_000;
+const isOrdinal = integer(1);
+const isPath = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
-/** Validates a message from the webview. Returns null for invalid messages, which the extension ignores. */
-export function checkViewMessage(message: unknown): ViewMessage | null {
-  if (!isRecord(message)) return null;
-  switch (message.kind) {
-    case 'ready':
-    case 'reopen':
-      return { kind: message.kind };
-    case 'reveal':
-      return isSourceLocation(message.location) ? { kind: 'reveal', location: message.location } : null;
-    case 'copy':
-      return typeof message.text === 'string' && message.text.length <= maxCopyLength ? { kind: 'copy', text: message.text } : null;
-    case 'shown':
-      return isIndex(message.id) && isIndex(message.at) && isIndex(message.total)
-        ? { kind: 'shown', id: message.id, at: message.at, total: message.total }
-        : null;
-    case 'request':
-      return requestId(message.message) === null || !isCount(message.channel)
-        ? null
-        : { kind: 'request', channel: message.channel, message: message.message };
-    case 'close':
-      return isCount(message.channel) ? { kind: 'close', channel: message.channel } : null;
-    default:
-      return null;
-  }
-}
+const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
+  ready: isRecord,
+  reveal: shape({ location: shape({ file: isPath, line: isOrdinal, column: isOrdinal }) }),
+  copy: shape({ text: text(10_000_000) }),
+  shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
+  reopen: isRecord,
+  request: shape({ channel: isOrdinal, message: shape({ id: isIndex }) }),
+  close: shape({ channel: isOrdinal }),
+};
 
-function isSourceLocation(value: unknown): value is SourceLocation {
-  return isRecord(value) && typeof value.file === 'string' && value.file !== '' && isCount(value.line) && isCount(value.column);
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 1;
-}
-
-function isIndex(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
+export function isViewMessage(message: unknown): message is ViewMessage {
+  return isRecord(message) && Object.entries(viewMessageChecks).some(([kind, check]) => message.kind === kind && check(message));
 }

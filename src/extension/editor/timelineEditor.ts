@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import { checkViewMessage, type EditorMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
+import { type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
 import type { OpenedTraces } from './openedTraces.ts';
@@ -92,9 +92,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
 
     webview.options = { enableScripts: true, localResourceRoots: [webviewFolder(this.#extension)] };
     webview.onDidReceiveMessage((message: unknown) => {
-      const checked = checkViewMessage(message);
-      if (checked === null) this.#log().warn('Ignored an invalid message from the timeline webview.');
-      else handleMessage(checked);
+      if (isViewMessage(message)) handleMessage(message);
+      else this.#log().warn('Ignored an invalid message from the timeline webview.');
     });
     this.#timelines.add(timeline);
     panel.onDidDispose(() => {

@@ -2,10 +2,10 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkViewMessage } from '../../../src/protocol/editorMessages.ts';
+import { isViewMessage } from '../../../src/protocol/editorMessages.ts';
 import { packNumbers, unpackNumbers } from '../../../src/protocol/jsonNumbers.ts';
 
-describe('checkViewMessage', () => {
+describe('isViewMessage', () => {
   it('accepts every message that a timeline sends', () => {
     const messages = [
       { kind: 'ready' },
@@ -16,7 +16,7 @@ describe('checkViewMessage', () => {
       { kind: 'request', channel: 1, message: { id: 1, method: 'overview', parameters: [] } },
       { kind: 'close', channel: 2 },
     ];
-    expect(messages.map(checkViewMessage)).toEqual(messages);
+    expect(messages.filter(isViewMessage)).toEqual(messages);
   });
 
   it.each([
@@ -31,11 +31,11 @@ describe('checkViewMessage', () => {
     { kind: 'request', channel: 1, message: { id: 'x' } },
     { kind: 'request', channel: 0, message: { id: 1 } },
   ])('rejects %j', (message) => {
-    expect(checkViewMessage(message)).toBeNull();
+    expect(isViewMessage(message)).toBe(false);
   });
 
   it('property: never throws', () => {
-    fc.assert(fc.property(fc.anything(), (message) => void checkViewMessage(message)));
+    fc.assert(fc.property(fc.anything(), (message) => void isViewMessage(message)));
   });
 });
 
