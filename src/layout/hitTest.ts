@@ -6,34 +6,29 @@ import type { Tile } from './geometry.ts';
 export interface TilePoint {
   readonly atNs: Nanoseconds;
   readonly row: number;
-  /** Vertical position in the row: 0 is the top edge, 1 the bottom edge. */
-  readonly yPart: number;
   /** Maximum horizontal distance between the point and the item. */
   readonly reachNs: Nanoseconds;
 }
 
-/** `count` > 1: a strip, several marks in one pixel or a bundle of messages. `index` is then the longest or the first item. */
-export interface Hit {
-  readonly kind: 'slice' | 'wait' | 'span' | 'mark' | 'message' | 'counter';
-  /** Index into the trace's table: the event of a mark, the lane of a counter. */
-  readonly index: number;
-  readonly count: number;
-  /** Position in the tile's arrays, for highlighting the item; in `tile.strips` if {@link Hit.strip} is true. */
-  readonly position: number;
-  readonly strip: boolean;
-}
+export type Hit =
+  /** `index` refers to the trace's table of that kind. A strip stands for its longest slice. */
+  | { readonly kind: ItemKind; readonly index: number }
+  /** `index` is the counter's lane. `atNs` is the middle of the sample, so that all points of a sample give the same hit. */
+  | { readonly kind: 'counter'; readonly index: number; readonly atNs: Nanoseconds };
+
+type ItemKind = 'event' | 'slice' | 'span' | 'wait';
 
 /**
- * Returns the nearest item within reach. Items drawn on top come first: mark, slice or strip, span, wait, arrow, counter. Among items
- * of one kind, the nearest in time wins, then the shortest. O(items of the tile).
+ * Returns the nearest item within reach. Items drawn on top come first: mark, slice or strip, span, wait, counter. Among items
+ * of one kind, the nearest in time wins, then the shortest. Ignores arrows, whose curves only the view knows. O(items of the tile).
  */
 export function hitTest(tile: Tile, point: TilePoint): Hit | null {
+  const { marks, spans, waits } = tile;
   return (
-    hitMark(tile, point) ??
+    hitOf('event', marks.event, nearest({ from: marks.at, to: marks.at, row: marks.row }, tile, point)) ??
     hitSlice(tile, point) ??
-    hitSpan(tile, point) ??
-    hitWait(tile, point) ??
-    hitArrow(tile, point) ??
+    hitOf('span', spans.span, nearest(spans, tile, point)) ??
+    hitOf('wait', waits.wait, nearest(waits, tile, point)) ??
     hitCounter(tile, point)
   );
 }
@@ -64,71 +59,20 @@ function nearest(intervals: Intervals, tile: Tile, point: TilePoint): Nearest | 
   return best;
 }
 
-function hitMark(tile: Tile, point: TilePoint): Hit | null {
-  const { at, row, event, count } = tile.marks;
-  const found = nearest({ from: at, to: at, row }, tile, point);
-  return found === null
-    ? null
-    : { kind: 'mark', index: event[found.position], count: count[found.position], position: found.position, strip: false };
+function hitOf(kind: ItemKind, indexes: Uint32Array, found: Nearest | null): Hit | null {
+  return found === null ? null : { kind, index: indexes[found.position] };
 }
 
 function hitSlice(tile: Tile, point: TilePoint): Hit | null {
   const slice = nearest(tile.slices, tile, point);
   const strip = nearest(tile.strips, tile, point);
-  if (slice !== null && (strip === null || slice.distance <= strip.distance)) {
-    return { kind: 'slice', index: tile.slices.slice[slice.position], count: 1, position: slice.position, strip: false };
-  }
-  if (strip === null) return null;
-  return {
-    kind: 'slice',
-    index: tile.strips.slice[strip.position],
-    count: tile.strips.count[strip.position],
-    position: strip.position,
-    strip: true,
-  };
-}
-
-function hitSpan(tile: Tile, point: TilePoint): Hit | null {
-  const found = nearest(tile.spans, tile, point);
-  return found === null ? null : { kind: 'span', index: tile.spans.span[found.position], count: 1, position: found.position, strip: false };
-}
-
-function hitWait(tile: Tile, point: TilePoint): Hit | null {
-  const found = nearest(tile.waits, tile, point);
-  return found === null ? null : { kind: 'wait', index: tile.waits.wait[found.position], count: 1, position: found.position, strip: false };
+  const isSliceNearer = slice !== null && (strip === null || slice.distance <= strip.distance);
+  return isSliceNearer ? hitOf('slice', tile.slices.slice, slice) : hitOf('slice', tile.strips.slice, strip);
 }
 
 function hitCounter(tile: Tile, point: TilePoint): Hit | null {
   const found = nearest(tile.counters, tile, point);
-  return found === null
-    ? null
-    : { kind: 'counter', index: tile.counters.lane[found.position], count: 1, position: found.position, strip: false };
-}
-
-/** Treats arrows as straight lines between the middles of two rows. */
-function hitArrow(tile: Tile, point: TilePoint): Hit | null {
-  const { from, to, fromRow, toRow, message, count } = tile.arrows;
-  const at = point.atNs - tile.originNs;
-  const y = point.row + point.yPart;
-  let best: Nearest | null = null;
-  for (let i = 0; i < message.length; i++) {
-    const known = fromRow[i] < 0 ? toRow[i] : fromRow[i];
-    const top = (fromRow[i] < 0 ? known : fromRow[i]) + 0.5;
-    const bottom = (toRow[i] < 0 ? known : toRow[i]) + 0.5;
-    if (y < Math.min(top, bottom) - 0.5 || y > Math.max(top, bottom) + 0.5) continue;
-    const part = top === bottom ? partAlong(at, from[i], to[i]) : clampPart((y - top) / (bottom - top));
-    const distance = Math.abs(from[i] + (to[i] - from[i]) * part - at);
-    if (distance <= point.reachNs && (best === null || distance < best.distance)) best = { position: i, distance, width: 0 };
-  }
-  return best === null
-    ? null
-    : { kind: 'message', index: message[best.position], count: count[best.position], position: best.position, strip: false };
-}
-
-function partAlong(at: number, from: number, to: number): number {
-  return to === from ? 0 : clampPart((at - from) / (to - from));
-}
-
-function clampPart(part: number): number {
-  return Math.max(0, Math.min(1, part));
+  if (found === null) return null;
+  const { lane, from } = tile.counters;
+  return { kind: 'counter', index: lane[found.position], atNs: tile.originNs + from[found.position] + found.width / 2 };
 }

@@ -11,6 +11,7 @@ export interface ArrowEnds {
 }
 
 const stubLength = 22;
+export const maxBend = 60;
 
 /** The ends of arrow `i`. If one side of the message is unknown, the arrow is a short stub at the other. */
 export function arrowEnds(tile: Tile, i: number, scale: Scale): ArrowEnds {
@@ -33,4 +34,9 @@ export function isOnScreen(ends: ArrowEnds, scale: Scale): boolean {
     Math.max(ends.y0, ends.y1) >= 0 &&
     Math.min(ends.y0, ends.y1) <= scale.height
   );
+}
+
+/** Horizontal distance from each end of an arrow to its Bézier control point. */
+export function bendOf({ x0, x1 }: ArrowEnds): number {
+  return Math.min(Math.max(Math.abs(x1 - x0) / 2, 8), maxBend);
 }

@@ -3,7 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { formatCount } from '../../src/text/format.ts';
 import type { Theme } from '../theme/theme.ts';
-import { type ArrowEnds, arrowEnds, isOnScreen } from './arrowEnds.ts';
+import { type ArrowEnds, arrowEnds, bendOf, isOnScreen } from './arrowEnds.ts';
 import { type Pill, pillHeight, placePills } from './pills.ts';
 import type { Scale } from './scale.ts';
 
@@ -41,7 +41,7 @@ export function drawArrows(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
 function drawArrow(ctx: CanvasRenderingContext2D, ends: ArrowEnds, stub: boolean): void {
   const { x0, y0, x1, y1 } = ends;
   // The curve starts and ends horizontally, so that arrows from the same point stay distinguishable.
-  const bend = Math.min(Math.max(Math.abs(x1 - x0) / 2, 8), 60);
+  const bend = bendOf(ends);
   if (stub) ctx.setLineDash([3, 2]);
   ctx.beginPath();
   ctx.moveTo(x0, y0);

@@ -1,9 +1,9 @@
 // Finds the timeline item under the pointer. Small items that are drawn on top, such as marks and arrows, have priority.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { type Hit, hitTest } from '../../src/layout/hitTest.ts';
+import { hitTest } from '../../src/layout/hitTest.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
-import { arrowEnds } from '../draw/arrowEnds.ts';
+import { type ArrowEnds, arrowEnds, bendOf, maxBend } from '../draw/arrowEnds.ts';
 import { type Pill, pillAt, placePills } from '../draw/pills.ts';
 import { rowAt, rowHeight, type Scale, sliceInset, timeAt, yOf } from '../draw/scale.ts';
 
@@ -16,62 +16,34 @@ export function pickAt(tile: Tile, scale: Scale, x: number, y: number): HitTarge
   const pill = pillAt(placePills(tile, scale), x, y);
   if (pill !== null) return { kind: 'pill', pill };
   const row = rowAt(scale, y);
-  const yPart = (y - yOf(scale, row)) / rowHeight;
-  const hit = hitTest({ ...tile, arrows: noArrows }, { atNs: timeAt(scale, x), row, yPart, reachNs: tolerance * scale.nsPerPixel });
+  const hit = hitTest(tile, { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel });
+  const isAtSliceHeight = Math.abs(y - yOf(scale, row) - rowHeight / 2) <= rowHeight / 2 - sliceInset + 1;
   // Only marks and slices win over arrows: a wait can fill most of a row, and arrows that cross it must stay selectable.
-  if (hit !== null && (hit.kind === 'mark' || hit.kind === 'slice') && Math.abs(yPart - 0.5) * rowHeight <= rowHeight / 2 - sliceInset + 1)
-    return pickOf(hit, tile);
-  return pickArrow(tile, scale, x, y) ?? (hit === null ? null : pickOf(hit, tile));
+  const winsOverArrows = isAtSliceHeight && (hit?.kind === 'event' || hit?.kind === 'slice');
+  const selection = winsOverArrows ? hit : (pickArrow(tile, scale, x, y) ?? hit);
+  return selection === null ? null : { kind: 'selection', selection };
 }
 
-/** Excludes arrows from `hitTest`, which treats them as straight lines. {@link pickArrow} tests the curves that are drawn. */
-const noArrows: Tile['arrows'] = {
-  from: new Float32Array(),
-  fromRow: new Int32Array(),
-  to: new Float32Array(),
-  toRow: new Int32Array(),
-  count: new Uint32Array(),
-  message: new Uint32Array(),
-};
-
-function pickOf(hit: Hit, tile: Tile): HitTarget {
-  if (hit.kind === 'counter') {
-    const { from, to } = tile.counters;
-    // The middle of the sample, so that the hover card does not change while the pointer moves within the sample.
-    const atNs = tile.originNs + (from[hit.position] + to[hit.position]) / 2;
-    return { kind: 'selection', selection: { kind: 'counter', index: hit.index, atNs } };
-  }
-  return selectionTarget(hit.kind === 'mark' ? 'event' : hit.kind, hit.index);
-}
-
-function selectionTarget(kind: Exclude<Selection['kind'], 'counter'>, index: number): HitTarget {
-  return { kind: 'selection', selection: { kind, index } };
-}
-
-function pickArrow(tile: Tile, scale: Scale, x: number, y: number): HitTarget | null {
+function pickArrow(tile: Tile, scale: Scale, x: number, y: number): Selection | null {
   let best = -1;
   let nearest = tolerance;
   for (let i = 0; i < tile.arrows.count.length; i++) {
     if (tile.arrows.count[i] > 1) continue;
     const ends = arrowEnds(tile, i, scale);
-    if (x < Math.min(ends.x0, ends.x1) - 60 || x > Math.max(ends.x0, ends.x1) + 60) continue;
+    if (x < Math.min(ends.x0, ends.x1) - maxBend || x > Math.max(ends.x0, ends.x1) + maxBend) continue;
     if (y < Math.min(ends.y0, ends.y1) - tolerance || y > Math.max(ends.y0, ends.y1) + tolerance) continue;
     const distance = distanceToCurve(ends, x, y);
     if (distance >= nearest) continue;
     nearest = distance;
     best = i;
   }
-  return best < 0 ? null : selectionTarget('message', tile.arrows.message[best]);
+  return best < 0 ? null : { kind: 'message', index: tile.arrows.message[best] };
 }
 
 /** Approximate distance to the Bézier curve that `drawArrow` draws, measured at 24 segments. */
-function distanceToCurve(
-  ends: { readonly x0: number; readonly y0: number; readonly x1: number; readonly y1: number },
-  x: number,
-  y: number,
-): number {
+function distanceToCurve(ends: ArrowEnds, x: number, y: number): number {
   const { x0, y0, x1, y1 } = ends;
-  const bend = Math.min(Math.max(Math.abs(x1 - x0) / 2, 8), 60);
+  const bend = bendOf(ends);
   let nearest = Number.POSITIVE_INFINITY;
   let px = x0;
   let py = y0;

@@ -113,7 +113,7 @@ describe('counter rows', () => {
     const { index, layout, rowOf } = sampled([5000, 7500, 100], [2500, 0]);
     const tile = layoutTile(index, layout, { fromNs: 0, toNs: 3 * ms, firstRow: 0, endRow: 99, nsPerPixel: ms / 100 });
     const row = rowOf('main thread · CPU');
-    const hit = hitTest(tile, { atNs: 1.5 * ms, row, yPart: 0.5, reachNs: 0 });
+    const hit = hitTest(tile, { atNs: 1.5 * ms, row, reachNs: 0 });
     expect([hit?.kind, hit?.index]).toEqual(['counter', layout.rows[row].lane]);
   });
 });

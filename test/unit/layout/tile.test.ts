@@ -241,37 +241,21 @@ describe('hitTest', () => {
       ...tile,
       marks: emptied(tile.marks),
     };
-    const found = (at: { readonly atNs: number; readonly row: number }): unknown => hitTest(bare, { ...at, yPart: 0.5, reachNs: 0 });
+    const found = (at: { readonly atNs: number; readonly row: number }): unknown => hitTest(bare, { ...at, reachNs: 0 });
     expect(tile.slices.row.length).toBeGreaterThan(50);
     middles(tile.slices).forEach((at, i) => {
-      expect(found(at)).toMatchObject({ kind: 'slice', index: tile.slices.slice[i], strip: false });
+      expect(found(at)).toMatchObject({ kind: 'slice', index: tile.slices.slice[i] });
     });
     middles(tile.strips).forEach((at, i) => {
-      expect(found(at)).toMatchObject({ kind: 'slice', index: tile.strips.slice[i], position: i, strip: true });
+      expect(found(at)).toMatchObject({ kind: 'slice', index: tile.strips.slice[i] });
     });
   });
 
   it('finds a mark before anything below it, and a wait where nothing covers it', () => {
-    const mark = { atNs: tile.originNs + tile.marks.at[0], row: tile.marks.row[0], yPart: 0.5, reachNs: 0 };
-    expect(hitTest(tile, mark)).toMatchObject({ kind: 'mark', index: tile.marks.event[0] });
-    const hits = middles(tile.waits).map((at) => hitTest(tile, { ...at, yPart: 0.5, reachNs: 0 })?.kind);
+    const mark = { atNs: tile.originNs + tile.marks.at[0], row: tile.marks.row[0], reachNs: 0 };
+    expect(hitTest(tile, mark)).toMatchObject({ kind: 'event', index: tile.marks.event[0] });
+    const hits = middles(tile.waits).map((at) => hitTest(tile, { ...at, reachNs: 0 })?.kind);
     expect(hits.filter((kind) => kind === 'wait').length).toBeGreaterThan(hits.length / 2);
-  });
-
-  it('finds an arrow halfway between its rows', () => {
-    const arrowsOnly: Tile = {
-      ...tile,
-      slices: emptied(tile.slices),
-      strips: emptied(tile.strips),
-      waits: emptied(tile.waits),
-      spans: emptied(tile.spans),
-      marks: emptied(tile.marks),
-    };
-    const { from, to, fromRow, toRow, message } = tile.arrows;
-    const place = fromRow.findIndex((row, i) => row >= 0 && toRow[i] >= 0 && row !== toRow[i]);
-    const y = (fromRow[place] + toRow[place]) / 2 + 0.5;
-    const hit = hitTest(arrowsOnly, { atNs: tile.originNs + (from[place] + to[place]) / 2, row: Math.floor(y), yPart: y % 1, reachNs: 1 });
-    expect(hit).toMatchObject({ kind: 'message', index: message[place] });
   });
 
   it('finds the shorter of two overlapping slices', () => {
@@ -290,11 +274,11 @@ describe('hitTest', () => {
         flags: Uint8Array.of(0, 0),
       },
     };
-    expect(hitTest(two, { atNs: tile.originNs + 5, row: 0, yPart: 0.5, reachNs: 0 })).toMatchObject({ index: 8 });
+    expect(hitTest(two, { atNs: tile.originNs + 5, row: 0, reachNs: 0 })).toMatchObject({ index: 8 });
   });
 
   it('returns null when nothing is within reach', () => {
-    expect(hitTest(tile, { atNs: tile.originNs - 1e12, row: 0, yPart: 0.5, reachNs: 10 })).toBeNull();
+    expect(hitTest(tile, { atNs: tile.originNs - 1e12, row: 0, reachNs: 10 })).toBeNull();
   });
 });
 
