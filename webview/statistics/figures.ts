@@ -1,16 +1,11 @@
 // The figures of the statistics: the data of each chart and table, and the selection for a click.
 
-import type { Distribution, Selection, Statistics } from '../../src/protocol/timelineSource.ts';
+import type { Distribution, Statistics } from '../../src/protocol/timelineSource.ts';
 import { formatBytes, formatCount, formatDuration, formatInstant } from '../../src/text/format.ts';
 import { fixed, rounded } from '../../src/text/numberFormat.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
+import type { PanelActions } from '../panels/dataPanel.ts';
 import type { ChartData } from './charts.ts';
-
-export interface StatisticsActions {
-  select(selection: Selection): void;
-  show(window: TimeWindow): void;
-}
 
 export interface Figure {
   readonly id: string;
@@ -32,7 +27,7 @@ export interface FigureRow {
 /** Functions in the chart. The table contains all of them. */
 const maxFunctions = 12;
 
-export function createFigures(statistics: Statistics, actions: StatisticsActions): readonly Figure[] {
+export function createFigures(statistics: Statistics, actions: PanelActions): readonly Figure[] {
   return [
     runningFigure(statistics, actions),
     functionsFigure(statistics, actions),
@@ -48,7 +43,7 @@ export function createFigures(statistics: Statistics, actions: StatisticsActions
   ];
 }
 
-function runningFigure({ runningOverTime }: Statistics, actions: StatisticsActions): Figure {
+function runningFigure({ runningOverTime }: Statistics, actions: PanelActions): Figure {
   const { stepNs, series } = runningOverTime;
   const columns = series[0]?.values.length ?? 0;
   const choose = (index: number): void => actions.show({ fromNs: index * stepNs, toNs: (index + 1) * stepNs });
@@ -83,7 +78,7 @@ function runningFigure({ runningOverTime }: Statistics, actions: StatisticsActio
   };
 }
 
-function functionsFigure({ functions }: Statistics, actions: StatisticsActions): Figure {
+function functionsFigure({ functions }: Statistics, actions: PanelActions): Figure {
   const ranked = [...functions].sort((a, b) => b.waitingNs - a.waitingNs);
   const shown = ranked.slice(0, maxFunctions);
   return {
@@ -128,7 +123,7 @@ function functionsFigure({ functions }: Statistics, actions: StatisticsActions):
   };
 }
 
-function distributionFigure(id: string, title: string, emptyText: string, distribution: Distribution, actions: StatisticsActions): Figure {
+function distributionFigure(id: string, title: string, emptyText: string, distribution: Distribution, actions: PanelActions): Figure {
   const { boundsNs, counts, examples } = distribution;
   const total = counts.reduce((sum, count) => sum + count, 0);
   // Skips empty buckets at both ends.
@@ -176,7 +171,7 @@ function distributionFigure(id: string, title: string, emptyText: string, distri
   };
 }
 
-function transportsFigure({ transports }: Statistics, actions: StatisticsActions): Figure {
+function transportsFigure({ transports }: Statistics, actions: PanelActions): Figure {
   const choose = (index: number): (() => void) | null => {
     const { select } = transports[index];
     return select === null ? null : () => actions.select(select);

@@ -83,7 +83,7 @@ async function showNewLanes({ context, area, panels, trace, painter }: ViewParts
   selecting.clear();
   store.update({ rowOptions, rows, generation });
   painter.paintAll();
-  await panels.side.refreshStatistics();
+  await panels.side.refresh();
 }
 
 function startLiveUpdates(
@@ -108,7 +108,7 @@ function startLiveUpdates(
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
       loadFindings(isLive);
-      panels.side.refreshStatistics().catch(onError);
+      panels.side.refresh().catch(onError);
       // Not `paintAll`: resizing the canvases would leave the lanes blank until the next frame.
       painter.paintMinimap();
       frames.request(painter.paintScene);

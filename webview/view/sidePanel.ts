@@ -1,53 +1,49 @@
-// The panel below the lanes: details of the selection, and statistics, which are fetched when their tab is opened.
+// The panel below the lanes: details of the selection, and tabs whose data is fetched when they are opened.
 
-import type { Statistics, TimelineSource } from '../../src/protocol/timelineSource.ts';
+import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import type { DataPanel, PanelActions } from '../panels/dataPanel.ts';
 import { createTabs, type Tabs } from '../panels/tabs.ts';
-import type { StatisticsActions } from '../statistics/figures.ts';
-import { showStatistics } from '../statistics/showStatistics.ts';
+import { statisticsPanel } from '../statistics/statisticsPanel.ts';
 import type { Theme } from '../theme/theme.ts';
+
+/** The tabs after Details, from left to right. */
+const dataPanels: readonly DataPanel<unknown>[] = [statisticsPanel];
 
 export interface SidePanel {
   readonly tabs: Tabs;
   /** Container for the details of the selection. */
   readonly detail: HTMLElement;
-  /** Redraws the statistics in the current theme, if their tab is open. */
-  drawStatistics(): Promise<void>;
-  /** Discards the statistics because the trace has changed. Fetches them again when they are visible. */
-  refreshStatistics(): Promise<void>;
+  /** Redraws the open data panel in the current theme. */
+  redraw(): Promise<void>;
+  /** Discards the data of all panels because the trace has changed, and fetches that of the open one again. */
+  refresh(): Promise<void>;
 }
 
 export function createSidePanel(
-  source: Pick<TimelineSource, 'statistics'>,
+  source: TimelineSource,
   theme: () => Theme,
-  actions: StatisticsActions,
+  actions: PanelActions,
   onError: (error: unknown) => void,
 ): SidePanel {
   const detail = element('div', {});
-  const statistics = element('div', {});
-  let fetched: Promise<Statistics> | null = null;
-  const drawStatistics = async (): Promise<void> => {
-    if (tabs.current !== 'statistics') return;
-    fetched ??= source.statistics();
-    await showStatistics(statistics, await fetched, theme(), actions);
-  };
-  const tabs = createTabs(
-    [
-      { id: 'detail', title: t('Details'), panel: detail },
-      { id: 'statistics', title: t('Statistics'), panel: statistics },
-    ],
-    (id) => {
-      if (id === 'statistics') void drawStatistics().catch(onError);
-    },
-  );
+  const dataTabs = dataPanels.map((content) => ({ id: content.id, title: t(content.title), panel: element('div', {}), content }));
+  const loaded = new Map<string, Promise<unknown>>();
+  async function draw(id: string): Promise<void> {
+    const tab = dataTabs.find((candidate) => candidate.id === id);
+    if (tab === undefined) return;
+    if (!loaded.has(id)) loaded.set(id, tab.content.load(source));
+    await tab.content.show(tab.panel, await loaded.get(id), theme(), actions);
+  }
+  const tabs = createTabs([{ id: 'detail', title: t('Details'), panel: detail }, ...dataTabs], (id) => void draw(id).catch(onError));
   return {
     tabs,
     detail,
-    drawStatistics,
-    refreshStatistics() {
-      fetched = null;
-      return drawStatistics();
+    redraw: () => draw(tabs.current),
+    refresh() {
+      loaded.clear();
+      return draw(tabs.current);
     },
   };
 }

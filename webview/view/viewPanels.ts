@@ -7,7 +7,6 @@ import { createMinimapPanel, type MinimapPanel } from '../panels/minimapPanel.ts
 import { createSearchBox, type SearchBox } from '../panels/search.ts';
 import { createStatusBar, type StatusBar } from '../panels/status.ts';
 import { createToolbar, type Toolbar } from '../panels/toolbar.ts';
-import { fitInterval } from '../state/timeWindow.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { createRunCommand } from './runCommand.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
@@ -38,12 +37,7 @@ export function createViewPanels(
   const commands = withBindings(host.keys);
   const legend = createLegend();
   const help = createHelp(commands, host.doubleClick);
-  const side = createSidePanel(
-    source,
-    () => theme.colors,
-    { select: links.select, show: (window) => navigation.goTo(fitInterval(window, navigation.bounds)) },
-    onError,
-  );
+  const side = createSidePanel(source, () => theme.colors, { select: links.select, show: (window) => navigation.fit(window) }, onError);
   const runCommand = createRunCommand({
     ...context,
     ...liveActions,
@@ -76,7 +70,7 @@ export function createViewPanels(
     dialogs: [help, legend.dialog],
     applyTheme() {
       if (legend.dialog.open) legend.paint(theme.colors);
-      side.drawStatistics().catch(onError);
+      side.redraw().catch(onError);
     },
   };
 }

@@ -1,16 +1,24 @@
 // The statistics panel: shows each figure as a chart and as an accessible table.
 
 import type { Statistics } from '../../src/protocol/timelineSource.ts';
-import { t } from '../../src/text/translate.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
+import type { DataPanel, PanelActions } from '../panels/dataPanel.ts';
 import type { Theme } from '../theme/theme.ts';
 import type { DrawnChart } from './charts.ts';
-import { createFigures, type Figure, type FigureRow, type StatisticsActions } from './figures.ts';
+import { createFigures, type Figure, type FigureRow } from './figures.ts';
+
+export const statisticsPanel: DataPanel<Statistics> = {
+  id: 'statistics',
+  title: translatable('Statistics'),
+  load: (source) => source.statistics(),
+  show: showStatistics,
+};
 
 const drawn = new WeakMap<HTMLElement, DrawnChart[]>();
 
 /** Replaces the content of the panel. Loads Chart.js on the first call. */
-export async function showStatistics(panel: HTMLElement, statistics: Statistics, theme: Theme, actions: StatisticsActions): Promise<void> {
+async function showStatistics(panel: HTMLElement, statistics: Statistics, theme: Theme, actions: PanelActions): Promise<void> {
   const { drawChart } = await import('./charts.ts');
   for (const chart of drawn.get(panel) ?? []) chart.destroy();
   const charts: DrawnChart[] = [];
