@@ -2,37 +2,26 @@
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { readRunAt } from '../runs/readRun.ts';
+import { newestTrace } from '../runs/runCommands.ts';
 import { nameOf, type RunNode, type RunsView } from '../runs/runsView.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { followFindings } from './followFindings.ts';
 import { sourceRangeAt } from './sourceRange.ts';
 import { keyOf } from './watchFindings.ts';
 
-type Handler = (...args: unknown[]) => Promise<void>;
-
-/** @param showNoTraces - shows a message that there are no runs yet */
+/** @param showNoRuns - shows a message that there are no runs yet */
 export function findingCommands(
-  { activeRuns, traces, problems }: RunDependencies,
+  dependencies: RunDependencies,
   timelines: Timelines,
   view: RunsView,
   showNoRuns: () => Promise<void>,
-): Readonly<Record<string, Handler>> {
-  const newestRun = (): vscode.Uri | null => {
-    const file = activeRuns.running.at(-1)?.file ?? view.newest()?.file;
-    return file === undefined ? null : vscode.Uri.file(file);
-  };
-
-  /** Selects the evidence of a finding. The arguments come from the link in the Problems panel. */
-  async function showFinding(trace: unknown, id: unknown): Promise<void> {
-    if (typeof trace !== 'string' || typeof id !== 'string') return;
-    const uri = vscode.Uri.parse(trace, true);
-    const shown = await showTarget(timelines, uri, { kind: 'finding', id }, { step: 1, preserveFocus: false });
-    if (shown?.total === 0) void vscode.window.showInformationMessage(vscode.l10n.t('This finding is no longer in {0}.', nameOfTrace(uri)));
-  }
+): Readonly<Record<string, CommandHandler>> {
+  const { activeRuns, problems } = dependencies;
 
   async function showLine(step: 1 | -1): Promise<void> {
     const editor = vscode.window.activeTextEditor;
@@ -40,45 +29,61 @@ export function findingCommands(
       void vscode.window.showInformationMessage(vscode.l10n.t('Place the cursor on a line of source code, then try again.'));
       return;
     }
-    const trace = timelines.newest ?? newestRun();
+    const trace = timelines.newest ?? newestTrace(activeRuns, view);
     if (trace === null) return showNoRuns();
-    const line = editor.selection.active.line;
-    const range = await sourceRangeAt(editor.document, line);
-    // Keeps the focus in the source, so that repeating the shortcut selects the next item.
-    const shown = await showTarget(timelines, trace, { kind: 'source', range }, { step, preserveFocus: true });
-    if (shown === null) return;
-    const run = nameOfTrace(trace);
-    const location = `${basename(editor.document.uri.path)}:${line + 1}`;
-    if (shown.total === 0) void vscode.window.showInformationMessage(vscode.l10n.t('No task ran at {0} in {1}.', location, run));
-    else vscode.window.setStatusBarMessage(vscode.l10n.t('{0}: match {1} of {2} on the timeline', location, shown.at, shown.total), 8000);
+    await showCursorLine(timelines, trace, editor, step);
   }
 
   /** Shows the findings of the selected, active or newest trace in the Problems panel. */
   async function showFindings(target: unknown): Promise<void> {
     const node = target as RunNode | undefined;
-    const trace = node?.kind === 'run' ? vscode.Uri.file(node.run.file) : (activeTrace() ?? newestRun());
+    const trace = node?.kind === 'run' ? vscode.Uri.file(node.run.file) : (activeTrace() ?? newestTrace(activeRuns, view));
     if (trace === null) return showNoRuns();
-    const manifest = readRunAt(trace.fsPath)?.manifest ?? null;
-    const command = manifest?.command ?? [];
-    const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace, entry: command[0] ?? null };
-    let count = 0;
-    const { done, stop } = followFindings(traces.acquire(trace), (findings) => {
-      count = findings.length;
-      problems.show(run, findings);
-    });
-    if ((await showProgress(done, stop)) === 'cancelled') return;
-    const name = nameOfTrace(trace);
-    if (count === 0) void vscode.window.showInformationMessage(vscode.l10n.t('No findings in {0}.', name));
-    else await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
+    await showProblems(dependencies, trace);
   }
 
   return {
-    showFinding,
+    showFinding: (trace, id) => showFinding(timelines, trace, id),
     showInTimeline: () => showLine(1),
     showInTimelinePrevious: () => showLine(-1),
     showFindings,
     clearFindings: async () => problems.clear(),
   };
+}
+
+/** Selects the evidence of a finding. The arguments come from the link in the Problems panel. */
+async function showFinding(timelines: Timelines, trace: unknown, id: unknown): Promise<void> {
+  if (typeof trace !== 'string' || typeof id !== 'string') return;
+  const uri = vscode.Uri.parse(trace, true);
+  const shown = await showTarget(timelines, uri, { kind: 'finding', id }, { step: 1, preserveFocus: false });
+  if (shown?.total === 0) void vscode.window.showInformationMessage(vscode.l10n.t('This finding is no longer in {0}.', nameOfTrace(uri)));
+}
+
+async function showCursorLine(timelines: Timelines, trace: vscode.Uri, editor: vscode.TextEditor, step: 1 | -1): Promise<void> {
+  const line = editor.selection.active.line;
+  const range = await sourceRangeAt(editor.document, line);
+  // Keeps the focus in the source, so that repeating the shortcut selects the next item.
+  const shown = await showTarget(timelines, trace, { kind: 'source', range }, { step, preserveFocus: true });
+  if (shown === null) return;
+  const run = nameOfTrace(trace);
+  const location = `${basename(editor.document.uri.path)}:${line + 1}`;
+  if (shown.total === 0) void vscode.window.showInformationMessage(vscode.l10n.t('No task ran at {0} in {1}.', location, run));
+  else vscode.window.setStatusBarMessage(vscode.l10n.t('{0}: match {1} of {2} on the timeline', location, shown.at, shown.total), 8000);
+}
+
+async function showProblems({ traces, problems }: RunDependencies, trace: vscode.Uri): Promise<void> {
+  const manifest = readRunAt(trace.fsPath)?.manifest ?? null;
+  const command = manifest?.command ?? [];
+  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace, entry: command[0] ?? null };
+  let count = 0;
+  const { done, stop } = followFindings(traces.acquire(trace), (findings) => {
+    count = findings.length;
+    problems.show(run, findings);
+  });
+  if ((await showProgress(done, stop)) === 'cancelled') return;
+  const name = nameOfTrace(trace);
+  if (count === 0) void vscode.window.showInformationMessage(vscode.l10n.t('No findings in {0}.', name));
+  else await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }
 
 /** Shorter operations show no progress. */

@@ -1,0 +1,86 @@
+// Commands that act on one run: stop, pause, open, repeat, rename and delete.
+
+import { basename } from 'node:path';
+import * as vscode from 'vscode';
+import { describeSystemError } from '../../host/errors.ts';
+import type { CommandHandler } from '../commandHandler.ts';
+import { openTimeline } from '../editor/timelineEditor.ts';
+import type { ActiveRun } from './activeRun.ts';
+import type { ActiveRuns } from './activeRuns.ts';
+import { deleteRun, renameRun } from './changeRun.ts';
+import { programToRepeat } from './runAgain.ts';
+import type { RunNode, RunsView } from './runsView.ts';
+import { type RunDependencies, startRun } from './startRun.ts';
+
+type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
+
+export function runCommands(dependencies: RunDependencies, view: RunsView): Readonly<Record<string, CommandHandler>> {
+  const { activeRuns } = dependencies;
+  const thenRefresh = (act: RunAction): CommandHandler =>
+    forRun(async (node) => {
+      await act(node);
+      view.refresh();
+    });
+  return {
+    stop: (node) => stop(activeRuns, node as RunNode | undefined),
+    pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
+    resumeRecording: (node) => setPaused(activeRuns, false, node as RunNode | undefined),
+    refreshRuns: async () => view.refresh(),
+    openRun: forRun(({ run }) => openTimeline(vscode.Uri.file(run.file))),
+    runAgain: forRun(async ({ run }) => {
+      const program = await programToRepeat(run);
+      if (program !== null) await startRun(program, dependencies);
+    }),
+    renameRun: thenRefresh(({ run }) => renameRun(run)),
+    deleteRun: thenRefresh(({ run }) => deleteRun(run)),
+    revealRun: forRun(async ({ run }) => void (await vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(run.file)))),
+  };
+}
+
+/** The trace of the latest program that still runs, else of the newest run; null if there are no runs. */
+export function newestTrace(activeRuns: ActiveRuns, view: RunsView): vscode.Uri | null {
+  const file = activeRuns.running.at(-1)?.file ?? view.newest()?.file;
+  return file === undefined ? null : vscode.Uri.file(file);
+}
+
+function forRun(act: RunAction): CommandHandler {
+  return async (target) => {
+    const node = target as RunNode | undefined;
+    if (node?.kind === 'run') await act(node);
+  };
+}
+
+/** The active run of `node`; without a node, the only candidate, or the one that the user picks. */
+async function pickActiveRun(
+  activeRuns: ActiveRuns,
+  node: RunNode | undefined,
+  candidates: readonly ActiveRun[],
+  prompt: string,
+): Promise<ActiveRun | undefined> {
+  if (node !== undefined) return node.kind === 'run' ? activeRuns.find(node.run.file) : undefined;
+  if (candidates.length <= 1) return candidates[0];
+  const items = candidates.map((activeRun) => ({ label: activeRun.program.name, description: basename(activeRun.file), activeRun }));
+  const picked = await vscode.window.showQuickPick(items, { placeHolder: prompt });
+  return picked?.activeRun;
+}
+
+async function stop(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
+  (await pickActiveRun(activeRuns, node, activeRuns.running, vscode.l10n.t('Select the program to stop')))?.stop();
+}
+
+async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNode): Promise<void> {
+  const candidates = activeRuns.running.filter((activeRun) => activeRun.isPaused !== isPaused);
+  const prompt = isPaused ? vscode.l10n.t('Select the recording to pause') : vscode.l10n.t('Select the recording to resume');
+  const activeRun = await pickActiveRun(activeRuns, node, candidates, prompt);
+  if (activeRun === undefined) return;
+  try {
+    activeRuns.setPaused(activeRun, isPaused);
+  } catch (error) {
+    const name = activeRun.program.name;
+    void vscode.window.showWarningMessage(
+      isPaused
+        ? vscode.l10n.t('Could not pause the recording of {0}: {1}.', name, describeSystemError(error))
+        : vscode.l10n.t('Could not resume the recording of {0}: {1}.', name, describeSystemError(error)),
+    );
+  }
+}
