@@ -7,7 +7,8 @@ import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { drawMinimap, type MinimapScale, minimapX } from '../draw/drawMinimap.ts';
 import { context2d, resizeCanvas } from '../draw/renderer.ts';
-import { panBy, spanOf, type TimeWindow, wholeRun } from '../state/timeWindow.ts';
+import { listenToArrowKeys, listenToDrags, type WindowControl } from '../input/minimapInput.ts';
+import { spanOf, type TimeWindow, wholeRun } from '../state/timeWindow.ts';
 import type { Theme } from '../theme/theme.ts';
 
 export interface MinimapPanel {
@@ -20,38 +21,17 @@ export interface MinimapPanel {
   show(window: TimeWindow): void;
 }
 
-type Drag =
-  | { readonly kind: 'move' | 'from' | 'to'; readonly startNs: number; readonly window: TimeWindow }
-  | { readonly kind: 'new'; readonly startNs: number };
-
 export function createMinimapPanel(moveTo: (window: TimeWindow) => void): MinimapPanel {
   let durationNs = 0;
   let loaded: TimeWindow | null = null;
   let bounds = wholeRun(durationNs);
   const canvas = element('canvas', { 'aria-hidden': 'true' });
-  const box = element(
-    'div',
-    {
-      class: 'window',
-      role: 'slider',
-      tabindex: 0,
-      'aria-label': t('Visible time range'),
-      'aria-valuemin': 0,
-      'aria-valuemax': 100,
-    },
-    element('span', { class: 'edge from' }),
-    element('span', { class: 'edge to' }),
-  );
+  const box = createWindowBox();
   const panel = element('div', { class: 'minimap' }, canvas, box);
   const context = context2d(canvas, { alpha: false });
   let shown = bounds;
-  let drag: Drag | null = null;
 
   const scale = (): MinimapScale => ({ bounds, durationNs, loaded, width: panel.clientWidth, height: panel.clientHeight });
-  const timeOf = (event: PointerEvent): number => {
-    const { left, width } = panel.getBoundingClientRect();
-    return bounds.fromNs + ((event.clientX - left) / Math.max(width, 1)) * spanOf(bounds);
-  };
   const show = (window: TimeWindow): void => {
     shown = window;
     const from = minimapX(scale(), window.fromNs);
@@ -64,37 +44,9 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void): Minima
     );
   };
 
-  panel.addEventListener('pointerdown', (event) => {
-    if (event.button !== 0) return;
-    panel.setPointerCapture(event.pointerId);
-    const startNs = timeOf(event);
-    const target = event.target as HTMLElement;
-    const kind = target.classList.contains('from') ? 'from' : target.classList.contains('to') ? 'to' : 'move';
-    drag = box.contains(target) ? { kind, startNs, window: shown } : { kind: 'new', startNs };
-    event.preventDefault();
-    box.focus();
-  });
-  panel.addEventListener('pointermove', (event) => {
-    if (drag !== null) moveTo(windowAfterDrag(drag, timeOf(event), spanOf(bounds) / 500, bounds));
-  });
-  panel.addEventListener('pointerup', (event) => {
-    if (drag?.kind === 'new' && Math.abs(timeOf(event) - drag.startNs) < spanOf(bounds) / 200)
-      moveTo(panBy(shown, drag.startNs - (shown.fromNs + shown.toNs) / 2, bounds));
-    drag = null;
-  });
-  panel.addEventListener('pointercancel', () => {
-    drag = null;
-  });
-  box.addEventListener('keydown', (event) => {
-    const step = spanOf(shown) * (event.shiftKey ? 1 : 0.1);
-    if (event.key === 'ArrowLeft') moveTo(panBy(shown, -step, bounds));
-    else if (event.key === 'ArrowRight') moveTo(panBy(shown, step, bounds));
-    else if (event.key === 'Home') moveTo(panBy(shown, -spanOf(bounds), bounds));
-    else if (event.key === 'End') moveTo(panBy(shown, spanOf(bounds), bounds));
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
-  });
+  const control: WindowControl = { bounds: () => bounds, shown: () => shown, moveTo };
+  listenToDrags(panel, box, control);
+  listenToArrowKeys(box, control);
 
   return {
     element: panel,
@@ -111,16 +63,18 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void): Minima
   };
 }
 
-function windowAfterDrag(drag: Drag, nowNs: number, minSpanNs: number, bounds: TimeWindow): TimeWindow {
-  const by = nowNs - drag.startNs;
-  switch (drag.kind) {
-    case 'move':
-      return panBy(drag.window, by, bounds);
-    case 'from':
-      return { fromNs: Math.min(drag.window.fromNs + by, drag.window.toNs - minSpanNs), toNs: drag.window.toNs };
-    case 'to':
-      return { fromNs: drag.window.fromNs, toNs: Math.max(drag.window.toNs + by, drag.window.fromNs + minSpanNs) };
-    case 'new':
-      return { fromNs: Math.min(drag.startNs, nowNs), toNs: Math.max(drag.startNs, nowNs, Math.min(drag.startNs, nowNs) + minSpanNs) };
-  }
+function createWindowBox(): HTMLElement {
+  return element(
+    'div',
+    {
+      class: 'window',
+      role: 'slider',
+      tabindex: 0,
+      'aria-label': t('Visible time range'),
+      'aria-valuemin': 0,
+      'aria-valuemax': 100,
+    },
+    element('span', { class: 'edge from' }),
+    element('span', { class: 'edge to' }),
+  );
 }

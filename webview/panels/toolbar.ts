@@ -15,7 +15,7 @@ interface Tool {
   readonly live?: boolean;
 }
 
-const navigationTools: readonly Tool[] = [
+const tools: readonly Tool[] = [
   { id: 'fitAll', icon: 'fit', label: translatable('Whole run') },
   { id: 'fitSelection', icon: 'fitSelection', label: translatable('Zoom to selection') },
   { id: 'undo', icon: 'undo', label: translatable('Back') },
@@ -23,8 +23,6 @@ const navigationTools: readonly Tool[] = [
   { id: 'follow', icon: 'follow', label: translatable('Follow'), toggle: true, live: true },
   { id: 'pause', icon: 'pause', label: translatable('Pause updates'), toggle: true, live: true },
   { id: 'hideIdle', icon: 'hide', label: translatable('Hide idle'), toggle: true },
-];
-const viewTools: readonly Tool[] = [
   { id: 'legend', icon: 'legend', label: translatable('Legend') },
   { id: 'theme', icon: 'theme', label: translatable('Theme') },
   { id: 'help', icon: 'keys', label: translatable('Shortcuts') },
@@ -45,35 +43,15 @@ export interface Toolbar {
 }
 
 export function createToolbar(search: HTMLElement, commands: readonly Command[], run: (id: CommandId) => void): Toolbar {
-  const buttons = new Map<CommandId, HTMLButtonElement>();
-  const createButton = (tool: Tool): HTMLButtonElement => {
-    const command = commands.find(({ id }) => id === tool.id);
-    const key = command?.keys[0];
-    const tooltip = `${t(command?.title ?? tool.label)}${key === undefined ? '' : ` (${keyLabel(key)})`}`;
-    const created = button(
-      {
-        title: tooltip,
-        'aria-label': tooltip,
-        'aria-pressed': tool.toggle === true ? 'false' : null,
-        'data-command': tool.id,
-        hidden: tool.live === true,
-      },
-      () => {
-        bar.classList.remove('open');
-        more.setAttribute('aria-expanded', 'false');
-        run(tool.id);
-      },
-      icon(tool.icon),
-      element('span', { class: 'label' }, t(tool.label)),
-    );
-    buttons.set(tool.id, created);
-    return created;
+  const setMenuOpen = (isOpen: boolean): void => more.setAttribute('aria-expanded', String(bar.classList.toggle('open', isOpen)));
+  const choose = (id: CommandId): void => {
+    setMenuOpen(false);
+    run(id);
   };
+  const buttons = new Map(tools.map((tool) => [tool.id, createToolButton(tool, commands, choose)]));
   const more = button(
     { class: 'more', title: t('More'), 'aria-label': t('More'), 'aria-expanded': 'false' },
-    () => {
-      more.setAttribute('aria-expanded', String(bar.classList.toggle('open')));
-    },
+    () => setMenuOpen(!bar.classList.contains('open')),
     icon('more'),
   );
   const title = element('span', { class: 'run-title' });
@@ -84,13 +62,12 @@ export function createToolbar(search: HTMLElement, commands: readonly Command[],
     search,
     element('span', { class: 'gap' }),
     more,
-    element('div', { class: 'tools' }, ...[...navigationTools, ...viewTools].map(createButton)),
+    element('div', { class: 'tools' }, ...buttons.values()),
   );
   bar.addEventListener('keydown', (event) => {
     if (event.key !== 'Escape' || !bar.classList.contains('open')) return;
     event.stopPropagation();
-    bar.classList.remove('open');
-    more.setAttribute('aria-expanded', 'false');
+    setMenuOpen(false);
     more.focus();
   });
 
@@ -101,7 +78,7 @@ export function createToolbar(search: HTMLElement, commands: readonly Command[],
       title.title = text;
     },
     showRecordingState(state) {
-      for (const { id } of navigationTools.filter(({ live }) => live)) buttons.get(id)!.hidden = state === null;
+      for (const { id } of tools.filter(({ live }) => live)) buttons.get(id)!.hidden = state === null;
       buttons.get('follow')!.setAttribute('aria-pressed', String(state?.following ?? false));
       buttons.get('pause')!.setAttribute('aria-pressed', String(state?.paused ?? false));
     },
@@ -112,4 +89,18 @@ export function createToolbar(search: HTMLElement, commands: readonly Command[],
       buttons.get('fitSelection')!.disabled = !state.canFitSelection;
     },
   };
+}
+
+function createToolButton(tool: Tool, commands: readonly Command[], run: (id: CommandId) => void): HTMLButtonElement {
+  const command = commands.find(({ id }) => id === tool.id);
+  const key = command?.keys[0];
+  const tooltip = `${t(command?.title ?? tool.label)}${key === undefined ? '' : ` (${keyLabel(key)})`}`;
+  const attributes = {
+    title: tooltip,
+    'aria-label': tooltip,
+    'aria-pressed': tool.toggle === true ? 'false' : null,
+    'data-command': tool.id,
+    hidden: tool.live === true,
+  };
+  return button(attributes, () => run(tool.id), icon(tool.icon), element('span', { class: 'label' }, t(tool.label)));
 }

@@ -4,9 +4,10 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { rowHeight } from '../draw/scale.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { createHistory } from './history.ts';
-import { blendWindows, clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
+import { createHistory, type History } from './history.ts';
+import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
 import type { Store, ViewState } from './viewState.ts';
+import { createWindowAnimation } from './windowAnimation.ts';
 
 interface Step {
   readonly window: TimeWindow;
@@ -43,59 +44,32 @@ export interface Navigation {
   readonly canRedo: boolean;
 }
 
-const animationMs = 150;
-
 export function createNavigation(
   store: Store<ViewState>,
   frames: FrameScheduler,
-  durationNs: Nanoseconds,
   getLaneHeight: () => number,
   onUserMove: () => void,
 ): Navigation {
   const history = createHistory<Step>(600);
-  let bounds = wholeRun(durationNs);
-  let animation: { readonly from: TimeWindow; readonly to: TimeWindow; readonly startMs: number } | null = null;
+  let bounds = wholeRun(0);
+  const { target, jumpTo, animateTo } = createWindowAnimation(store, frames);
 
-  const currentStep = (): Step => {
-    const { window, scrollTop, selection } = store.get();
-    return { window: animation?.to ?? window, scrollTop, selection };
-  };
+  const currentStep = (): Step => ({ window: target(), scrollTop: store.get().scrollTop, selection: store.get().selection });
   const recordStep = (): void => history.record(currentStep(), performance.now());
-  const show = (window: TimeWindow): void => {
+  const move = (window: TimeWindow, moveTo: (window: TimeWindow) => void): void => {
     recordStep();
     onUserMove();
-    animation = null;
-    store.update({ window: clampWindow(window, bounds) });
+    moveTo(clampWindow(window, bounds));
   };
-  const advanceAnimation = (nowMs: number): void => {
-    if (animation === null) return;
-    const progress = Math.min(1, Math.max(0, (nowMs - animation.startMs) / animationMs));
-    store.update({ window: progress === 1 ? animation.to : blendWindows(animation.from, animation.to, 1 - (1 - progress) ** 3) });
-    if (progress === 1) animation = null;
-    else frames.request(advanceAnimation);
-  };
-  const animateTo = (window: TimeWindow): void => {
-    onUserMove();
-    const to = clampWindow(window, bounds);
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
-      animation = null;
-      store.update({ window: to });
-      return;
-    }
-    animation = { from: store.get().window, to, startMs: performance.now() };
-    frames.request(advanceAnimation);
-  };
-  const goTo = (window: TimeWindow): void => {
-    recordStep();
-    animateTo(window);
-  };
+  const show = (window: TimeWindow): void => move(window, jumpTo);
+  const goTo = (window: TimeWindow): void => move(window, animateTo);
   const restore = (step: Step | null): Selection | null | undefined => {
     if (step === null) return undefined;
-    animateTo(step.window);
+    onUserMove();
+    animateTo(clampWindow(step.window, bounds));
     store.update({ scrollTop: step.scrollTop });
     return step.selection;
   };
-  const target = (): TimeWindow => animation?.to ?? store.get().window;
 
   return {
     get bounds() {
@@ -103,10 +77,31 @@ export function createNavigation(
     },
     setDuration(newDurationNs, window) {
       bounds = wholeRun(newDurationNs);
-      if (window === null) return;
-      animation = null;
-      store.update({ window: clampWindow(window, bounds) });
+      if (window !== null) jumpTo(clampWindow(window, bounds));
     },
+    ...selectionsIn(history),
+    zoom: (factor, atNs) => show(zoomAround(target(), atNs ?? (target().fromNs + target().toNs) / 2, factor, bounds)),
+    pan: (fraction) => show(panBy(target(), spanOf(target()) * fraction, bounds)),
+    panByTime: (byNs) => show(panBy(target(), byNs, bounds)),
+    show,
+    goTo,
+    fit: (interval) => goTo(fitInterval(interval, bounds)),
+    fitAll: () => goTo(bounds),
+    scrollToRow: (row) => scrollToRow(store, row, getLaneHeight()),
+    recordStep,
+    undo: () => restore(history.undo(currentStep())),
+    redo: () => restore(history.redo(currentStep())),
+    get canUndo() {
+      return history.canUndo;
+    },
+    get canRedo() {
+      return history.canRedo;
+    },
+  };
+}
+
+function selectionsIn(history: History<Step>): Pick<Navigation, 'selections' | 'remap'> {
+  return {
     selections() {
       const selections: Selection[] = [];
       history.map((step) => {
@@ -119,31 +114,12 @@ export function createNavigation(
       let at = 0;
       history.map((step) => (step.selection === null ? step : { ...step, selection: selections[at++] ?? null }));
     },
-    zoom(factor, atNs) {
-      const window = target();
-      show(zoomAround(window, atNs ?? (window.fromNs + window.toNs) / 2, factor, bounds));
-    },
-    pan: (fraction) => show(panBy(target(), spanOf(target()) * fraction, bounds)),
-    panByTime: (byNs) => show(panBy(target(), byNs, bounds)),
-    show,
-    goTo,
-    fit: (interval) => goTo(fitInterval(interval, bounds)),
-    fitAll: () => goTo(bounds),
-    scrollToRow(row) {
-      const { scrollTop } = store.get();
-      const top = row * rowHeight;
-      const height = getLaneHeight();
-      if (top >= scrollTop && top + rowHeight <= scrollTop + height) return;
-      store.update({ scrollTop: Math.max(0, top - height / 2 + rowHeight) });
-    },
-    recordStep,
-    undo: () => restore(history.undo(currentStep())),
-    redo: () => restore(history.redo(currentStep())),
-    get canUndo() {
-      return history.canUndo;
-    },
-    get canRedo() {
-      return history.canRedo;
-    },
   };
+}
+
+function scrollToRow(store: Store<ViewState>, row: number, height: number): void {
+  const { scrollTop } = store.get();
+  const top = row * rowHeight;
+  if (top >= scrollTop && top + rowHeight <= scrollTop + height) return;
+  store.update({ scrollTop: Math.max(0, top - height / 2 + rowHeight) });
 }

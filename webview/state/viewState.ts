@@ -29,6 +29,12 @@ export interface ViewState {
 
 export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 
+/** The selected lane, or the lane that shows the selected item; −1 if there is none. */
+export function selectedLaneOf({ selection, position, rows }: ViewState): number {
+  if (selection?.kind === 'lane') return selection.index;
+  return position === null ? -1 : (rows[position.row]?.lane ?? -1);
+}
+
 export interface Store<State> {
   get(): State;
   update(change: Partial<State>): void;

@@ -1,38 +1,24 @@
 // Runs a command, no matter if it came from a key or a button.
 
-import { assertUnreachable } from '../../src/model/assertUnreachable.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
-import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { visibleRowRange } from '../draw/scale.ts';
 import type { CommandId } from '../input/commands.ts';
 import { nearestInRow } from '../input/pick.ts';
-import type { Announcer } from '../panels/announcer.ts';
 import type { Tabs } from '../panels/tabs.ts';
 import type { Navigation } from '../state/navigation.ts';
-import type { RowControl } from '../state/rowControl.ts';
-import type { SelectControl } from '../state/selecting.ts';
 import type { TileStore } from '../state/tileStore.ts';
-import type { Store, ViewState } from '../state/viewState.ts';
+import { selectedLaneOf, type ViewState } from '../state/viewState.ts';
 import { type Appearance, themeChoices } from '../theme/appearance.ts';
-import type { ViewHost } from './host.ts';
 import type { LanesView } from './lanesView.ts';
+import type { ViewContext } from './viewContext.ts';
 
-export interface CommandDependencies {
-  readonly store: Store<ViewState>;
-  readonly navigation: Navigation;
-  readonly rowControl: RowControl;
-  readonly selecting: SelectControl;
+export interface CommandDependencies extends ViewContext {
   readonly lanes: LanesView;
   readonly tiles: TileStore;
-  readonly source: TimelineSource;
-  readonly host: ViewHost;
   readonly tabs: Tabs;
   readonly appearance: Appearance;
-  readonly announcer: Announcer;
-  readonly copy: (text: string) => void;
   readonly reveal: (location: SourceLocation) => void;
-  readonly onError: (error: unknown) => void;
   readonly toggleFollow: () => void;
   readonly togglePause: () => void;
   readonly openHelp: () => void;
@@ -49,75 +35,54 @@ const themeNames = {
 } as const;
 
 export function createRunCommand(dependencies: CommandDependencies): (id: CommandId) => void {
-  const { store, navigation, rowControl, selecting, tabs, appearance, announcer, onError } = dependencies;
-  return (id) => {
-    switch (id) {
-      case 'zoomIn':
-        return navigation.zoom(1 / zoomStep, zoomCenter(store.get()));
-      case 'zoomOut':
-        return navigation.zoom(zoomStep, zoomCenter(store.get()));
-      case 'panLeft':
-        return navigation.pan(-0.1);
-      case 'panRight':
-        return navigation.pan(0.1);
-      case 'pageLeft':
-        return navigation.pan(-0.9);
-      case 'pageRight':
-        return navigation.pan(0.9);
-      case 'fitAll':
-        return navigation.fitAll();
-      case 'fitSelection':
-        return fitSelection(store.get(), navigation);
-      case 'undo':
-        return restore(dependencies, navigation.undo());
-      case 'redo':
-        return restore(dependencies, navigation.redo());
-      case 'previous':
-      case 'next':
-      case 'cause':
-      case 'effect':
-        return step(dependencies, id);
-      case 'above':
-        return selectInAdjacentRow(dependencies, -1);
-      case 'below':
-        return selectInAdjacentRow(dependencies, 1);
-      case 'reveal':
-        return revealSelection(dependencies);
-      case 'copy': {
-        const { detail } = store.get();
-        return detail === null ? announcer.showToast(t('Select an item to copy its details')) : dependencies.copy(detail.plain);
-      }
-      case 'clear':
-        return selecting.clear();
-      case 'toggleCollapsed':
-        return void withLane(dependencies, (lane) => rowControl.toggleCollapsed(lane).catch(onError));
-      case 'oneTaskPerRow':
-        return void withLane(dependencies, (lane) => rowControl.toggleOneTaskPerRow(lane).catch(onError));
-      case 'hideIdle':
-        return void rowControl
-          .toggleIdle()
-          .then(() => announcer.announce(store.get().rowOptions.hideIdle ? t('Idle lanes hidden') : t('All lanes visible')), onError);
-      case 'follow':
-        return dependencies.toggleFollow();
-      case 'pause':
-        return dependencies.togglePause();
-      case 'detail':
-      case 'statistics':
-        return tabs.open(id);
-      case 'legend':
-        return dependencies.openLegend();
-      case 'theme': {
-        appearance.choose(themeChoices[(themeChoices.indexOf(appearance.choice) + 1) % themeChoices.length]);
-        return announcer.showToast(t(themeNames[appearance.choice]));
-      }
-      case 'help':
-        return dependencies.openHelp();
-      case 'search':
-        return dependencies.openSearch();
-      default:
-        return assertUnreachable(id);
-    }
+  const { store, navigation, rowControl, selecting, tabs, announcer, onError } = dependencies;
+  const actions: Readonly<Record<CommandId, () => void>> = {
+    zoomIn: () => navigation.zoom(1 / zoomStep, zoomCenter(store.get())),
+    zoomOut: () => navigation.zoom(zoomStep, zoomCenter(store.get())),
+    panLeft: () => navigation.pan(-0.1),
+    panRight: () => navigation.pan(0.1),
+    pageLeft: () => navigation.pan(-0.9),
+    pageRight: () => navigation.pan(0.9),
+    fitAll: () => navigation.fitAll(),
+    fitSelection: () => fitSelection(store.get(), navigation),
+    undo: () => restore(dependencies, navigation.undo()),
+    redo: () => restore(dependencies, navigation.redo()),
+    previous: () => step(dependencies, 'previous'),
+    next: () => step(dependencies, 'next'),
+    cause: () => step(dependencies, 'cause'),
+    effect: () => step(dependencies, 'effect'),
+    above: () => selectInAdjacentRow(dependencies, -1),
+    below: () => selectInAdjacentRow(dependencies, 1),
+    reveal: () => revealSelection(dependencies),
+    copy: () => copyDetails(dependencies),
+    clear: () => selecting.clear(),
+    toggleCollapsed: () => withLane(dependencies, (lane) => rowControl.toggleCollapsed(lane).catch(onError)),
+    oneTaskPerRow: () => withLane(dependencies, (lane) => rowControl.toggleOneTaskPerRow(lane).catch(onError)),
+    hideIdle: () =>
+      void rowControl
+        .toggleIdle()
+        .then(() => announcer.announce(store.get().rowOptions.hideIdle ? t('Idle lanes hidden') : t('All lanes visible')), onError),
+    follow: dependencies.toggleFollow,
+    pause: dependencies.togglePause,
+    detail: () => tabs.open('detail'),
+    statistics: () => tabs.open('statistics'),
+    legend: dependencies.openLegend,
+    theme: () => chooseNextTheme(dependencies),
+    help: dependencies.openHelp,
+    search: dependencies.openSearch,
   };
+  return (id) => actions[id]();
+}
+
+function copyDetails({ store, announcer, copy }: CommandDependencies): void {
+  const { detail } = store.get();
+  if (detail === null) announcer.showToast(t('Select an item to copy its details'));
+  else copy(detail.plain);
+}
+
+function chooseNextTheme({ appearance, announcer }: CommandDependencies): void {
+  appearance.choose(themeChoices[(themeChoices.indexOf(appearance.choice) + 1) % themeChoices.length]);
+  announcer.showToast(t(themeNames[appearance.choice]));
 }
 
 /** The time that stays in place when zooming by key: at the pointer, else at the selection if it is visible, else in the middle. */
@@ -180,8 +145,7 @@ export function revealSelection({ store, reveal, announcer }: Pick<CommandDepend
 }
 
 function withLane({ store, announcer }: CommandDependencies, act: (lane: number) => unknown): void {
-  const { selection, position, rows } = store.get();
-  const lane = selection?.kind === 'lane' ? selection.index : position !== null && position.row >= 0 ? rows[position.row]?.lane : undefined;
-  if (lane === undefined) announcer.showToast(t('Select a lane first'));
+  const lane = selectedLaneOf(store.get());
+  if (lane < 0) announcer.showToast(t('Select a lane first'));
   else act(lane);
 }

@@ -39,7 +39,7 @@ export function createViewContext(source: TimelineSource, host: ViewHost, live: 
   const frames = createFrameScheduler((paint) => requestAnimationFrame(paint));
   const announcer = createAnnouncer();
   const onError = (error: unknown): void => announcer.showToast(error instanceof Error ? error.message : String(error));
-  const navigation = createNavigation(store, frames, 0, laneHeight, live.stopFollowing);
+  const navigation = createNavigation(store, frames, laneHeight, live.stopFollowing);
   const immediateRowControl = createRowControl(store, source);
   const immediateSelecting = createSelectControl(store, source, navigation, immediateRowControl);
   const selecting = queueSelecting(immediateSelecting, () => live.updates);

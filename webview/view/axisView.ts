@@ -1,0 +1,40 @@
+// The time axis above the lanes.
+
+import { timeAxis } from '../../src/layout/timeAxis.ts';
+import { formatInstant } from '../../src/text/format.ts';
+import { element } from '../dom/element.ts';
+import { drawAxis } from '../draw/drawAxis.ts';
+import { context2d, resizeCanvas } from '../draw/renderer.ts';
+import type { Scale } from '../draw/scale.ts';
+import type { TimeWindow } from '../state/timeWindow.ts';
+import type { ViewState } from '../state/viewState.ts';
+import type { Theme } from '../theme/theme.ts';
+
+interface AxisView {
+  readonly element: HTMLElement;
+  /** Adapts the canvas to the current size of the page. */
+  measure(): void;
+  paint(state: ViewState, scale: Scale, theme: Theme): void;
+}
+
+/** Minimum distance of ticks, in CSS pixels, so that their labels don't overlap. */
+const tickWidth = 110;
+
+export function ticksOf(window: TimeWindow, width: number): ReturnType<typeof timeAxis>['ticks'] {
+  return timeAxis(Math.max(window.fromNs, 0), window.toNs, Math.max(1, Math.floor(width / tickWidth))).ticks;
+}
+
+export function createAxisView(): AxisView {
+  const canvas = element('canvas', { 'aria-hidden': 'true' });
+  const axis = element('div', { class: 'axis', 'aria-hidden': 'true' }, canvas);
+  const context = context2d(canvas, { alpha: false });
+  return {
+    element: axis,
+    measure: () => resizeCanvas(canvas, context, axis.clientWidth, axis.clientHeight, devicePixelRatio),
+    paint({ window, cursorNs }, scale, theme) {
+      const ticks = ticksOf(window, scale.width).map(({ at, label }) => ({ timeNs: at, label }));
+      const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs) };
+      drawAxis(context, { ticks, cursor }, { ...scale, height: axis.clientHeight }, theme);
+    },
+  };
+}
