@@ -51,10 +51,9 @@ export interface LiveUpdates {
 
 /** @param first - the state of the trace that the page already shows */
 export function followLiveTrace(live: LiveSource, first: TraceChange, dependencies: LiveUpdateDependencies): LiveUpdates {
-  const { store, navigation, following, tiles } = dependencies;
   const queue = createSerialQueue();
   let state: LiveState = { live: true, paused: false, change: first };
-  let generation = first.generation;
+  const shown = { generation: first.generation };
   let isUpdating = false;
 
   const setState = (change: Partial<LiveState>): void => {
@@ -63,56 +62,11 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
     dependencies.onStateChange();
   };
 
-  /** Fetches everything before it changes the page, so that nothing flickers. */
-  async function updateToNewest(): Promise<void> {
-    const { rowOptions, selection, rows, scrollTop } = store.get();
-    const historySelections = navigation.selections();
-    // Remembers the top visible lane, to keep it in place when lanes appear above it.
-    const topRow = Math.min(rows.length - 1, Math.floor(scrollTop / rowHeight));
-    const top: Selection[] = topRow > 0 ? [{ kind: 'lane', index: rows[topRow].lane }] : [];
-    const ownSelection: Selection[] = selection === null ? [] : [selection];
-    const isPlain = rowOptions.toggled.length + rowOptions.oneTaskPerRow.length === 0;
-    // The source answers requests in order, so all can be sent at once without waiting for each response.
-    const [newGeneration, remapped, overview, minimap, plainList] = await Promise.all([
-      live.advance(),
-      live.remap({ generation, rowOptions, selections: [...historySelections, ...top, ...ownSelection] }),
-      live.overview(),
-      live.minimap(dependencies.minimapColumns),
-      isPlain ? live.rows(rowOptions) : null,
-    ]);
-    if (newGeneration === generation) return;
-    const list = plainList ?? (await live.rows(remapped.rowOptions));
-    const viewport = { ...dependencies.viewport(), rowCount: list.rows.length, generation: list.generation };
-    const newSelection = selection === null ? null : (remapped.selections.at(-1) ?? null);
-    const [activateTile, detail, position] = await Promise.all([
-      tiles.prepare({ ...viewport, endRow: Math.max(viewport.endRow, Math.min(list.rows.length, 40)) }),
-      newSelection === null ? null : live.detail(newSelection),
-      newSelection === null ? null : live.locate(newSelection),
-    ]);
-    generation = newGeneration;
-    const topLane = top.length === 0 ? null : remapped.selections[historySelections.length];
-    const movedRows = topLane
-      ? list.rows.findIndex(({ lane }) => lane === topLane.index) - rows.findIndex(({ lane }) => lane === top[0].index)
-      : 0;
-    navigation.remap(remapped.selections.slice(0, historySelections.length));
-    navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);
-    activateTile();
-    store.update({
-      ...list,
-      scrollTop: store.get().scrollTop + movedRows * rowHeight,
-      rowOptions: remapped.rowOptions,
-      selection: newSelection,
-      position,
-      detail: keepIfEqual(store.get().detail, detail),
-    });
-    dependencies.onUpdate(overview, minimap);
-  }
-
   function updateIfNewer(): void {
-    if (isUpdating || state.paused || state.change.generation <= generation) return;
+    if (isUpdating || state.paused || state.change.generation <= shown.generation) return;
     isUpdating = true;
     queue
-      .enqueue(updateToNewest)
+      .enqueue(() => updateToNewest(live, shown, dependencies))
       .catch(dependencies.onError)
       .finally(() => {
         isUpdating = false;
@@ -130,7 +84,7 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
       return { ...state, paused: state.paused && !isUpdating };
     },
     get generation() {
-      return generation;
+      return shown.generation;
     },
     get isUpdating() {
       return isUpdating;
@@ -139,15 +93,62 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
       setState({ paused: !state.paused });
     },
     withSelection(selection, work) {
-      const selectedAt = generation;
+      const selectedAt = shown.generation;
       return queue.enqueue(async () => {
-        if (selectedAt === generation) return work(selection);
+        if (selectedAt === shown.generation) return work(selection);
         const { selections } = await live.remap({ generation: selectedAt, rowOptions: defaultRowOptions, selections: [selection] });
         if (selections[0]) await work(selections[0]);
       });
     },
     enqueue: queue.enqueue,
   };
+}
+
+/** Fetches everything before it changes the page and `shown.generation`, so that nothing flickers. */
+async function updateToNewest(live: LiveSource, shown: { generation: number }, dependencies: LiveUpdateDependencies): Promise<void> {
+  const { store, navigation, following, tiles } = dependencies;
+  const { generation } = shown;
+  const { rowOptions, selection, rows, scrollTop } = store.get();
+  const historySelections = navigation.selections();
+  // Remembers the top visible lane, to keep it in place when lanes appear above it.
+  const topRow = Math.min(rows.length - 1, Math.floor(scrollTop / rowHeight));
+  const top: Selection[] = topRow > 0 ? [{ kind: 'lane', index: rows[topRow].lane }] : [];
+  const ownSelection: Selection[] = selection === null ? [] : [selection];
+  const isPlain = rowOptions.toggled.length + rowOptions.oneTaskPerRow.length === 0;
+  // The source answers requests in order, so all can be sent at once without waiting for each response.
+  const [newGeneration, remapped, overview, minimap, plainList] = await Promise.all([
+    live.advance(),
+    live.remap({ generation, rowOptions, selections: [...historySelections, ...top, ...ownSelection] }),
+    live.overview(),
+    live.minimap(dependencies.minimapColumns),
+    isPlain ? live.rows(rowOptions) : null,
+  ]);
+  if (newGeneration === generation) return;
+  const list = plainList ?? (await live.rows(remapped.rowOptions));
+  const viewport = { ...dependencies.viewport(), rowCount: list.rows.length, generation: list.generation };
+  const newSelection = selection === null ? null : (remapped.selections.at(-1) ?? null);
+  const [activateTile, detail, position] = await Promise.all([
+    tiles.prepare({ ...viewport, endRow: Math.max(viewport.endRow, Math.min(list.rows.length, 40)) }),
+    newSelection === null ? null : live.detail(newSelection),
+    newSelection === null ? null : live.locate(newSelection),
+  ]);
+  shown.generation = newGeneration;
+  const topLane = top.length === 0 ? null : remapped.selections[historySelections.length];
+  const movedRows = topLane
+    ? list.rows.findIndex(({ lane }) => lane === topLane.index) - rows.findIndex(({ lane }) => lane === top[0].index)
+    : 0;
+  navigation.remap(remapped.selections.slice(0, historySelections.length));
+  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);
+  activateTile();
+  store.update({
+    ...list,
+    scrollTop: store.get().scrollTop + movedRows * rowHeight,
+    rowOptions: remapped.rowOptions,
+    selection: newSelection,
+    position,
+    detail: keepIfEqual(store.get().detail, detail),
+  });
+  dependencies.onUpdate(overview, minimap);
 }
 
 /** Returns the same object if the content is the same, so that the panel is not rebuilt while the user reads it or selects its text. */
