@@ -55,13 +55,16 @@ function addPerPixel(window: TileWindow, marks: MarkList, row: number, columns: 
     const cellEnd = (Math.floor(timeNs[position] / window.stepNs) + 1) * window.stepNs;
     // Because of rounding, a cell may end where it starts: always advance by at least one mark.
     const next = Math.max(position + 1, marks.firstAtOrAfter(cellEnd, position));
-    columns.at.push(offsetIn(window, timeNs[position]));
-    columns.row.push(row);
-    columns.kind.push(kind[position]);
-    columns.count.push(next - position);
-    columns.event.push(events[position]);
     const hasRoom = next === events.length || timeNs[next] - timeNs[position] >= minPixelsForName * window.stepNs;
-    columns.name.push(names.indexOf(hasRoom && kind[next - 1] === namedKind ? marks.name[next - 1] : ''));
+    const hasLabel = hasRoom && kind[next - 1] === namedKind;
+    // A label extends over the time after the pixel, so it names the last mark. A click must select the same one.
+    const shown = hasLabel ? next - 1 : position;
+    columns.at.push(offsetIn(window, timeNs[shown]));
+    columns.row.push(row);
+    columns.kind.push(kind[shown]);
+    columns.count.push(next - position);
+    columns.event.push(events[shown]);
+    columns.name.push(names.indexOf(hasLabel ? marks.name[shown] : ''));
     position = next;
   }
 }

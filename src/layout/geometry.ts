@@ -117,9 +117,9 @@ export interface Tile {
     /** Code in markKinds. */
     readonly kind: Uint8Array;
     readonly count: Uint32Array;
-    /** Index into the trace's events; for several marks in one pixel, the first. */
+    /** Index into the trace's events; for several marks in one pixel, the last if its name is shown, else the first. */
     readonly event: Uint32Array;
-    /** Index into `names`, for the last mark in the pixel. Empty unless the program has named the mark, and there is room to show it. */
+    /** Index into `names`. Empty unless the program has named the mark, and there is room to show it. */
     readonly name: Uint32Array;
   };
   /**

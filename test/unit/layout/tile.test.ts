@@ -207,6 +207,15 @@ describe('layoutTile', () => {
     expect(Array.from(marks.name, (name) => names[name])).toEqual(['', 'leader', '']);
   });
 
+  it('selects the mark that the label names, if several fall on the same pixel', () => {
+    const own = new ThreadMarks();
+    own.add(0, 100, codeOf(markKinds, 'performance.mark'), 'candidate');
+    own.add(1, 101, codeOf(markKinds, 'performance.mark'), 'leader');
+    const tile = layoutTile({ ...index, marks: [own] }, expandedLayout, requestOf(0, 8000));
+    expect(Array.from(tile.marks.name, (name) => tile.names[name])).toEqual(['leader']);
+    expect(hitTest(tile, { atNs: 100, row: tile.marks.row[0], reachNs: 10 })).toEqual({ kind: 'event', index: 1 });
+  });
+
   it('counts every mark that falls on the same pixel', () => {
     const { marks } = layoutTile(index, expandedLayout, requestOf(0, duration + 1));
     const mark = trace.events.kind.filter((kind) => kind === 10).length;
