@@ -40,3 +40,8 @@ export function isOnScreen(ends: ArrowEnds, scale: Scale): boolean {
 export function bendOf({ x0, x1 }: ArrowEnds): number {
   return Math.min(Math.max(Math.abs(x1 - x0) / 2, 8), maxBend);
 }
+
+/** True for stubs, and for messages whose sender and receiver share a row. */
+export function staysInRow({ y0, y1 }: ArrowEnds): boolean {
+  return Math.abs(y1 - y0) < rowHeight / 2;
+}

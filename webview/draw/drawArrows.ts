@@ -3,7 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { formatCount } from '../../src/text/format.ts';
 import type { Theme } from '../theme/theme.ts';
-import { type ArrowEnds, arrowEnds, bendOf, isOnScreen } from './arrowEnds.ts';
+import { type ArrowEnds, arrowEnds, bendOf, isOnScreen, staysInRow } from './arrowEnds.ts';
 import { type Pill, pillHeight, placePills } from './pills.ts';
 import type { Scale } from './scale.ts';
 
@@ -21,8 +21,8 @@ export function drawArrows(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
   for (let i = 0; i < count.length; i++) {
     const ends = arrowEnds(tile, i, scale);
     if (!isOnScreen(ends, scale)) continue;
-    if (count[i] > 1) drawBundle(ctx, ends);
-    else if (choice.accented.has(message[i])) accented.push(i);
+    if (count[i] > 1 && !staysInRow(ends)) drawBundle(ctx, ends);
+    else if (count[i] === 1 && choice.accented.has(message[i])) accented.push(i);
     else drawArrow(ctx, ends, fromRow[i] < 0 || toRow[i] < 0);
   }
   for (const pill of placePills(tile, scale))
@@ -55,7 +55,7 @@ function drawArrow(ctx: CanvasRenderingContext2D, ends: ArrowEnds, stub: boolean
   ctx.fill();
 }
 
-/** Without an arrow head, because the messages of a bundle end at different points. */
+/** A bundle between rows has no arrow head, because the messages of a bundle end at different points. */
 function drawBundle(ctx: CanvasRenderingContext2D, { x0, y0, x1, y1 }: ArrowEnds): void {
   const y = (y0 + y1) / 2;
   ctx.beginPath();

@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { formatCount } from '../../src/text/format.ts';
-import { arrowEnds, isOnScreen } from './arrowEnds.ts';
+import { type ArrowEnds, arrowEnds, isOnScreen, staysInRow } from './arrowEnds.ts';
 import type { Scale } from './scale.ts';
 
 export interface Pill {
@@ -17,11 +17,14 @@ export interface Pill {
 export const pillHeight = 18;
 /** Bundles that are farther apart, in CSS pixels, get separate pills. */
 const maxSharedWidth = 90;
+/** CSS pixels at the end of an arrow that its pill must not cover. */
+const uncoveredLength = 9;
 
 interface Bundle {
   readonly x: number;
   readonly y: number;
   readonly arrow: number;
+  readonly ends: ArrowEnds;
 }
 
 /** The visible pills, from left to right. O(n log n) in the number of bundles. */
@@ -50,23 +53,27 @@ export function placePills(tile: Tile, scale: Scale): readonly Pill[] {
 
 /** The visible bundles, sorted by bands of a pill's height, and from left to right within a band. */
 function visibleBundles(tile: Tile, scale: Scale): Bundle[] {
-  const bundlees: Bundle[] = [];
+  const bundles: Bundle[] = [];
   for (let arrow = 0; arrow < tile.arrows.count.length; arrow++) {
     if (tile.arrows.count[arrow] < 2) continue;
     const ends = arrowEnds(tile, arrow, scale);
-    if (isOnScreen(ends, scale)) bundlees.push({ x: (ends.x0 + ends.x1) / 2, y: (ends.y0 + ends.y1) / 2, arrow });
+    if (isOnScreen(ends, scale)) bundles.push({ x: (ends.x0 + ends.x1) / 2, y: (ends.y0 + ends.y1) / 2, arrow, ends });
   }
   // Relative to the first row instead of the screen, so that scrolling does not regroup bundles.
   const band = ({ y }: Bundle): number => Math.floor((y + scale.scrollTop) / pillHeight);
-  return bundlees.sort((a, b) => band(a) - band(b) || a.x - b.x);
+  return bundles.sort((a, b) => band(a) - band(b) || a.x - b.x);
 }
 
 function pillOf(group: readonly Bundle[], tile: Tile): Pill {
   const count = group.reduce((sum, { arrow }) => sum + tile.arrows.count[arrow], 0);
+  const width = widthFor(count);
+  const middle = (group[0].x + group[group.length - 1].x) / 2;
+  // Arrows within a row can be shorter than their pill, which would hide them completely.
+  const maxRight = Math.max(...group.map(({ ends }) => (staysInRow(ends) ? ends.x1 - uncoveredLength : Infinity)));
   return {
-    x: (group[0].x + group[group.length - 1].x) / 2,
+    x: Math.min(middle, maxRight - width / 2),
     y: group.reduce((sum, { y }) => sum + y, 0) / group.length,
-    width: widthFor(count),
+    width,
     count,
     arrows: group.map(({ arrow }) => arrow),
   };

@@ -3,8 +3,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile } from '../../../../src/layout/geometry.ts';
+import { drawArrows } from '../../../../webview/draw/drawArrows.ts';
 import { extentOf, pillAt, pillHeight, placePills } from '../../../../webview/draw/pills.ts';
 import type { Scale } from '../../../../webview/draw/scale.ts';
+import type { Theme } from '../../../../webview/theme/theme.ts';
 
 const scale: Scale = { fromNs: 0, nsPerPixel: 1, width: 1000, height: 600, scrollTop: 0 };
 
@@ -63,5 +65,22 @@ describe('placePills', () => {
     expect(pill).toBe(pills[0]);
     expect(pillAt(pills, 121, 3 * 28 + 14 + pillHeight)).toBeNull();
     expect(extentOf(pills[0], tile)).toEqual({ fromNs: 100, toNs: 140, firstRow: 1, endRow: 6 });
+  });
+});
+
+describe('drawArrows', () => {
+  it.each([
+    { name: 'within one row', fromRow: 2, toRow: 2 },
+    { name: 'without a sender', fromRow: -1, toRow: 2 },
+    { name: 'without a receiver', fromRow: 2, toRow: -1 },
+  ])('draws an arrow head next to the pill of a short bundle $name', ({ fromRow, toRow }) => {
+    const tile = tileOf([{ from: 100, to: 100, fromRow, toRow, count: 30 }]);
+    const headCorners: number[] = [];
+    const ctx = new Proxy({}, { get: (_, method) => (x: number) => method === 'lineTo' && headCorners.push(x) });
+    drawArrows(ctx as CanvasRenderingContext2D, tile, scale, {} as Theme, { accented: new Set() });
+    const [pill] = placePills(tile, scale);
+    const gap = Math.min(...headCorners) - (pill.x + pill.width / 2);
+    expect(gap).toBeGreaterThanOrEqual(0);
+    expect(gap).toBeLessThan(10);
   });
 });
