@@ -32,8 +32,8 @@ export class Promises {
     this.#stallDetector = stallDetector;
   }
 
-  /** Installs the promise hooks. @returns their callbacks */
-  install(): readonly object[] {
+  /** Installs the promise hooks. */
+  install(): void {
     const callbacks = {
       init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => this.#init(promise, parent),
       before: (promise: Promise<unknown>) => this.#before(promise),
@@ -60,7 +60,6 @@ export class Promises {
     this.#recorder.onEnded = () => {
       for (let index = 0; index < stops.length; index++) stops[index]!();
     };
-    return Object.values(callbacks);
   }
 
   /**

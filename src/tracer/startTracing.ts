@@ -11,7 +11,6 @@ import { installChildProcesses } from './childProcesses.ts';
 import { Clock } from './clock.ts';
 import { removeFromCompileCache } from './compileCache.ts';
 import { installExit } from './exit.ts';
-import { areInternalsExposed, hideFromInternals } from './exposedInternals.ts';
 import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
 import { startFlushTimer } from './flushTimer.ts';
 import { createFullProbes } from './fullProbes.ts';
@@ -94,7 +93,7 @@ export function startTracing(launch: Launch): void {
   attempt('failures', () =>
     installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading), contract.recordsOutput),
   );
-  if (!areInternalsExposed) attempt('garbage collections', () => installGcSpans(recorder, registerPatch));
+  attempt('garbage collections', () => installGcSpans(recorder, registerPatch));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));
   const memory = attempt('shared memory', () =>
     installSynchronization({ recorder, resources, promises, flag: launch.memoryFlag, registerPatch, ownFolders: tracerFolders(contract) }),
@@ -118,8 +117,7 @@ export function startTracing(launch: Launch): void {
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => resources.install());
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
-  const promiseHooks = attempt('promises', () => promises?.install()) ?? [];
-  hideFromInternals({ hasProgramHooks: () => loading?.hasProgramHooks() === true, promiseHooks }, registerPatch);
+  attempt('promises', () => promises?.install());
 }
 
 /** Used if shared memory can't be traced. */
