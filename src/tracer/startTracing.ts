@@ -9,7 +9,6 @@ import { maskText } from '../model/secrets.ts';
 import { RecordedResources } from './asyncResources.ts';
 import { installChildProcesses } from './childProcesses.ts';
 import { Clock } from './clock.ts';
-import { removeFromCompileCache } from './compileCache.ts';
 import { installExit } from './exit.ts';
 import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
 import { startFlushTimer } from './flushTimer.ts';
@@ -45,7 +44,6 @@ import { installWorkerThreads } from './workerThreads.ts';
 const reusedReadingNs = 50_000;
 
 export function startTracing(launch: Launch): void {
-  guarded(() => removeFromCompileCache(launch.contract.preload));
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
   const contract = { ...launch.contract, externalPipes };
   const clock = new Clock(BigInt(contract.origin));
