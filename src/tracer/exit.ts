@@ -2,31 +2,17 @@
 
 import { codeOf, markKinds } from '../model/vocabulary.ts';
 import { guarded, patchMethod, type RegisterPatch } from './patchMethod.ts';
-import { definePerReaderProperty } from './perReaderProperty.ts';
 import { hasFinished, isExiting } from './processEmit.ts';
 import type { Recorder } from './recorder.ts';
-import { isStartedWith } from './startOptions.ts';
-
-/** The Node.js script in which `process.exit` calls `process.reallyExit`. */
-const processExitScript = 'node:internal/process/per_thread';
 
 /** Exit code of Node.js if an `exit` listener throws. */
 const exitListenerThrewCode = 7;
 
 export function installExit(recorder: Recorder, registerPatch: RegisterPatch): void {
-  const { reallyExit } = process as unknown as { readonly reallyExit: unknown };
-  const patched = patchMethod(process, 'reallyExit', registerPatch, (_self, args, proceed) => {
+  patchMethod(process, 'reallyExit', registerPatch, (_self, args, proceed) => {
     recordExitCall(recorder, args[0]);
     return proceed();
   });
-  if (isStartedWith('--trace-exit')) {
-    // `--trace-exit` prints the stack from C++. So that it has no frame of the tracer, `process.exit` gets the original function.
-    definePerReaderProperty('reallyExit', patched, (current, readerOf) => {
-      if (current !== patched || readerOf() !== processExitScript) return current;
-      guarded(() => recordExitCall(recorder, undefined));
-      return reallyExit;
-    });
-  }
   patchMethod(process, 'abort', registerPatch, (_self, _args, proceed) => {
     recorder.flush();
     return proceed();
