@@ -6,7 +6,6 @@ import type { AsyncResources } from './asyncResources.ts';
 import { describeError, nameError } from './describeError.ts';
 import { endRecording, prepareForFatalException } from './exit.ts';
 import type { ErrorPlace } from './loading/errorPlaces.ts';
-import { handleMissingFatalException } from './missingFatalException.ts';
 import { guarded, patchMethod, type RegisterPatch } from './patchMethod.ts';
 import { installProcessEmit, type ProcessEvents } from './processEmit.ts';
 import type { Recorder } from './recorder.ts';
@@ -44,7 +43,6 @@ export function installFailureMarks(
     if (isHandled === false) endRecording(recorder, process.exitCode);
     return isHandled;
   });
-  handleMissingFatalException(recorder);
   installProcessEmit({
     ...handlers,
     onExited: (code) => endRecording(recorder, process.exitCode ?? code),

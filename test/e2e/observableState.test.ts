@@ -12,7 +12,6 @@ const knownDifferences = [
   'globalThis.Error.prepareStackTrace',
   'process.__proto__.emit',
   'process._preload_modules', // Node iterates over it while it loads preload scripts
-  'process._fatalException', // in workers
   // Internals of Node: the URL of a module that load hooks have handled, and the exit callback of a child process.
   'process.mainModule.[kURL]',
   'child._handle.onexit',
