@@ -3,11 +3,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { optionsFromEnvFiles } from '../model/envFiles.ts';
 import { readNodeOptions } from './envFileOptions.ts';
-import { readFileSync } from './originalFs.ts';
-
-/** `--experimental-default-config-file` means `--experimental-config-file=node.config.json`; newer versions replace it themselves. */
-const configFileOption = /^--experimental-(?:config-file(?:=(.*))?|default-config-file)$/s;
-const defaultConfigFile = 'node.config.json';
+import { isStartedWith } from './startOptions.ts';
 
 /**
  * Sets `process.env.NODE_OPTIONS` to the value from an `--env-file`, so that the program and its children see it as they would
@@ -16,24 +12,10 @@ const defaultConfigFile = 'node.config.json';
  */
 export function applyIgnoredNodeOptions(note: (text: string) => void): void {
   if (!isMainThread || process.env.NODE_OPTIONS !== undefined) return;
-  const nodeArguments = process.execArgv;
-  if (nodeArguments.some(namesFileWithOptions))
-    note('nodeOptions in a configuration file had no effect: Node.js ignores them if NODE_OPTIONS is set, which tracing requires.');
-  const options = optionsFromEnvFiles(['node'].concat(nodeArguments), readNodeOptions);
+  if (isStartedWith('--experimental-config-file') || isStartedWith('--experimental-default-config-file'))
+    note('Any nodeOptions in a configuration file had no effect: Node.js ignores them if NODE_OPTIONS is set, which tracing requires.');
+  const options = optionsFromEnvFiles(['node'].concat(process.execArgv), readNodeOptions);
   if (options === undefined) return;
   process.env.NODE_OPTIONS = options;
   note('NODE_OPTIONS in an --env-file had no effect: a shell started Node.js with the NODE_OPTIONS of the tracer instead.');
-}
-
-/** Whether the argument names a configuration file that contains `nodeOptions`. */
-function namesFileWithOptions(argument: string, index: number, all: readonly string[]): boolean {
-  const match = configFileOption.exec(argument);
-  if (match === null) return false;
-  const path = match[1] ?? (argument.endsWith('default-config-file') ? defaultConfigFile : all[index + 1]);
-  try {
-    const { nodeOptions = {} } = JSON.parse(readFileSync(path ?? '', 'utf8')) as { readonly nodeOptions?: object };
-    return Object.keys(nodeOptions).length > 0;
-  } catch {
-    return false;
-  }
 }
