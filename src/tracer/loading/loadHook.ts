@@ -7,7 +7,7 @@ import { readFileSync } from '../originalFs.ts';
 import type { SourceFormat } from './editCache.ts';
 import type { Instrumented, InstrumentRequest } from './instrument.ts';
 import { formatOf } from './jsx.ts';
-import { areTypesTransformed, transformTypes } from './transformedTypes.ts';
+import { transformTypes } from './transformedTypes.ts';
 
 export interface LoadHookOptions {
   /** Names of packages in node_modules that are instrumented like user code. */
@@ -39,7 +39,7 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     if (source === undefined || !isScript(loaded.format)) return loaded;
     options.beforeImports(source, path);
     const typescript = loaded.format?.endsWith('typescript') === true;
-    if (typescript && areTypesTransformed()) return loadTransformed(loaded, source, { path, url }, options);
+    if (typescript && process.features.typescript === 'transform') return loadTransformed(loaded, source, { path, url }, options);
     const instrumented = options.instrument({ source, path, url, format: sourceFormat(loaded.format), typescript });
     if (instrumented === undefined) return routeToCommonJsLoader(loaded);
     const format = instrumented.isCompiled ? compiledFormat(loaded.format, path, source) : loaded.format;

@@ -4,7 +4,6 @@
 
 import Module, { stripTypeScriptTypes } from 'node:module';
 import { guarded } from '../patchMethod.ts';
-import { isStartedWith } from '../startOptions.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
 interface CompilingModule {
@@ -14,11 +13,6 @@ interface CompilingModule {
 // Captured at startup, because the program may replace it.
 const { _compile: compileModule } = Module.prototype as unknown as CompilingModule;
 let isWarned = false;
-
-/** Whether Node transforms TypeScript and generates source maps. */
-export function areTypesTransformed(): boolean {
-  return process.features.typescript === 'transform' && !isStartedWith('--no-enable-source-maps');
-}
 
 /** @returns JavaScript with an inline source map; undefined if the source does not parse */
 export function transformTypes(source: string, url: string): string | undefined {
