@@ -2,7 +2,7 @@
 
 import { constants, PerformanceObserver, performance } from 'node:perf_hooks';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
-import { guarded, patchMethod, type RegisterPatch, replaceFunction } from './patchMethod.ts';
+import { guarded } from './patchMethod.ts';
 import type { Recorder } from './recorder.ts';
 
 const elapsedMs: () => number = performance.now.bind(performance);
@@ -27,7 +27,7 @@ interface GcEntry {
  * in an immediate, which the program could see, and which would keep the process running for another turn of the event loop.
  * Node.js versions without that method get no spans. Collections are reported in a later turn.
  */
-export function installGcSpans(recorder: Recorder, registerPatch: RegisterPatch): void {
+export function installGcSpans(recorder: Recorder): void {
   const bufferMethod = Object.getOwnPropertySymbols(PerformanceObserver.prototype).find(
     ({ description }) => description === 'kMaybeBuffer',
   );
@@ -35,26 +35,6 @@ export function installGcSpans(recorder: Recorder, registerPatch: RegisterPatch)
   const observer = new PerformanceObserver(() => {});
   Object.defineProperty(observer, bufferMethod, { value: (entry: GcEntry) => guarded(() => record(recorder, entry)) });
   observer.observe({ entryTypes: ['gc'] });
-  guarded(() => hideEarlierEntries(PerformanceObserver.prototype, bufferMethod, registerPatch));
-}
-
-/**
- * Hides from each observer of the program the collections that happened before it started to observe. Node.js reports these only
- * because the tracer's observer exists.
- */
-function hideEarlierEntries(prototype: object, bufferMethod: symbol, registerPatch: RegisterPatch): void {
-  const startedMs = new WeakMap<object, number>();
-  patchMethod(prototype, 'observe', registerPatch, (observer, _args, proceed) => {
-    if (typeof observer === 'object' && observer !== null && !startedMs.has(observer)) startedMs.set(observer, elapsedMs());
-    return proceed();
-  });
-  replaceFunction(prototype, bufferMethod, registerPatch, (original) => ({
-    apply(_target, observer: object, args: [GcEntry]) {
-      const { entryType, startTime } = args[0];
-      if (entryType === 'gc' && startTime < (startedMs.get(observer) ?? 0)) return undefined;
-      return Reflect.apply(original, observer, args as never);
-    },
-  }));
 }
 
 /** Restores the clock's last reading: the event loop may have waited since, and the program did not run. */

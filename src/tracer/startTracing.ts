@@ -91,7 +91,7 @@ export function startTracing(launch: Launch): void {
   attempt('failures', () =>
     installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading), contract.recordsOutput),
   );
-  attempt('garbage collections', () => installGcSpans(recorder, registerPatch));
+  attempt('garbage collections', () => installGcSpans(recorder));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));
   const memory = attempt('shared memory', () =>
     installSynchronization({ recorder, resources, promises, flag: launch.memoryFlag, registerPatch, ownFolders: tracerFolders(contract) }),
