@@ -126,7 +126,6 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     unsettled.beforeLoad(url);
   };
 
-  let hasSynchronousHooks = false;
   const load = createLoadHook({
     includeNodeModules,
     instrument: tryInstrument,
@@ -134,12 +133,8 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     beforeImports,
     note,
     hasCustomizationHooks: () => unsettled.hasCustomizationHooks,
-    hasOnlyAsynchronousHooks: () => unsettled.hasCustomizationHooks && !hasSynchronousHooks,
   });
-  registerOutermostHooks({ load }, registerPatch, () => {
-    hasSynchronousHooks = true;
-    unsettled.customizationHooksRegistered();
-  });
+  registerOutermostHooks({ load }, registerPatch, () => unsettled.customizationHooksRegistered());
   installRequireResolution(resolveAsTypeScript, registerPatch);
   installFunctionText(files, originals);
   const hookFrames = new HookFrames();

@@ -22,8 +22,6 @@ export interface LoadHookOptions {
   note(text: string): void;
   /** Whether the program has registered module hooks. Then the tracer doesn't correct the results of `next`. */
   hasCustomizationHooks(): boolean;
-  /** Whether the program has only hooks of `module.register`, which run in a separate thread. */
-  hasOnlyAsynchronousHooks(): boolean;
 }
 
 type Next = Parameters<LoadHookSync>[2];
@@ -117,8 +115,6 @@ function routeToCommonJsLoader(loaded: LoadFnOutput, originalSource: LoadFnOutpu
  * - No format: the file has an unknown type. The returned format makes Node report the same error as in an untraced program.
  */
 function loadNext(url: string, context: LoadHookContext, next: Next, options: LoadHookOptions): LoadFnOutput {
-  // Node passes this property to the program's hooks only because of the tracer's hook.
-  if (options.hasOnlyAsynchronousHooks()) Reflect.deleteProperty(context, 'conditions');
   // A hook may throw a value that is not an Error. If it were rethrown below, Node would show this file as its origin.
   if (!isNode22 && options.hasCustomizationHooks()) return next(url, context);
   try {
