@@ -46,15 +46,12 @@ function printOriginalExcerpt(error: unknown, isRejection: boolean, files: Loade
   if (error.stack.startsWith('SyntaxError') && /\n {4}at [^\n]*<anonymous>\)?\n/.test(frames)) return;
   const excerpt = createExcerpt(frames, isRejection, files);
   if (excerpt === undefined) return;
-  // The same options as Node uses to print a fatal error.
-  const colors = isColored() || inspect.defaultOptions.colors === true;
-  const text = inspect(error, { colors, customInspect: false, depth: Math.max(inspect.defaultOptions.depth ?? Infinity, 5) });
+  // Node adds the name of the error's class only to a stack that starts with the error's name, which this one no longer will.
+  const heading = lineAt(inspect(error, { colors: false, customInspect: false, depth: 0 }), 1);
+  const value = `${excerpt}\n${error.stack.replace(/.*/, () => heading)}`;
   markDecorated(error);
-  const value = `${excerpt}\n${text}`;
   // V8's setter also works for a frozen error.
   if (!Reflect.defineProperty(error, 'stack', { value, configurable: true, writable: true, enumerable: false })) error.stack = value;
-  // Node would inspect the error again. If that throws, it prints only `error.stack`: so set a depth that makes `Math.max` throw.
-  Reflect.set(inspect.defaultOptions, 'depth', 0n);
 }
 
 /** When an error leaves a `vm` script, Node marks it as having an excerpt in its stack. */
@@ -68,12 +65,6 @@ function markDecorated(error: Error): void {
  */
 function isRethrown(stack: string): boolean {
   return /^ {4}at async /m.test(stack) && !/^ {4}at ModuleJob\.run /m.test(stack);
-}
-
-function isColored(): boolean {
-  // node:tty is loaded only when needed, because it also loads sockets, which takes about a millisecond.
-  if (process.env['FORCE_COLOR'] !== undefined) return process.getBuiltinModule('node:tty').WriteStream.prototype.getColorDepth() > 2;
-  return process.stderr.isTTY && process.stderr.getColorDepth() > 2;
 }
 
 /** @returns undefined if Node's own excerpt is correct, or if the position is unknown */

@@ -47,7 +47,7 @@ export const cases: Readonly<Record<string, Case>> = {
   'a fatal rejection': one('a.mjs', `async function f() { await null; throw new TypeError('no'); }\n\tawait f();\n`),
   'a fatal rejection with own properties': one(
     'a.cjs',
-    `class Odd extends Error { code = 7; }\nasync function f() { await null; throw new Odd('no', { cause: new Error('why') }); }\nf();\n`,
+    `class OddError extends Error { code = 7; }\nasync function f() { await null; throw new OddError('no', { cause: new Error('why') }); }\nf();\n`,
   ),
   'a fatal rejection in TypeScript': one(
     'a.ts',
