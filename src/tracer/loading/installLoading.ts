@@ -40,8 +40,6 @@ export interface LoadingDependencies {
   readonly resolver: string;
   /** Absolute path of the folder that caches edit lists. */
   readonly cache: string;
-  /** Names of packages in node_modules that are instrumented like user code. */
-  readonly includeNodeModules?: readonly string[];
   /** @returns the first site's id */
   defineSourceFile(path: string, sites: readonly Site[]): number;
   /** Adds a note to the trace about something that is not recorded. */
@@ -81,7 +79,7 @@ interface Resolver {
 
 /** To be called once per thread, before any code of the program runs. */
 export function installLoading(dependencies: LoadingDependencies): Loading {
-  const { cache, includeNodeModules = [], note, withoutRecording } = dependencies;
+  const { cache, note, withoutRecording } = dependencies;
   const files = new LoadedSources();
   const originals: Originals = new WeakMap();
   const registerPatch: RegisterPatch = (replacement, original) => void originals.set(replacement, originals.get(original) ?? original);
@@ -116,7 +114,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   };
 
   const compileHook = new CompileHook((source, path) => {
-    if (!isUserFile(path, includeNodeModules)) return undefined;
+    if (!isUserFile(path)) return undefined;
     return tryInstrument({ source, path, url: path, format: 'commonjs', typescript: false, isJavaScript: true })?.code;
   }, registerPatch);
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording);
@@ -127,7 +125,6 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   };
 
   const load = createLoadHook({
-    includeNodeModules,
     instrument: tryInstrument,
     beforeLoad,
     beforeImports,

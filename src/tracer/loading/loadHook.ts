@@ -10,8 +10,6 @@ import { formatOf } from './jsx.ts';
 import { transformTypes } from './transformedTypes.ts';
 
 export interface LoadHookOptions {
-  /** Names of packages in node_modules that are instrumented like user code. */
-  readonly includeNodeModules: readonly string[];
   /** Never throws. */
   instrument(request: InstrumentRequest): Instrumented | undefined;
   /** Called for every module before it is loaded. Never throws. */
@@ -29,7 +27,7 @@ type Next = Parameters<LoadHookSync>[2];
 export function createLoadHook(options: LoadHookOptions): LoadHookSync {
   return (url, context, next) => {
     options.beforeLoad(url);
-    const path = userPath(url, options.includeNodeModules);
+    const path = userPath(url);
     if (path === undefined) return routeToCommonJsLoader(loadNext(url, context, next, options));
     if (path.endsWith('x')) return loadJsx(url, path, context, next, options);
     const loaded = loadNext(url, context, next, options);
@@ -132,23 +130,19 @@ const dataType = /^data:([^/]+\/[^;,]+)(?:;[^,]*)?,/;
 
 const isNode22 = process.versions.node.startsWith('22.');
 
-function userPath(url: string, includeNodeModules: readonly string[]): string | undefined {
+function userPath(url: string): string | undefined {
   if (!url.startsWith('file:')) return undefined;
   try {
     const path = fileURLToPath(url);
-    return isUserFile(path, includeNodeModules) ? path : undefined;
+    return isUserFile(path) ? path : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Whether a file is user code in JavaScript or TypeScript. */
-export function isUserFile(path: string, includeNodeModules: readonly string[]): boolean {
-  if (!/\.[cm]?[jt]s$|\.[jt]sx$/.test(path)) return false;
-  const packagesStart = path.lastIndexOf(`${sep}node_modules${sep}`);
-  if (packagesStart < 0) return true;
-  const packagePath = path.slice(packagesStart + 14).replaceAll(sep, '/');
-  return includeNodeModules.some((name) => packagePath.startsWith(`${name}/`));
+export function isUserFile(path: string): boolean {
+  return /\.[cm]?[jt]s$|\.[jt]sx$/.test(path) && !path.includes(`${sep}node_modules${sep}`);
 }
 
 function isScript(format: string | null | undefined): boolean {
