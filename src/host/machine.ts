@@ -1,14 +1,11 @@
 // Describes this machine for the trace: hardware, operating system, container and limits.
 
-import { closeSync, openSync, readSync } from 'node:fs';
 import { arch, availableParallelism, cpus, hostname, platform, totalmem } from 'node:os';
 import type { MachineDescription } from '../model/machine.ts';
 import { containerKind, virtualMachineKind } from './machineKind.ts';
 import { controlGroupLimits } from './machineLimits.ts';
 import { processorTopology } from './machineTopology.ts';
-
-/** Returns the text of a file; null if it can't be read. */
-export type ReadText = (path: string) => string | null;
+import { type ReadText, readText } from './systemFiles.ts';
 
 /** Omits fields that the system does not report. Never throws. */
 export function describeMachine(): MachineDescription {
@@ -42,21 +39,4 @@ export function describeLinux(read: ReadText, cpuCount: number): Partial<Machine
 function unsampledReason(name: string): string {
   const system = { darwin: 'macOS', win32: 'Windows' }[name] ?? name;
   return `CPU usage of OS threads can't be sampled on ${system}. CPU and memory are those that each process reports for itself.`;
-}
-
-/** Only the start of longer files is read. `/proc/cpuinfo` repeats its lines for each CPU, and the kernel generates them slowly. */
-const maxBytes = 16_384;
-
-function readText(path: string): string | null {
-  try {
-    const file = openSync(path, 'r');
-    try {
-      const bytes = Buffer.alloc(maxBytes);
-      return bytes.toString('utf8', 0, readSync(file, bytes, 0, maxBytes, 0));
-    } finally {
-      closeSync(file);
-    }
-  } catch {
-    return null;
-  }
 }

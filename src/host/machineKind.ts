@@ -1,6 +1,6 @@
 // Detects the kind of container and virtual machine from files that every user may read.
 
-import type { ReadText } from './machine.ts';
+import type { ReadText } from './systemFiles.ts';
 
 /** Patterns for the path of the process's control group. Outer kinds come first, since containers can be nested. */
 const containerPatterns: readonly (readonly [RegExp, string])[] = [

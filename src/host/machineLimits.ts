@@ -1,7 +1,7 @@
 // CPU and memory limits of this process's Linux control group, version 1 or 2.
 
 import type { ControlGroupLimits } from '../model/machine.ts';
-import type { ReadText } from './machine.ts';
+import type { ReadText } from './systemFiles.ts';
 
 const mount = '/sys/fs/cgroup';
 /** Version 1 represents "no limit" as the largest number of pages. */

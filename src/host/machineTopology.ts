@@ -1,7 +1,7 @@
 // Reads the number of CPU sockets, cores and hardware threads on Linux.
 
 import type { ProcessorTopology } from '../model/machine.ts';
-import type { ReadText } from './machine.ts';
+import type { ReadText } from './systemFiles.ts';
 
 const folder = '/sys/devices/system/cpu/cpu0/topology';
 

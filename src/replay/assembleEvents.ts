@@ -5,7 +5,7 @@ import type { ThreadPart } from './assembleMetadata.ts';
 import { eventCode } from './codes.ts';
 import { compactSpans, type Unpacked } from './compactTables.ts';
 import type { ThreadJoins } from './joinThreads.ts';
-import type { ReplayedSpan } from './threadReplay.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
 
 /** `releaseRows`: see `AssembleOptions`. O(events). */
 export function assembleEvents(

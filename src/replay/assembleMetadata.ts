@@ -9,9 +9,10 @@ import { countLosses, describeGaps } from './gaps.ts';
 import { joinThreads, type ThreadJoins } from './joinThreads.ts';
 import { describeProcesses } from './processDescriptions.ts';
 import { groupProcesses, type KnownProcess, type KnownThread } from './processes.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
 import { SampledThreads } from './sampledThreads.ts';
 import { threadEnds } from './threadEnds.ts';
-import type { ReplayedSpan, ThreadReplay } from './threadReplay.ts';
+import type { ThreadReplay } from './threadReplay.ts';
 import { TraceTexts } from './traceTexts.ts';
 import { findUntraced } from './untracedProcesses.ts';
 

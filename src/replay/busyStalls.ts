@@ -2,9 +2,9 @@
 
 import { counterScale } from '../model/counters.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
 import type { SampledSeries } from './sampledSeries.ts';
 import type { SampledThread } from './sampledThreads.ts';
-import type { ReplayedSpan } from './threadReplay.ts';
 
 const stallKind = codeOf(spanKinds, 'stall');
 /** Minimum time that the thread must have been busy if something else had to wait. */

@@ -1,29 +1,13 @@
 // Replays the records of Node's async resources: timers, immediates, ticks, files, sockets, DNS.
 
 import { outcomeCode, reasonCode, taskCode } from './codes.ts';
+import type { Resource } from './resourceState.ts';
 import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
 import { taskFlags } from './rows/taskRows.ts';
 import type { Settling } from './settling.ts';
 import type { Stalls } from './stalls.ts';
 import type { ThreadTasks } from './threadTasks.ts';
-
-export interface Resource {
-  readonly type: ResourceType;
-  readonly createdNs: number;
-  parent: number;
-  readonly site: number;
-  /** −1 if the resource has not become a task yet. */
-  task: number;
-  /** Number of nested calls of its callback while it runs. They belong to the same slice. */
-  reentryCount: number;
-  /** The server whose connection led to this resource, or the resource itself if it is a server. */
-  server: Resource | null;
-  /** Whether a server has not been closed yet. */
-  isOpen: boolean;
-  /** Whether a server has accepted a connection. */
-  hasClients: boolean;
-}
 
 /** Stores resources that were not used for long, in less memory. */
 export interface ResourceStore {

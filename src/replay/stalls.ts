@@ -1,7 +1,7 @@
 // Finds out what had to wait while a callback blocked the event loop.
 
-import type { Resource } from './resources.ts';
-import type { ReplayedSpan } from './threadReplay.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
+import type { Resource } from './resourceState.ts';
 
 /** A callback that runs within this time after a stall was due before: the event loop has not waited for it. */
 const maxGapNs = 1e6;

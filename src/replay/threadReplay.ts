@@ -12,6 +12,7 @@ import { IdToRow } from './idToRow.ts';
 import { broadcastName } from './matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts';
 import { Reactions } from './reactions.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
 import { EventRows } from './rows/eventRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
@@ -47,18 +48,6 @@ export interface ChildExit {
   readonly id: number;
   readonly code: number;
   readonly signal: string;
-}
-
-export interface ReplayedSpan {
-  readonly kind: number;
-  readonly startNs: number;
-  readonly endNs: number;
-  readonly name: number;
-  readonly task: number;
-  /** For a stall: a task that had to wait; −1 if none is known. */
-  delayed: number;
-  /** For a stall: see `SpanTable.waitedNs`. */
-  readonly waitedNs: number;
 }
 
 const noteKind = codeOf(markKinds, 'note');

@@ -4,7 +4,8 @@
 
 import { countBefore } from '../binarySearch.ts';
 import { reasonCode, taskCode } from '../codes.ts';
-import type { Resource, ResourceStore } from '../resources.ts';
+import type { Resource } from '../resourceState.ts';
+import type { ResourceStore } from '../resources.ts';
 import { resourceType } from '../resourceTypes.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';

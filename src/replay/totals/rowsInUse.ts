@@ -2,18 +2,16 @@
 
 import { outcomeCode } from '../codes.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import type { ThreadTotals } from './threadTotals.ts';
-
-export type Thread = Omit<ThreadTotals, 'cutBytes' | 'damage'>;
+import type { ThreadSums } from './threadSums.ts';
 
 export class RowsInUse {
   /** By row: 1 if it is kept. */
   readonly tasks: Uint8Array;
   readonly promises: Uint8Array;
-  readonly #thread: Thread;
+  readonly #thread: ThreadSums;
 
   /** `first`: by task group, a task that is kept. */
-  constructor(thread: Thread, first: readonly number[], settledBeforeNs: number) {
+  constructor(thread: ThreadSums, first: readonly number[], settledBeforeNs: number) {
     const { tasks, promises } = thread.replay.state;
     this.#thread = thread;
     this.tasks = new Uint8Array(tasks.length);
@@ -75,6 +73,6 @@ export class RowsInUse {
 }
 
 /** Replaces all references to tasks and promises outside of their tables. */
-export function replaceReferences({ replay, slices, waits, timers }: Thread, replacer: RowReplacer): void {
+export function replaceReferences({ replay, slices, waits, timers }: ThreadSums, replacer: RowReplacer): void {
   for (const part of [replay, slices, waits, timers]) part.replaceRows(replacer);
 }

@@ -3,13 +3,14 @@
 // Later records can still refer to a removed promise, for example to await it. For that, it is enough to know that it has settled.
 
 import { firstOfGroups } from './compareTasks.ts';
-import { RowsInUse, replaceReferences, type Thread } from './rowsInUse.ts';
+import { RowsInUse, replaceReferences } from './rowsInUse.ts';
+import type { ThreadSums } from './threadSums.ts';
 
 /** Returns the number of tasks and promises at which the settled ones are removed. `kept`: the number after they were last removed. */
 export type RowLimit = (kept: number) => number;
 
 export class SettledRows {
-  readonly #thread: Thread;
+  readonly #thread: ThreadSums;
   readonly #limitFor: RowLimit;
   readonly #repeating: Set<number>;
   #limit: number;
@@ -17,7 +18,7 @@ export class SettledRows {
   #lastNs = 0;
 
   /** `repeating`: async ids of timers and handles that have callbacks after long pauses. Adds those that it finds. */
-  constructor(thread: Thread, limitFor: RowLimit, repeating: Set<number>) {
+  constructor(thread: ThreadSums, limitFor: RowLimit, repeating: Set<number>) {
     this.#thread = thread;
     this.#repeating = repeating;
     this.#limitFor = limitFor;
@@ -49,7 +50,7 @@ export class SettledRows {
   }
 }
 
-function keepRows(thread: Thread, kept: RowsInUse): void {
+function keepRows(thread: ThreadSums, kept: RowsInUse): void {
   const { replay } = thread;
   const { tasks, promises } = replay.state;
   if (promises.removed === 0) promises.removed = Math.max(0, kept.promises.indexOf(0));

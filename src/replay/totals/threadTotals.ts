@@ -15,14 +15,9 @@ import { type RowLimit, SettledRows } from './settledRows.ts';
 import { SummedSlices, type Window } from './summedSlices.ts';
 import { SummedWaits } from './summedWaits.ts';
 import { TaskSums } from './taskSums.ts';
+import type { ThreadSums } from './threadSums.ts';
 
-export interface ThreadTotals extends ThreadInput {
-  readonly tasks: TaskSums;
-  readonly removed: RemovedTasks;
-  readonly slices: SummedSlices;
-  readonly waits: SummedWaits;
-  readonly timers: PendingTimers;
-}
+export type ThreadTotals = ThreadInput & ThreadSums;
 
 const stallKind = codeOf(spanKinds, 'stall');
 const maxAttempts = 3;

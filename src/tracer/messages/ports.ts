@@ -1,12 +1,12 @@
 // Maps the message ports of this thread to endpoints, and records received messages and transferred ports.
 
 import { MessagePort } from 'node:worker_threads';
+import { noListener } from '../../model/nodePorts.ts';
 import type { AsyncResources } from '../asyncResources.ts';
 import { processHandles } from '../bindingWithoutWarning.ts';
 import { util } from '../nodeUtil.ts';
 import { guarded } from '../patchMethod.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
-import { describeReceive } from './threadMessages.ts';
 
 const { hasRef, ref, unref } = MessagePort.prototype as unknown as Record<'hasRef' | 'ref' | 'unref', (this: object) => boolean>;
 
@@ -175,3 +175,10 @@ function isOpen(port: object): boolean {
   unref.call(port);
   return true;
 }
+
+/** The code that a `receive` record contains instead of a size: whether this thread has a `workerMessage` listener. */
+function describeReceive(): number {
+  return processInternals._events.workerMessage === undefined ? noListener : 0;
+}
+
+const processInternals = process as unknown as { readonly _events: Readonly<Record<string, unknown>> };

@@ -1,6 +1,6 @@
 // Records messages of `postMessageToThread`, which use Node's internal channels between the main thread and each worker.
 
-import { encodePeerThread, nodeInternal, noListener } from '../../model/nodePorts.ts';
+import { encodePeerThread, nodeInternal } from '../../model/nodePorts.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
 import { dataProperty } from './transferList.ts';
@@ -21,13 +21,6 @@ export function followNewWorker(
   const port = newPorts[newPorts.indexOf(publicPort) - 2];
   if (port !== undefined) ports.followThreadChannel(port, defineEndpoint(recorder, 'workerMessage', `${threadId}mp`));
 }
-
-/** The code that a `receive` record contains instead of a size: whether this thread has a `workerMessage` listener. */
-export function describeReceive(): number {
-  return processInternals._events.workerMessage === undefined ? noListener : 0;
-}
-
-const processInternals = process as unknown as { readonly _events: Readonly<Record<string, unknown>> };
 
 /**
  * Returns the code that the `send` record contains instead of a size. If the message registers a nested worker with the main
