@@ -16,8 +16,8 @@ import { readResults, reportOf } from './testReports.mjs';
 /** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. */
 const rows = [['architecture', 'unit', 'e2e', 'ui'], ['templates'], ['vscode']];
 const suites = rows.flat();
-/** Suites whose files run one by one: architecture tests write temporary files into src/, and each vscode test starts a VS Code. */
-const oneFileAtATime = new Set(['architecture', 'vscode']);
+/** Suites whose files run one by one: each vscode test starts a VS Code. */
+const oneFileAtATime = new Set(['vscode']);
 /** Suites whose failed tests run once more, because real processes, browsers and editors can time out on a busy machine. */
 const retriedSuites = new Set(['unit', 'e2e', 'templates', 'ui', 'vscode']);
 

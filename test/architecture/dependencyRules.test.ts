@@ -1,116 +1,64 @@
 // Dependency rules between components. Each rule is tested with a temporary file that violates it.
 
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { checkPlantedFiles } from './plantedFiles.ts';
 
 const root = join(import.meta.dirname, '../..');
-const temporaryFiles: string[] = [];
 
-function writeTemporary(path: string, source: string): string {
-  const full = join(root, path);
-  mkdirSync(dirname(full), { recursive: true });
-  writeFileSync(full, source);
-  temporaryFiles.push(full);
-  return full;
-}
+const notReferenced = 'is not listed within the file list of project';
+const restricted = 'noRestrictedImports';
 
-function deleteTemporary(): void {
-  for (const file of temporaryFiles.splice(0)) rmSync(file);
-}
+/** The component, the source of a file in it, and a part of the expected error. */
+const violations = [
+  ['src/model', "export * from '../layout/value.ts';", notReferenced],
+  ['src/analysis', "export type * from '../layout/value.ts';", notReferenced],
+  ['src/text', "export * from '../analysis/value.ts';", notReferenced],
+  ['src/layout', "export * from '../replay/value.ts';", notReferenced],
+  ['src/host', "export * from '../tracer/value.ts';", notReferenced],
+  ['src/tracer', "export * from '../transform/value.ts';", notReferenced],
+  ['src/extension', "export * from '../cli/value.ts';", notReferenced],
+  ['webview', "export * from '../src/host/value.ts';", notReferenced],
+  ['src/tracer', "export * from '@babel/parser';", restricted],
+  ['src/tracer', "export * from 'node:async_hooks';", restricted],
+  ['src/tracer', "export * from 'node:util';", restricted],
+  ['src/host', "export * from 'vscode';", restricted],
+  ['webview', "export * from 'node:fs';", restricted],
+  ['src/model', "export * from 'node:fs';", "Cannot find name 'node:fs'"],
+  ['src/model', 'process.exit();', "Cannot find name 'process'"],
+  ['webview', 'process.exit();', "Cannot find name 'process'"],
+  ['src/layout', 'document.close();', "Cannot find name 'document'"],
+  ['src/host', 'document.close();', "Cannot find name 'document'"],
+] as const;
 
-afterEach(deleteTemporary);
-
-/** Returns a line with the rule and the path of each error. All files at once, because Biome reads the whole repository each time. */
-function lint(files: readonly string[]): readonly string[] {
-  const options = ['lint', '--vcs-enabled=false', '--max-diagnostics=none', '--reporter=github'];
-  const run = spawnSync(process.execPath, [join(root, 'node_modules/@biomejs/biome/bin/biome'), ...options, ...files], {
-    cwd: root,
-    encoding: 'utf8',
-  });
-  return run.stdout.split('\n').filter((line) => line.startsWith('::error'));
-}
-
-function compile(component: string): string {
-  const run = spawnSync(
-    process.execPath,
-    [join(root, 'node_modules/typescript/bin/tsc'), '-p', component, '--noEmit', '--composite', 'false', '--emitDeclarationOnly', 'false'],
-    {
-      cwd: root,
-      encoding: 'utf8',
-    },
-  );
-  return run.stdout + run.stderr;
-}
-
-describe('import rules', () => {
-  const forbidden = [
-    ['src/model', 'model', "import { readFileSync } from 'node:fs';\nexport const x: unknown = readFileSync;\n"],
-    ['src/model', 'model', "import type { Row } from '../layout/geometry.ts';\nexport type X = Row;\n"],
-    ['src/analysis', 'analysis', "import type { Row } from '../layout/geometry.ts';\nexport type X = Row;\n"],
-    ['src/layout', 'layout', "import { replay } from '../replay/replay.ts';\nexport const x: unknown = replay;\n"],
-    [
-      'src/host',
-      'host',
-      "import { installMessages } from '../tracer/messages/installMessages.ts';\nexport const x: unknown = installMessages;\n",
-    ],
-    ['src/tracer', 'tracer', "import { transform } from '../transform/transform.ts';\nexport const x: unknown = transform;\n"],
-    ['src/tracer', 'tracer', "import { parse } from '@babel/parser';\nexport const x: unknown = parse;\n"],
-    ['src/tracer', 'tracer', "import { createHook } from 'node:async_hooks';\nexport const x: unknown = createHook;\n"],
-    ['src/tracer', 'tracer', "import { types } from 'node:util';\nexport const x: unknown = types;\n"],
-    [
-      'src/extension',
-      'extension',
-      "import { runSubcommand } from '../cli/subcommands/run.ts';\nexport const x: unknown = runSubcommand;\n",
-    ],
-    ['src/host', 'host', "import { window } from 'vscode';\nexport const x: unknown = window;\n"],
-    ['webview', 'webview', "import { readFileSync } from 'node:fs';\nexport const x: unknown = readFileSync;\n"],
-    ['webview', 'webview', "import { replay } from '../src/replay/replay.ts';\nexport const x: unknown = replay;\n"],
-  ] as const;
-
-  const accepted = "import { op } from '../model/wire/opcodes.ts';\nexport const x: unknown = op;\n";
+describe('imports and globals', () => {
+  const planted = violations.map(([component, source, error], index) => [source, `${component}/planted${index}.ts`, error] as const);
   let errors: readonly string[] = [];
+  const errorsIn = (path: string): string => errors.filter((line) => line.includes(path)).join('\n');
 
   beforeAll(() => {
-    errors = lint([
-      ...forbidden.map(([component, _name, source], index) => writeTemporary(`${component}/plantedViolation${index}.ts`, source)),
-      writeTemporary('src/analysis/plantedImport.ts', accepted),
-      writeTemporary('src/model/plantedOne.ts', "import { two } from './plantedTwo.ts';\nexport const one: unknown = two;\n"),
-      writeTemporary('src/model/plantedTwo.ts', "import { one } from './plantedOne.ts';\nexport const two: unknown = one;\n"),
-    ]);
-    deleteTemporary();
+    errors = checkPlantedFiles({
+      ...Object.fromEntries(planted.map(([source, path]) => [path, source])),
+      'src/analysis/direct.ts': "export * from '../model/value.ts';",
+      'webview/transitive.ts': "export * from '../src/replay/value.ts';",
+      'src/model/one.ts': "import type { Two } from './two.ts'; export type One = Two[];",
+      'src/model/two.ts': "import type { One } from './one.ts'; export type Two = One[];",
+    });
   });
 
-  /** Returns the names of the rules that a file violates. */
-  const rulesBrokenBy = (file: string): readonly string[] =>
-    errors.filter((line) => line.includes(`${file},`)).map((line) => /title=([^,]*)/.exec(line)![1]);
-
-  it.each(forbidden.map((one, index) => [...one, index] as const))(
-    'Biome rejects a forbidden import in %s (%s): %s',
-    (component, _name, _source, index) => {
-      expect(rulesBrokenBy(`${component}/plantedViolation${index}.ts`)).toContain('lint/style/noRestrictedImports');
-    },
-  );
-
-  it('Biome accepts an import from a lower layer', () => {
-    expect(rulesBrokenBy('src/analysis/plantedImport.ts')).toEqual([]);
+  it.each(planted)('`%s` is rejected in %s', (_source, path, error) => {
+    expect(errorsIn(path)).toContain(error);
   });
 
-  it('Biome rejects an import cycle', () => {
-    expect(rulesBrokenBy('src/model/plantedTwo.ts')).toContain('lint/suspicious/noImportCycles');
+  it('an import cycle is rejected, even if it contains only types', () => {
+    expect(errorsIn('src/model/two.ts')).toContain('noImportCycles');
   });
-});
 
-describe('globals of each platform', () => {
-  it.each([
-    ['src/model', 'export const x: number = process.pid;\n', 'process'],
-    ['src/layout', 'export const x: unknown = document.body;\n', 'document'],
-    ['src/host', 'export const x: unknown = document.body;\n', 'document'],
-    ['webview', 'export const x: number = process.pid;\n', 'process'],
-  ])('the compiler rejects a global of another platform in %s: %s', (component, source, name) => {
-    writeTemporary(`${component}/plantedViolation.ts`, source);
-    expect(compile(component)).toMatch(new RegExp(`plantedViolation.*Cannot find name '${name}'`));
+  it('a component can import the components that it references, directly or transitively', () => {
+    expect(errorsIn('src/analysis/direct.ts')).toBe('');
+    expect(errorsIn('webview/transitive.ts')).toBe('');
   });
 });
 
@@ -155,21 +103,9 @@ describe('contents of the bundles', () => {
   });
 
   it('the check detects a forbidden package in a bundle', () => {
-    const folder = mkdtempSync(join(root, 'build/planted-'));
-    const entry = join(folder, 'entry.ts');
-    writeFileSync(entry, "import { parse } from '@babel/parser';\nconsole.log(parse);\n");
-    const out = join(folder, 'meta.json');
-    execFileSync(
-      process.execPath,
-      [
-        '-e',
-        `require('esbuild').build({ entryPoints: [${JSON.stringify(entry)}], bundle: true, write: false, platform: 'node', metafile: true, outdir: 'x' }).then((r) => require('fs').writeFileSync(${JSON.stringify(out)}, JSON.stringify(r.metafile)))`,
-      ],
-      { cwd: root },
-    );
-    const meta = JSON.parse(readFileSync(out, 'utf8')) as { inputs: Record<string, unknown> };
-    rmSync(folder, { recursive: true });
-    expect(findForbidden(Object.keys(meta.inputs), /^(src\/tracer\/|src\/model\/|node:)/)).toContain(
+    const stdin = { contents: "import '@babel/parser';", resolveDir: root };
+    const { metafile } = buildSync({ stdin, absWorkingDir: root, bundle: true, write: false, metafile: true });
+    expect(findForbidden(Object.keys(metafile.inputs), /^(src\/tracer\/|src\/model\/|node:)/)).toContain(
       'node_modules/@babel/parser/lib/index.js',
     );
   });
