@@ -10,7 +10,7 @@ const folder = join(programs, 'stacks');
 
 /**
  * If two timers are due in the same pass of the event loop, the stack of the first one's callbacks has an additional Node frame,
- * `runNextTicks`. The second timer may be the tracer's (docs/decisions/0005). The test tries again if only one run has this frame.
+ * `runNextTicks`. The second timer may be the tracer's (docs/differences.md). The test tries again if only one run has this frame.
  */
 const maxAttempts = 6;
 
