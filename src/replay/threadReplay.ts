@@ -77,7 +77,6 @@ export class ThreadReplay implements Records {
   header: ThreadHeader | null = null;
   /** Description of the sampler, if the segment contains the launcher's samples instead of the records of a thread. */
   sampling: SamplerDescription | null = null;
-  records = 0;
   /** Total size of all frames that were read, including the current one. */
   bytes = 0;
   readonly gaps: ThreadGaps;
@@ -168,6 +167,11 @@ export class ThreadReplay implements Records {
     return row;
   }
 
+  /** Number of records that were replayed. */
+  get records(): number {
+    return this.#reader.records;
+  }
+
   /** See `Thread.isFinished`. */
   get isFinished(): boolean {
     return this.ended !== null && !this.#calledExit && (!this.#hasFailed || idleExitCodes.has(this.ended.exitCode));
@@ -180,7 +184,6 @@ export class ThreadReplay implements Records {
   }
 
   thread(headerJson: string): void {
-    this.records++;
     if (this.header !== null) return;
     const header = parseThreadHeader(headerJson);
     const { state } = this;
@@ -195,64 +198,52 @@ export class ThreadReplay implements Records {
   }
 
   string(text: string): void {
-    this.records++;
     this.state.texts.addRecorded(text);
   }
 
   sourceFile(path: string, sites: readonly Site[]): void {
-    this.records++;
     this.state.texts.addFile(path, sites);
   }
 
   enter(time: number, site: number): void {
-    this.records++;
     this.#coroutines.enter(time, site);
   }
 
   exit(time: number, task: number): void {
-    this.records++;
     this.#coroutines.exit(time, task);
   }
 
   throwing(task: number): void {
-    this.records++;
     this.#coroutines.throwing(task);
   }
 
   suspend(time: number, task: number, site: number, awaited: number): void {
-    this.records++;
     this.#coroutines.suspend(time, task, site, awaited > 0 ? this.#promiseIds.rowOf(awaited) || unknownAwaited : awaited);
   }
 
   resume(time: number, task: number): void {
-    this.records++;
     this.#coroutines.resume(time, task);
   }
 
   returnPromise(task: number, promise: number): void {
-    this.records++;
     this.#coroutines.returnPromise(task, this.#promiseIds.rowOf(promise));
   }
 
   resumeYield(time: number, task: number): void {
-    this.records++;
     this.#coroutines.resumeYield(time, task);
   }
 
   forAwait(time: number, task: number, site: number): void {
-    this.records++;
     this.#coroutines.forAwait(time, task, site);
   }
 
   promise(parent: number): void {
-    this.records++;
     this.#promiseIds.allocate();
     const promise = this.#reactions.promise(this.#promiseIds.rowOf(parent), this.#coroutines.takeCreator(), this.#takeSite());
     if (parent === 0) this.#coroutines.lastPromise = promise;
   }
 
   settle(time: number, promise: number): void {
-    this.records++;
     this.state.nowNs = time;
     const row = this.#promiseIds.rowOf(promise);
     const wokenBy = this.#memory.beforeSettle(row);
@@ -262,54 +253,44 @@ export class ThreadReplay implements Records {
   }
 
   reactionStart(time: number, promise: number): void {
-    this.records++;
     this.#reactions.start(time, this.#rowOfWhole(promise));
   }
 
   reactionEnd(time: number, promise: number): void {
-    this.records++;
     this.#reactions.end(time, this.#promiseIds.rowOf(promise));
   }
 
   createdAt(site: number): void {
-    this.records++;
     this.#nextSite = site;
   }
 
   asyncInit(time: number, asyncId: number, type: number, trigger: number): void {
-    this.records++;
     this.#resources.init(time, asyncId, this.state.texts.recorded(type), trigger, this.#takeSite());
   }
 
   asyncBefore(time: number, asyncId: number): void {
-    this.records++;
     this.#resources.before(time, asyncId);
     this.#aborts.before(time, asyncId);
   }
 
   asyncAfter(time: number, asyncId: number): void {
-    this.records++;
     this.#aborts.after(time, asyncId);
     this.#resources.after(time, asyncId);
   }
 
   asyncAborts(asyncId: number): void {
-    this.records++;
     this.#aborts.addTimer(asyncId);
   }
 
   abort(time: number): void {
-    this.records++;
     this.#aborts.begin(time);
   }
 
   abortEnd(time: number): void {
-    this.records++;
     this.#aborts.end(time);
   }
 
   asyncCancel(time: number, asyncId: number): void {
-    this.records++;
     this.#resources.cancel(time, asyncId);
   }
 
@@ -340,7 +321,7 @@ export class ThreadReplay implements Records {
     this.#coroutines.skipTo(checkpoint.tasks);
     this.messages.skipTo(checkpoint.endpoints);
     const gap = this.gaps.closeGap(time, checkpoint, this.records - this.#checkpointAt, state.nowNs);
-    this.#checkpointAt = this.records++;
+    this.#checkpointAt = this.records;
     if (gap !== null) this.#endGap(time, `${gap.records} records ${gapDescriptions[gap.reason].text}`);
     state.nowNs = time;
   }
@@ -364,18 +345,15 @@ export class ThreadReplay implements Records {
   }
 
   gapStart(time: number, reason: number): void {
-    this.records++;
     this.state.nowNs = time;
     this.gaps.openGap(time, reason);
   }
 
   buffering(bytes: number): void {
-    this.records++;
     this.bufferBytes = bytes;
   }
 
   end(time: number, exitCode: number, lost: number): void {
-    this.records++;
     const { state } = this;
     state.suspendIterations();
     state.nowNs = time;
@@ -387,31 +365,26 @@ export class ThreadReplay implements Records {
 
   /** Adds an event with a name to the running task. */
   #event(time: number, kind: number, name: string, detail = 0, site = 0): number {
-    this.records++;
     const { state } = this;
     state.nowNs = time;
     return state.events.add(time, kind, state.stack.task, site, -1, state.texts.intern(name), detail);
   }
 
   endpoint(transport: number, key: string): void {
-    this.records++;
     // If the channel has no messages, its name would be missing from the exported texts.
     if (transport === broadcastTransport) this.state.texts.intern(broadcastName(key));
     this.messages.endpoint(this.state.nowNs, transport, key);
   }
 
   endpointSnapshot(endpoint: number, transport: number, key: string, sent: number, received: number): void {
-    this.records++;
     this.messages.endpointSnapshot(this.state.nowNs, endpoint, transport, key, sent, received);
   }
 
   endpointKey(endpoint: number, key: string): void {
-    this.records++;
     this.messages.endpointKey(endpoint, key);
   }
 
   endpointClosed(time: number, endpoint: number): void {
-    this.records++;
     this.state.nowNs = time;
     this.messages.endpointClosed(time, endpoint);
   }
@@ -437,53 +410,43 @@ export class ThreadReplay implements Records {
   }
 
   http(time: number, endpoint: number, mark: number, offset: number, name: string): void {
-    this.records++;
     this.state.nowNs = time;
     this.messages.http(endpoint, mark, offset, name);
   }
 
   shared(bytes: number, key: string): void {
-    this.records++;
     this.sharing.shared(bytes, key);
   }
 
   sharedInMessage(buffers: readonly number[]): void {
-    this.records++;
     this.sharing.sharedInMessage(buffers);
   }
 
   workerDataSent(threadId: number, buffers: readonly number[]): void {
-    this.records++;
     this.sharing.workerDataSent.push({ threadId, buffers });
   }
 
   workerDataReceived(buffers: readonly number[]): void {
-    this.records++;
     this.sharing.workerDataReceived = buffers;
   }
 
   notify(time: number, duration: number, buffer: number, offset: number, woken: number): void {
-    this.records++;
     this.#memory.notify(time, duration, buffer, offset, woken, this.#takeSite());
   }
 
   sleep(time: number, buffer: number, offset: number): void {
-    this.records++;
     this.#memory.sleep(time, buffer, offset, this.#takeSite());
   }
 
   awake(time: number, result: number): void {
-    this.records++;
     this.#memory.awake(time, result);
   }
 
   waitAsync(time: number, promise: number, buffer: number, offset: number, timeout: number): void {
-    this.records++;
     this.#memory.waitAsync(time, this.#rowOfWhole(promise), buffer, offset, timeout);
   }
 
   aggregate(mode: number, promise: number, made: number): void {
-    this.records++;
     const row = this.#rowOfWhole(promise);
     if (row > 0) this.state.aggregates.add(mode, row, made);
   }
@@ -496,7 +459,6 @@ export class ThreadReplay implements Records {
   }
 
   span(time: number, kind: number, startedAgo: number, duration: number, text: string): void {
-    this.records++;
     const { state } = this;
     state.nowNs = time;
     const fromNs = Math.max(0, time - startedAgo);
@@ -513,34 +475,28 @@ export class ThreadReplay implements Records {
   }
 
   sampler(headerJson: string): void {
-    this.records++;
     if (this.header !== null) return;
     this.sampling ??= parseSamplerHeader(headerJson);
     this.counters.startFile();
   }
 
   series(time: number, kind: number, pid: number, osThread: number, name: string): void {
-    this.#counted(time);
+    this.state.nowNs = time;
     this.counters.define(time, kind, pid, osThread, name);
   }
 
   sample(time: number, series: number, value: number): void {
-    this.#counted(time);
+    this.state.nowNs = time;
     this.counters.sample(time, series, value);
   }
 
   seriesEnd(time: number, series: number): void {
-    this.#counted(time);
+    this.state.nowNs = time;
     this.counters.end(time, series);
   }
 
   samplerEnd(time: number, endJson: string): void {
-    this.#counted(time);
-    if (this.sampling !== null) this.sampling = { ...this.sampling, end: parseSamplerEnd(endJson) };
-  }
-
-  #counted(time: number): void {
-    this.records++;
     this.state.nowNs = time;
+    if (this.sampling !== null) this.sampling = { ...this.sampling, end: parseSamplerEnd(endJson) };
   }
 }

@@ -1,12 +1,19 @@
 // Decodes records and passes each one to a visitor. The inverse of `RecordWriter`.
 
+import { assertUnreachable } from '../assertUnreachable.ts';
 import { TraceFormatError } from '../errors.ts';
 import { ByteReader } from './byteReader.ts';
-import { op } from './opcodes.ts';
+import { type FieldType, type FieldValues, op, type PlainRecordName, plainRecords } from './opcodes.ts';
 import { type Records, type Site, unknownAwaited } from './records.ts';
+
+const plainByOpcode = new Map(
+  Object.entries(plainRecords).map(([name, { opcode, fields }]) => [opcode, { name: name as PlainRecordName, fields }]),
+);
 
 /** Reads the frames of one segment. They must be read in order, because ids and times are encoded as differences to earlier records. */
 export class RecordReader {
+  /** Number of records read before the current one. A combined record counts as its parts. */
+  records = 0;
   #time = 0;
   #task = 1;
   #promises = 0;
@@ -20,7 +27,12 @@ export class RecordReader {
    */
   read(payload: Uint8Array, into: Records, from = 0, until: number = payload.length): number {
     const input = new ByteReader(payload, from);
-    while (input.at < until) this.#readRecord(input, into);
+    while (input.at < until) {
+      const opcode = input.byte();
+      if (opcode === op.padding) continue;
+      this.#readRecord(opcode, input, into);
+      this.records++;
+    }
     return input.at;
   }
 
@@ -51,9 +63,7 @@ export class RecordReader {
     return this.#asyncId;
   }
 
-  #readRecord(input: ByteReader, into: Records): void {
-    const at = input.at;
-    const opcode = input.byte();
+  #readRecord(opcode: number, input: ByteReader, into: Records): void {
     switch (opcode) {
       case op.enter:
         return into.enter(this.#readTime(input), input.unsigned());
@@ -73,6 +83,7 @@ export class RecordReader {
         const site = input.unsigned();
         this.#promises++;
         into.promise(0);
+        this.records++;
         return into.enter(time, site);
       }
       case op.exitSettle:
@@ -82,6 +93,7 @@ export class RecordReader {
         const time = this.#readTime(input);
         const task = this.#readTask(input);
         into.resume(time, task);
+        this.records++;
         return into.exit(time, task);
       }
       case op.promise:
@@ -122,7 +134,7 @@ export class RecordReader {
       case op.asyncCancel:
         return into.asyncCancel(this.#readTime(input), this.#readAsyncId(input));
       default:
-        return this.#readRareRecord(opcode, at, input, into);
+        return this.#readOtherRecord(opcode, input, into);
     }
   }
 
@@ -132,33 +144,14 @@ export class RecordReader {
     const promise = this.#readPromise(input);
     if (opcode === op.resumeExitSettle) into.resume(time, task);
     into.exit(time, task);
+    this.records += opcode === op.resumeExitSettle ? 2 : 1;
     into.settle(time, promise);
   }
 
-  #readRareRecord(opcode: number, at: number, input: ByteReader, into: Records): void {
+  #readOtherRecord(opcode: number, input: ByteReader, into: Records): void {
     switch (opcode) {
-      case op.thread:
-        return into.thread(input.text());
-      case op.string:
-        return into.string(input.text());
-      case op.sourceFile:
-        return into.sourceFile(input.text(), readSites(input));
-      case op.spawnThread:
-        return into.spawnThread(this.#readTime(input), input.unsigned(), input.text());
-      case op.threadExited:
-        return into.threadExited(this.#readTime(input), input.unsigned(), input.signed());
-      case op.spawnProcess:
-        return into.spawnProcess(this.#readTime(input), input.unsigned(), input.text());
-      case op.processExited:
-        return into.processExited(this.#readTime(input), input.unsigned(), input.signed(), input.text());
-      case op.end:
-        return into.end(this.#readTime(input), input.signed(), input.unsigned());
       case op.endpoint:
         return into.endpoint(input.byte(), input.text());
-      case op.endpointKey:
-        return into.endpointKey(input.unsigned(), input.text());
-      case op.endpointClosed:
-        return into.endpointClosed(this.#readTime(input), input.unsigned());
       case op.send:
         return into.send(this.#readTime(input), input.unsigned(), input.unsigned(), readIds(input));
       case op.receive:
@@ -169,51 +162,12 @@ export class RecordReader {
         return into.read(this.#readTime(input), input.unsigned(), input.unsigned(), input.unsigned());
       case op.http:
         return into.http(this.#readTime(input), input.unsigned(), input.byte(), input.unsigned(), input.text());
-      case op.asyncAborts:
-        return into.asyncAborts(this.#readAsyncId(input));
-      case op.abort:
-        return into.abort(this.#readTime(input));
-      case op.abortEnd:
-        return into.abortEnd(this.#readTime(input));
       case op.mark:
         return into.mark(this.#readTime(input), input.byte(), input.text());
-      case op.span:
-        return into.span(this.#readTime(input), input.byte(), input.unsigned(), input.unsigned(), input.text());
-      case op.sampler:
-        return into.sampler(input.text());
-      case op.series:
-        return into.series(this.#readTime(input), input.byte(), input.unsigned(), input.unsigned(), input.text());
-      case op.sample:
-        return into.sample(this.#readTime(input), input.unsigned(), input.unsigned());
-      case op.seriesEnd:
-        return into.seriesEnd(this.#readTime(input), input.unsigned());
-      case op.samplerEnd:
-        return into.samplerEnd(this.#readTime(input), input.text());
+      case op.asyncAborts:
+        return into.asyncAborts(this.#readAsyncId(input));
       case op.checkpoint:
         return this.#readCheckpoint(input, into);
-      case op.gapStart:
-        return into.gapStart(this.#readTime(input), input.byte());
-      case op.endpointSnapshot:
-        return into.endpointSnapshot(input.unsigned(), input.byte(), input.text(), input.unsigned(), input.unsigned());
-      case op.buffering:
-        return into.buffering(input.unsigned());
-      case op.padding:
-        return;
-      default:
-        return this.#readSynchronizationRecord(opcode, at, input, into);
-    }
-  }
-
-  #readSynchronizationRecord(opcode: number, at: number, input: ByteReader, into: Records): void {
-    switch (opcode) {
-      case op.shared:
-        return into.shared(input.unsigned(), input.text());
-      case op.sharedInMessage:
-        return into.sharedInMessage(readIds(input));
-      case op.workerDataSent:
-        return into.workerDataSent(input.unsigned(), readIds(input));
-      case op.workerDataReceived:
-        return into.workerDataReceived(readIds(input));
       case op.notify:
         return into.notify(this.#readTime(input), input.unsigned(), input.unsigned(), input.unsigned(), input.unsigned());
       case op.sleep:
@@ -229,7 +183,38 @@ export class RecordReader {
       case op.aggregate:
         return into.aggregate(input.byte(), this.#readPromise(input), input.unsigned());
       default:
-        throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `byte ${at} of a frame: expected a record, found opcode ${opcode}`);
+        return this.#readPlainRecord(opcode, input, into);
+    }
+  }
+
+  #readPlainRecord(opcode: number, input: ByteReader, into: Records): void {
+    const record = plainByOpcode.get(opcode);
+    if (record === undefined) {
+      throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `byte ${input.at - 1} of a frame: expected a record, found opcode ${opcode}`);
+    }
+    const values = record.fields.map((type) => this.#readField(type, input));
+    Reflect.apply(into[record.name], into, values);
+  }
+
+  #readField(type: FieldType, input: ByteReader): FieldValues[FieldType] {
+    switch (type) {
+      case 'time':
+        return this.#readTime(input);
+      case 'byte':
+        return input.byte();
+      case 'unsigned':
+      case 'rounded':
+        return input.unsigned();
+      case 'signed':
+        return input.signed();
+      case 'text':
+        return input.text();
+      case 'ids':
+        return readIds(input);
+      case 'sites':
+        return readSites(input);
+      default:
+        return assertUnreachable(type);
     }
   }
 

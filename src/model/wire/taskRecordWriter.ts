@@ -1,5 +1,6 @@
 // Encodes the records of coroutines and promises. Ids and times are encoded as differences to the previous id or time.
 
+import type { Nanoseconds } from '../units.ts';
 import { ByteWriter, putSigned, putUnsigned } from './byteWriter.ts';
 import { op } from './opcodes.ts';
 import { type StreamState, unknownAwaited } from './records.ts';
@@ -104,7 +105,7 @@ export class TaskRecordWriter {
     this.output.length = this.#putPromise(this.output.length, promise);
   }
 
-  enter(time: number, site: number): void {
+  enter(time: Nanoseconds, site: number): void {
     this.advanceTo(time);
     this.enterNow(site);
   }
@@ -126,7 +127,7 @@ export class TaskRecordWriter {
     output.commit(putUnsigned(output.bytes, this.start(opcode), site), records);
   }
 
-  exit(time: number, task: number): void {
+  exit(time: Nanoseconds, task: number): void {
     this.advanceTo(time);
     this.exitNow(task);
   }
@@ -155,7 +156,7 @@ export class TaskRecordWriter {
     this.output.commit(this.#putTask(this.output.length, task), 1);
   }
 
-  suspend(time: number, task: number, site: number, awaited: number): void {
+  suspend(time: Nanoseconds, task: number, site: number, awaited: number): void {
     this.advanceTo(time);
     this.suspendNow(task, site, awaited);
   }
@@ -170,7 +171,7 @@ export class TaskRecordWriter {
     output.commit(at, 1);
   }
 
-  resume(time: number, task: number): void {
+  resume(time: Nanoseconds, task: number): void {
     this.advanceTo(time);
     this.resumeNow(task);
   }
@@ -188,12 +189,12 @@ export class TaskRecordWriter {
     this.output.commit(this.#putPromise(this.#putTask(this.output.length, task), promise), 1);
   }
 
-  resumeYield(time: number, task: number): void {
+  resumeYield(time: Nanoseconds, task: number): void {
     this.advanceTo(time);
     this.#writeTaskRecord(op.resumeYield, task, 1);
   }
 
-  forAwait(time: number, task: number, site: number): void {
+  forAwait(time: Nanoseconds, task: number, site: number): void {
     this.advanceTo(time);
     const { output } = this;
     output.commit(putUnsigned(output.bytes, this.#putTask(this.start(op.forAwait), task), site), 1);
@@ -206,7 +207,7 @@ export class TaskRecordWriter {
     this.output.endRecord();
   }
 
-  settle(time: number, promise: number): void {
+  settle(time: Nanoseconds, promise: number): void {
     this.advanceTo(time);
     this.settleNow(promise);
   }
@@ -215,12 +216,12 @@ export class TaskRecordWriter {
     this.#writePromiseRecord(op.settle, promise);
   }
 
-  reactionStart(time: number, promise: number): void {
+  reactionStart(time: Nanoseconds, promise: number): void {
     this.advanceTo(time);
     this.#writePromiseRecord(op.reactionStart, promise);
   }
 
-  reactionEnd(time: number, promise: number): void {
+  reactionEnd(time: Nanoseconds, promise: number): void {
     this.advanceTo(time);
     this.#writePromiseRecord(op.reactionEnd, promise);
   }

@@ -1,9 +1,10 @@
 // Creates random traces: sequences of a few records that repeat many times, with small, growing or very large numbers in their fields.
 // Repetition shows what takes more than linear time, and large numbers what trusts the file.
 
+import { type FieldType, type RecordName, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { encodeUtf8 } from '../../../src/model/wire/utf8.ts';
 import { type Random, randomFrom } from './random.ts';
-import { type FieldType, type FieldValue, type RawRecord, RecordBytes, type RecordName, recordFields } from './recordFormat.ts';
+import { type FieldValue, type RawRecord, RecordBytes } from './recordFormat.ts';
 import { endedManifest, threadRecord, traceBytes } from './traceBytes.ts';
 
 /** A record that differs in each repetition. */
@@ -36,7 +37,7 @@ const keys = [
 ];
 /** These often make a trace end early. */
 const rare: ReadonlySet<RecordName> = new Set(['thread', 'end', 'padding', 'checkpoint', 'sampler', 'samplerEnd']);
-const common = (Object.keys(recordFields) as RecordName[]).filter((name) => !rare.has(name));
+const common = (Object.keys(recordLayouts) as RecordName[]).filter((name) => !rare.has(name));
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {
   return items[random(items.length)];
@@ -68,25 +69,27 @@ function randomNumber(random: Random): (repetition: number) => number {
 function randomField(random: Random, type: FieldType): (repetition: number) => FieldValue {
   const number = randomNumber(random);
   switch (type) {
-    case 'u':
+    case 'time':
+    case 'rounded':
+    case 'unsigned':
       return number;
-    case 's': {
+    case 'signed': {
       const sign = random(3) === 0 ? -1 : 1;
       return (repetition) => sign * number(repetition);
     }
-    case 'b': {
+    case 'byte': {
       const byte = random(20) === 0 ? random(256) : random(17);
       return () => byte;
     }
-    case 't': {
+    case 'text': {
       const key = pick(random, random(2) === 0 ? keys : texts.map((text) => () => text));
       return (repetition) => key(number(repetition));
     }
-    case 'i': {
+    case 'ids': {
       const ids = Array.from({ length: random(4) }, () => randomNumber(random));
       return (repetition) => ids.map((id) => id(repetition));
     }
-    case 'c': {
+    case 'sites': {
       const name = pick(random, texts);
       return (repetition) => [[random(6), name, 1 + (repetition % 50), 1]];
     }
@@ -95,9 +98,10 @@ function randomField(random: Random, type: FieldType): (repetition: number) => F
 
 function randomTemplate(random: Random): Template {
   const name = pick(random, random(30) === 0 ? [...rare] : common);
-  const fields = Array.from(recordFields[name], (type) => randomField(random, type as FieldType));
+  const types = recordLayouts[name].fields;
+  const fields = types.map((type) => randomField(random, type));
   // Most records follow the previous one closely.
-  if (recordFields[name].startsWith('u') && random(4) > 0) fields[0] = () => 1;
+  if ((types[0] === 'time' || types[0] === 'unsigned') && random(4) > 0) fields[0] = () => 1;
   return (repetition) => [name, ...fields.map((field) => field(repetition))];
 }
 

@@ -1,13 +1,14 @@
-// Wire format of records: writing and reading every kind of record at random. Long because it generates each of them.
+// Wire format of records: writing and reading every kind of record at random.
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cleanText } from '../../../src/model/cleanText.ts';
 import { TraceFormatError } from '../../../src/model/errors.ts';
+import { type FieldType, op, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import { type Records, unknownAwaited } from '../../../src/model/wire/records.ts';
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
-import { type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
+import { decodeRecords, type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
 import { recordLog } from '../../support/recordLog.ts';
 
 type Call = (into: Records) => void;
@@ -25,151 +26,72 @@ const site = fc.record({ kind: code, name: text, line: id, column: id });
 interface Draft {
   readonly passed: number;
   readonly call: (time: number, promises: number) => Call;
-  readonly makesPromise?: boolean;
+  readonly makesPromise: boolean;
 }
 
 const pick = (part: number, promises: number): number => (promises === 0 ? 0 : 1 + (part % promises));
 
-const drafts: fc.Arbitrary<Draft> = fc.oneof(
-  fc.record({ passed: large, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.enter(time, a) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.exit(time, a) }) satisfies Draft),
-  fc.record({ a: id }).map(({ a }) => ({ passed: 0, call: () => (r) => r.throwing(a) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, s: id, k: fc.integer({ min: unknownAwaited, max: 1000 }) })
-    .map(
-      ({ passed, a, s, k }) =>
-        ({ passed, call: (time, promises) => (r) => r.suspend(time, a, s, k < 1 ? k : pick(k, promises)) }) satisfies Draft,
-    ),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.resume(time, a) }) satisfies Draft),
-  fc
-    .record({ a: id, k: small })
-    .map(({ a, k }) => ({ passed: 0, call: (_, promises) => (r) => r.returnPromise(a, pick(k, promises)) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.resumeYield(time, a) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, s: id })
-    .map(({ passed, a, s }) => ({ passed, call: (time) => (r) => r.forAwait(time, a, s) }) satisfies Draft),
-  fc
-    .record({ k: small })
-    .map(
-      ({ k }) =>
-        ({ passed: 0, makesPromise: true, call: (_, promises) => (r) => r.promise(k % 3 === 0 ? 0 : pick(k, promises)) }) satisfies Draft,
-    ),
-  fc
-    .record({ passed: small, k: small })
-    .map(({ passed, k }) => ({ passed, call: (time, promises) => (r) => r.settle(time, pick(k, promises)) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: small })
-    .map(({ passed, k }) => ({ passed, call: (time, promises) => (r) => r.reactionStart(time, pick(k, promises)) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: small })
-    .map(({ passed, k }) => ({ passed, call: (time, promises) => (r) => r.reactionEnd(time, pick(k, promises)) }) satisfies Draft),
-  fc.record({ s: id }).map(({ s }) => ({ passed: 0, call: () => (r) => r.createdAt(s) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, t: id, g: id })
-    .map(({ passed, a, t, g }) => ({ passed, call: (time) => (r) => r.asyncInit(time, a, t, g) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.asyncBefore(time, a) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.asyncAfter(time, a) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.asyncCancel(time, a) }) satisfies Draft),
-  fc.record({ a: id }).map(({ a }) => ({ passed: 0, call: () => (r) => r.asyncAborts(a) }) satisfies Draft),
-  fc.record({ passed: small }).map(({ passed }) => ({ passed, call: (time) => (r) => r.abort(time) }) satisfies Draft),
-  fc.record({ passed: small }).map(({ passed }) => ({ passed, call: (time) => (r) => r.abortEnd(time) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: small, t: text })
-    .map(({ passed, a, t }) => ({ passed, call: (time) => (r) => r.spawnThread(time, a, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: small, c: fc.integer({ min: -255, max: 255 }) })
-    .map(({ passed, a, c }) => ({ passed, call: (time) => (r) => r.threadExited(time, a, c) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, t: text })
-    .map(({ passed, a, t }) => ({ passed, call: (time) => (r) => r.spawnProcess(time, a, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, t: text })
-    .map(({ passed, a, t }) => ({ passed, call: (time) => (r) => r.processExited(time, a, -1, t) }) satisfies Draft),
-  fc.record({ passed: small, a: small }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.end(time, 0, a) }) satisfies Draft),
-  fc.record({ a: code, t: text }).map(({ a, t }) => ({ passed: 0, call: () => (r) => r.endpoint(a, t) }) satisfies Draft),
-  fc.record({ a: id, t: text }).map(({ a, t }) => ({ passed: 0, call: () => (r) => r.endpointKey(a, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id })
-    .map(({ passed, a }) => ({ passed, call: (time) => (r) => r.endpointClosed(time, a) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large, m: fc.array(id, { maxLength: 3 }) })
-    .map(({ passed, a, b, m }) => ({ passed, call: (time) => (r) => r.send(time, a, b, m) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large, m: fc.array(id, { maxLength: 3 }) })
-    .map(({ passed, a, b, m }) => ({ passed, call: (time) => (r) => r.receive(time, a, b, m) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large, c: small })
-    .map(({ passed, a, b, c }) => ({ passed, call: (time) => (r) => r.write(time, a, b, c) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large, c: small })
-    .map(({ passed, a, b, c }) => ({ passed, call: (time) => (r) => r.read(time, a, b, c) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, m: code, o: large, t: text })
-    .map(({ passed, a, m, o, t }) => ({ passed, call: (time) => (r) => r.http(time, a, m, o, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: code, t: text })
-    .map(({ passed, k, t }) => ({ passed, call: (time) => (r) => r.mark(time, k, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: code, a: large, d: large, t: text })
-    .map(({ passed, k, a, d, t }) => ({ passed, call: (time) => (r) => r.span(time, k, a, d, t) }) satisfies Draft),
-  fc.record({ a: id }).map(({ a }) => ({ passed: 0, call: () => (r) => r.buffering(a) }) satisfies Draft),
-  fc
-    .record({
-      passed: large,
-      records: large,
-      lost: small,
-      strings: small,
-      sites: id,
-      shared: id,
-      series: id,
-      tasks: id,
-      task: id,
-      asyncId: id,
-      endpoints: id,
-    })
-    .map(
-      ({ passed, asyncId, endpoints, ...rest }) =>
-        ({ passed, call: (time, promises) => (r) => r.checkpoint(time, { ...rest, promises, asyncId, endpoints }) }) satisfies Draft,
-    ),
-  fc.record({ passed: small, a: code }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.gapStart(time, a) }) satisfies Draft),
-  fc
-    .record({ a: id, k: code, t: text, s: large, n: small })
-    .map(({ a, k, t, s, n }) => ({ passed: 0, call: () => (r) => r.endpointSnapshot(a, k, t, s, n) }) satisfies Draft),
-  fc.record({ a: large, t: text }).map(({ a, t }) => ({ passed: 0, call: () => (r) => r.shared(a, t) }) satisfies Draft),
-  fc.record({ m: ids }).map(({ m }) => ({ passed: 0, call: () => (r) => r.sharedInMessage(m) }) satisfies Draft),
-  fc.record({ a: small, m: ids }).map(({ a, m }) => ({ passed: 0, call: () => (r) => r.workerDataSent(a, m) }) satisfies Draft),
-  fc.record({ m: ids }).map(({ m }) => ({ passed: 0, call: () => (r) => r.workerDataReceived(m) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large, c: small })
-    .map(({ passed, a, b, c }) => ({ passed, call: (time) => (r) => r.notify(time, b, a, c, c) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, b: large })
-    .map(({ passed, a, b }) => ({ passed, call: (time) => (r) => r.sleep(time, a, b) }) satisfies Draft),
-  fc.record({ passed: small, a: code }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.awake(time, a) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: small, a: id, b: large, t: fc.oneof(fc.constant(-1), large) })
-    .map(
-      ({ passed, k, a, b, t }) =>
-        ({ passed, call: (time, promises) => (r) => r.waitAsync(time, k % 4 === 0 ? 0 : pick(k, promises), a, b, t) }) satisfies Draft,
-    ),
-  fc
-    .record({ a: code, k: small, n: small })
-    .map(({ a, k, n }) => ({ passed: 0, call: (_, promises) => (r) => r.aggregate(a, pick(k, promises), n) }) satisfies Draft),
-  fc.record({ t: text }).map(({ t }) => ({ passed: 0, call: () => (r) => r.sampler(t) }) satisfies Draft),
-  fc
-    .record({ passed: small, k: code, a: id, b: id, t: text })
-    .map(({ passed, k, a, b, t }) => ({ passed, call: (time) => (r) => r.series(time, k, a, b, t) }) satisfies Draft),
-  fc
-    .record({ passed: small, a: id, v: large })
-    .map(({ passed, a, v }) => ({ passed, call: (time) => (r) => r.sample(time, a, v) }) satisfies Draft),
-  fc.record({ passed: small, a: id }).map(({ passed, a }) => ({ passed, call: (time) => (r) => r.seriesEnd(time, a) }) satisfies Draft),
-  fc.record({ passed: small, t: text }).map(({ passed, t }) => ({ passed, call: (time) => (r) => r.samplerEnd(time, t) }) satisfies Draft),
-  fc.record({ t: text }).map(({ t }) => ({ passed: 0, call: () => (r) => r.thread(t) }) satisfies Draft),
-  fc.record({ t: text }).map(({ t }) => ({ passed: 0, call: () => (r) => r.string(t) }) satisfies Draft),
-  fc
-    .record({ t: text, s: fc.array(site, { maxLength: 3 }) })
-    .map(({ t, s }) => ({ passed: 0, call: () => (r) => r.sourceFile(t, s) }) satisfies Draft),
-);
+/** A random argument of a record, given the time and the number of promises so far. */
+type Argument = fc.Arbitrary<(time: number, promises: number) => unknown>;
+
+const fixed = (values: fc.Arbitrary<unknown>): Argument => values.map((value) => () => value);
+const fieldArguments: Readonly<Record<FieldType, Argument>> = {
+  time: fc.constant((time) => time),
+  byte: fixed(code),
+  unsigned: fixed(fc.oneof(small, large)),
+  rounded: fixed(large),
+  signed: fixed(fc.integer()),
+  text: fixed(text),
+  ids: fixed(ids),
+  sites: fixed(fc.array(site, { maxLength: 3 })),
+};
+const { time: now, byte, unsigned, signed } = fieldArguments;
+const promise: Argument = small.map((part) => (_, promises) => pick(part, promises));
+const promiseOr = (...others: readonly number[]): Argument => fc.oneof(promise, fixed(fc.constantFrom(...others)));
+const checkpoint: Argument = fc
+  .record({
+    records: large,
+    lost: small,
+    strings: small,
+    sites: id,
+    shared: id,
+    series: id,
+    tasks: id,
+    task: id,
+    asyncId: id,
+    endpoints: id,
+  })
+  .map(({ asyncId, endpoints, ...rest }) => (_, promises) => ({ ...rest, promises, asyncId, endpoints }));
+
+/** Records whose arguments don't follow from the types of their fields. */
+const specialArguments: Readonly<Partial<Record<keyof Records, readonly Argument[]>>> = {
+  suspend: [now, signed, unsigned, promiseOr(0, -1, unknownAwaited)],
+  returnPromise: [signed, promise],
+  promise: [promiseOr(0)],
+  settle: [now, promise],
+  reactionStart: [now, promise],
+  reactionEnd: [now, promise],
+  waitAsync: [now, promiseOr(0), unsigned, unsigned, fc.oneof(signed, unsigned)],
+  aggregate: [byte, promise, unsigned],
+  checkpoint: [now, checkpoint],
+};
+
+function draftsOf(name: keyof Records): fc.Arbitrary<Draft> {
+  const values = specialArguments[name] ?? recordLayouts[name].fields.map((type) => fieldArguments[type]);
+  return fc.tuple(fc.oneof(small, large), fc.tuple(...values)).map(([passed, parts]) => ({
+    passed,
+    makesPromise: name === 'promise',
+    call: (time, promises) => (into) =>
+      Reflect.apply(
+        into[name],
+        into,
+        parts.map((part) => part(time, promises)),
+      ),
+  }));
+}
+
+const names = Object.keys(recordLayouts).filter((name): name is keyof Records => name in RecordWriter.prototype);
+const drafts = fc.oneof(...names.map(draftsOf));
 
 /** Streams of random records with increasing times and valid promise ids. */
 const streams = fc.array(drafts, { maxLength: 60 }).map((list) => {
@@ -178,7 +100,7 @@ const streams = fc.array(drafts, { maxLength: 60 }).map((list) => {
   return list.map((draft): Call => {
     time += draft.passed % 2 ** 40;
     const call = draft.call(time, promises);
-    if (draft.makesPromise === true) promises++;
+    if (draft.makesPromise) promises++;
     return call;
   });
 });
@@ -252,11 +174,23 @@ describe('RecordWriter, for combined records', () => {
           read(expected.records, Math.floor(time), task, promises);
         }
         const actual = recordLog();
-        new RecordReader().read(writer.output.payload.slice(), actual.records);
+        const reader = new RecordReader();
+        reader.read(writer.output.payload.slice(), actual.records);
+        expect(reader.records).toBe(actual.lines.length);
         expect(actual.lines).toEqual(expected.lines);
         expect(writer.output.count).toBe(actual.lines.length);
       }),
     );
+  });
+});
+
+describe('the table of records', () => {
+  it('has no opcode twice', () => {
+    expect([...new Set(Object.values(op))]).toEqual(Object.values(op));
+  });
+
+  it('has the fields that the writer writes', () => {
+    fc.assert(fc.property(streams, (calls) => decodeRecords(writeAll(calls)).length === calls.length));
   });
 });
 

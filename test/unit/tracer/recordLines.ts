@@ -1,23 +1,9 @@
 // Records of a segment as lines of text: `name arguments`, without times.
 
 import { checkSegmentHeader, readFrames, segmentHeaderBytes } from '../../../src/model/segment.ts';
+import { recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import type { Checkpoint, Records } from '../../../src/model/wire/records.ts';
-
-/** Records whose first field is not a time. */
-const untimed = new Set<string>([
-  'thread',
-  'string',
-  'sourceFile',
-  'throwing',
-  'returnPromise',
-  'promise',
-  'createdAt',
-  'endpoint',
-  'endpointKey',
-  'buffering',
-  'endpointSnapshot',
-]);
 
 export interface Line {
   readonly name: keyof Records;
@@ -31,11 +17,11 @@ export function readLines(segment: Uint8Array): Line[] {
   const lines: Line[] = [];
   const into = new Proxy({} as Records, {
     get:
-      (_target, name: string) =>
+      (_target, name: keyof Records) =>
       (...fields: unknown[]) => {
-        const isTimed = !untimed.has(name);
+        const isTimed = recordLayouts[name].fields[0] === 'time';
         lines.push({
-          name: name as keyof Records,
+          name,
           timeNs: isTimed ? Number(fields[0]) : undefined,
           fields: isTimed ? fields.slice(1) : fields,
         });
