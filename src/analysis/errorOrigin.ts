@@ -1,9 +1,8 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
-import { functionKinds } from '../model/functionKinds.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
-import { codeOf, outcomes, taskKinds } from '../model/vocabulary.ts';
+import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 
 export interface ErrorOrigin {
   /** Empty if unknown. */
@@ -17,7 +16,7 @@ export interface ErrorOrigin {
 
 const [fulfilled, rejected] = [codeOf(outcomes, 'fulfilled'), codeOf(outcomes, 'rejected')];
 const root = codeOf(taskKinds, 'root');
-const functionCodes: ReadonlySet<number> = new Set(functionKinds.map((kind) => codeOf(taskKinds, kind)));
+const functionCodes = taskCodesOf('function');
 
 /**
  * @param task - the task that ended with the error; −1 if unknown

@@ -6,7 +6,7 @@
 
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
-import { codeOf, eventKinds, markKinds, outcomes, taskKinds } from '../model/vocabulary.ts';
+import { codeOf, eventKinds, markKinds, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import { findOrigin } from './errorOrigin.ts';
 import { type Evidence, type FailureFinding, findingId, type RelatedLocation } from './finding.ts';
 
@@ -18,7 +18,7 @@ const exception = codeOf(markKinds, 'uncaughtException');
 const rejected = codeOf(outcomes, 'rejected');
 const root = codeOf(taskKinds, 'root');
 /** Kinds of tasks that start a turn of the event loop. */
-const turnKinds: ReadonlySet<number> = new Set((['timer', 'interval', 'immediate', 'io'] as const).map((kind) => codeOf(taskKinds, kind)));
+const turnKinds = taskCodesOf('callback');
 
 interface Failure {
   readonly kind: FailureFinding['kind'];

@@ -73,11 +73,7 @@ export interface StallFinding extends FindingBase {
 }
 
 /** Builds a finding's id from its kind, location and name. */
-export function findingId(
-  kind: (UnsettledFinding | FailureFinding | StallFinding)['kind'],
-  location: SourceLocation | null,
-  name: string,
-): string {
+export function findingId(kind: string, location: SourceLocation | null, name: string): string {
   return location === null ? `${kind} ${name}` : `${kind} ${location.file}:${location.line}:${location.column} ${name}`;
 }
 

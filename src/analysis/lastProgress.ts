@@ -1,14 +1,12 @@
 // Finds out until when a thread made progress, apart from the functions that were still pending at its end.
 
-import { functionKinds } from '../model/functionKinds.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, outcomes, type TaskKind, taskKinds } from '../model/vocabulary.ts';
+import { codeOf, outcomes, taskCodesOf } from '../model/vocabulary.ts';
 
-const codesOf = (kinds: readonly TaskKind[]): ReadonlySet<number> => new Set(kinds.map((kind) => codeOf(taskKinds, kind)));
 const pendingOutcome = codeOf(outcomes, 'pending');
-const functionCodes = codesOf(functionKinds);
-const callbackCodes = codesOf(['timer', 'interval', 'immediate', 'io']);
+const functionCodes = taskCodesOf('function');
+const callbackCodes = taskCodesOf('callback');
 
 /** O(tasks). By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not stuck. */
 export function lastProgress(trace: Trace): readonly Nanoseconds[] {

@@ -1,10 +1,9 @@
 // The steps of a critical path, named after the code that users know.
 
-import { functionKinds } from '../model/functionKinds.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, taskKinds } from '../model/vocabulary.ts';
+import { codeOf, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import { threadName } from './threadName.ts';
 
 export interface PathStep {
@@ -22,7 +21,7 @@ export interface EndedWait {
   readonly outer: EndedWait | null;
 }
 
-const functionCodes: ReadonlySet<number> = new Set(functionKinds.map((kind) => codeOf(taskKinds, kind)));
+const functionCodes = taskCodesOf('function');
 const rootKind = codeOf(taskKinds, 'root');
 
 export class PathSteps {

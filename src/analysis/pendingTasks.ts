@@ -1,9 +1,8 @@
 // Finds functions that were still pending at the end of their thread's records, and where they wait.
 
 import { isBackgroundTask, maxWaitsPerRound } from '../model/backgroundTask.ts';
-import { functionKinds } from '../model/functionKinds.ts';
 import type { Trace } from '../model/trace.ts';
-import { codeOf, outcomes, type TaskKind, taskKinds } from '../model/vocabulary.ts';
+import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 
 export interface PendingTask {
   readonly task: number;
@@ -15,10 +14,9 @@ export interface PendingTask {
   readonly hasTimer: boolean;
 }
 
-const codesOf = (kinds: readonly TaskKind[]): ReadonlySet<number> => new Set(kinds.map((kind) => codeOf(taskKinds, kind)));
 const pendingOutcome = codeOf(outcomes, 'pending');
-const functionCodes = codesOf(functionKinds);
-const timerCodes = codesOf(['timer', 'interval']);
+const functionCodes = taskCodesOf('function');
+const timerCodes = new Set([codeOf(taskKinds, 'timer'), codeOf(taskKinds, 'interval')]);
 
 /** Includes only functions and top-level code, because a pending socket or server is not a mistake. In task order. O(tasks). */
 export function pendingTasks(trace: Trace): readonly PendingTask[] {

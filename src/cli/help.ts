@@ -1,6 +1,7 @@
 // The help texts of the command line, at most 80 columns wide.
 
 import { nodeRange } from '../host/nodeVersion.ts';
+import { exportFormats } from '../interchange/exportFormats.ts';
 
 const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was
 interrupted.`;
@@ -122,19 +123,18 @@ with "trace-concurrency pause".
 ${explainRunFolder}
 `;
 
-export const exportHelp: string = `Usage: trace-concurrency export TRACE --format ndjson|html -o FILE
+export const exportHelp: string = `Usage: trace-concurrency export TRACE --format FORMAT -o FILE
 
 Converts a trace to another format.
 
 ${explainTrace}
 
-  --format ndjson   One JSON object per line, with vector clocks
-  --format html     The timeline as one HTML file that opens in a browser
+${exportFormats.map(({ name, description }) => `  --format ${name.padEnd(8)} ${description}`).join('\n')}
   -o, --out FILE    The file to write; "-" for stdout
   --from 90s        Export only the part of the run after its first 90 seconds
   --to 2m           Export only the part before this time
 
-Of a very long run, an HTML file contains the end, and NDJSON needs a time
+Of a very long run, an HTML file contains the end, and other formats need a time
 range.
 `;
 

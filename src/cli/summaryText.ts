@@ -9,7 +9,7 @@ import type {
   ThreadSummary,
   TransportSummary,
 } from '../analysis/summary.ts';
-import { functionKinds } from '../model/functionKinds.ts';
+import { taskTraits } from '../model/kinds/taskKinds.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../text/format.ts';
 import type { Colors } from './colors.ts';
 import { endOf } from './headline.ts';
@@ -91,7 +91,7 @@ function threadSection(threads: readonly ThreadSummary[], style: TextStyle): rea
 }
 
 function isFunction({ kind }: FunctionSummary): boolean {
-  return functionKinds.includes(kind);
+  return taskTraits[kind].role === 'function';
 }
 
 function functionSection(title: string, functions: readonly FunctionSummary[], maxRows: number, style: TextStyle): readonly string[] {

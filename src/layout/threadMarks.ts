@@ -1,10 +1,9 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
-import { isAlarm } from '../model/alarms.ts';
 import type { Times } from '../model/times.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, eventKinds } from '../model/vocabulary.ts';
+import { codeOf, eventKinds, isAlarm } from '../model/vocabulary.ts';
 
 const markCode = codeOf(eventKinds, 'mark');
 const abortCode = codeOf(eventKinds, 'abort');

@@ -1,22 +1,16 @@
 // The enumerations of kinds for lanes, tasks, events, waits, messages and marks.
 // The index of a name is its code in tables and files, so only append to these lists. A new name requires a new format version.
 
+import { markTraits } from './kinds/markKinds.ts';
+import { spanTraits } from './kinds/spanKinds.ts';
+import { type TaskRole, taskTraits } from './kinds/taskKinds.ts';
+import { transportTraits } from './kinds/transports.ts';
+
 export const laneKinds = ['machine', 'process', 'thread', 'taskGroup', 'system'] as const;
 export type LaneKind = (typeof laneKinds)[number];
 
-export const taskKinds = [
-  'root', // the top-level code of a thread
-  'async function',
-  'async generator',
-  'promise', // a reaction: the callback of then, catch or finally, or an await in code that is not instrumented
-  'timer',
-  'interval',
-  'immediate',
-  'tick', // process.nextTick
-  'microtask', // queueMicrotask
-  'io', // any other callback from Node.js: files, sockets, DNS, zlib, messages
-] as const;
-export type TaskKind = (typeof taskKinds)[number];
+export type TaskKind = keyof typeof taskTraits;
+export const taskKinds: readonly TaskKind[] = namesOf(taskTraits);
 
 export const outcomes = ['pending', 'fulfilled', 'rejected', 'finished', 'cancelled'] as const;
 /** `finished` is for tasks without a promise to settle: callbacks and root tasks. */
@@ -48,25 +42,8 @@ export const waitReasons = [
 ] as const;
 export type WaitReason = (typeof waitReasons)[number];
 
-export const transports = [
-  'messagePort',
-  'worker', // between a Worker and its creator: worker.postMessage and parentPort
-  'broadcastChannel',
-  'ipc',
-  'ipcInternal', // Node's internal messages on the IPC channel of a child process: cluster, handle passing
-  'tcp',
-  'http',
-  'unix',
-  'pipe',
-  'udp',
-  'atomics',
-  'tls', // offsets count decrypted bytes
-  'http2', // one stream of a connection: a request and its response
-  'websocket', // data on a connection after its upgrade from HTTP
-  'workerStdio', // stdin, stdout and stderr of a worker, if its creator requested them
-  'workerMessage', // postMessageToThread, between any two threads of a process
-] as const;
-export type Transport = (typeof transports)[number];
+export type Transport = keyof typeof transportTraits;
+export const transports: readonly Transport[] = namesOf(transportTraits);
 
 export const unmatchedReasons = [
   'none', // the message is matched
@@ -78,26 +55,11 @@ export const unmatchedReasons = [
 ] as const;
 export type UnmatchedReason = (typeof unmatchedReasons)[number];
 
-export const markKinds = [
-  'console',
-  'stdout',
-  'stderr',
-  'performance.mark',
-  'unhandledRejection',
-  'uncaughtException',
-  'signal',
-  'untracedProcess', // a Node.js process that the tracer could not instrument
-  'note', // a message from the tracer about something that it could not record
-  'fs.watch', // a watched path changed
-  'fs.write', // a file was closed after writing, or was renamed to this path
-  'fs.read', // a file was closed after reading
-  'process.exit', // the program ended the thread itself
-] as const;
-export type MarkKind = (typeof markKinds)[number];
+export type MarkKind = keyof typeof markTraits;
+export const markKinds: readonly MarkKind[] = namesOf(markTraits);
 
-/** `gap`: the thread has no records for this time. */
-export const spanKinds = ['performance.measure', 'gc', 'stall', 'gap'] as const;
-export type SpanKind = (typeof spanKinds)[number];
+export type SpanKind = keyof typeof spanTraits;
+export const spanKinds: readonly SpanKind[] = namesOf(spanTraits);
 
 /** Why records are not in a trace. */
 export const gapReasons = [
@@ -150,4 +112,19 @@ export function nameOf<Name extends string>(list: readonly Name[], code: number)
 /** Returns the code of a name in one of the lists above. */
 export function codeOf<Name extends string>(list: readonly Name[], name: Name): number {
   return list.indexOf(name);
+}
+
+/** Returns the codes of the task kinds with a role. */
+export function taskCodesOf(role: TaskRole): ReadonlySet<number> {
+  return new Set(taskKinds.flatMap((kind, code) => (taskTraits[kind].role === role ? [code] : [])));
+}
+
+/** @param code - index in {@link markKinds} */
+export function isAlarm(code: number): boolean {
+  const kind = markKinds[code];
+  return kind !== undefined && markTraits[kind].isAlarm;
+}
+
+function namesOf<Name extends string>(table: Readonly<Record<Name, unknown>>): readonly Name[] {
+  return Object.keys(table) as Name[];
 }

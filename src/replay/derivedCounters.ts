@@ -1,7 +1,7 @@
 // Counters that are computed from tasks instead of being sampled: use of the libuv thread pool and event-loop delay.
 
 import type { SliceTable, TaskTable, WaitTable } from '../model/trace.ts';
-import { type CounterKind, codeOf, taskKinds } from '../model/vocabulary.ts';
+import { type CounterKind, codeOf, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import type { AssignedSeries } from './processCounters.ts';
 import { isPoolWork } from './resourceTypes.ts';
 
@@ -29,9 +29,7 @@ const delayStepNs = 10e6;
 
 const io = codeOf(taskKinds, 'io');
 /** Kinds of tasks that the event loop calls back, as codes in `taskKinds`. */
-export const callbackKinds: ReadonlySet<number> = new Set(
-  ['timer', 'interval', 'immediate', 'io'].map((kind) => codeOf(taskKinds, kind as 'io')),
-);
+export const callbackKinds: ReadonlySet<number> = taskCodesOf('callback');
 
 /** Whether a task is a request to the libuv thread pool. */
 export function isRequest(kind: number, name: string): boolean {

@@ -2,7 +2,7 @@
 
 import type { ThreadHeader } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
-import { codeOf, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
+import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, type Site, unknownAwaited } from '../model/wire/records.ts';
 import { Aborts } from './aborts.ts';
@@ -52,7 +52,6 @@ export interface ChildExit {
 
 const noteKind = codeOf(markKinds, 'note');
 const exitKind = codeOf(markKinds, 'process.exit');
-const failureKinds: ReadonlySet<number> = new Set([codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')]);
 const gapKind = codeOf(spanKinds, 'gap');
 const broadcastTransport = codeOf(transports, 'broadcastChannel');
 const stallKind = codeOf(spanKinds, 'stall');
@@ -455,7 +454,7 @@ export class ThreadReplay implements Records {
     this.#event(time, eventCode.mark, text, kind, this.#takeSite());
     if (kind === noteKind) this.notes.add(text);
     if (kind === exitKind) this.#calledExit = true;
-    if (failureKinds.has(kind)) this.#hasFailed = true;
+    if (isAlarm(kind)) this.#hasFailed = true;
   }
 
   span(time: number, kind: number, startedAgo: number, duration: number, text: string): void {

@@ -2,6 +2,7 @@
 
 import { taskName } from '../layout/taskGroup.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
+import { transportTraits } from '../model/kinds/transports.ts';
 import { shortLocation, sourceLocation } from '../model/sourceLocation.ts';
 import { type Trace, threadOfEvent } from '../model/trace.ts';
 import { nameOf, transports } from '../model/vocabulary.ts';
@@ -51,24 +52,7 @@ export function messageTitle(trace: Trace, message: number): string {
 
 export function transportLabel(code: number): string {
   const transport = nameOf(transports, code);
-  const labels: Readonly<Record<string, string>> = {
-    messagePort: 'MessagePort',
-    broadcastChannel: 'BroadcastChannel',
-    ipc: 'IPC',
-    ipcInternal: t('internal IPC'),
-    tcp: 'TCP',
-    http: 'HTTP',
-    unix: t('Unix socket'),
-    udp: 'UDP',
-    tls: 'TLS',
-    http2: 'HTTP/2',
-    websocket: 'WebSocket',
-    atomics: 'Atomics',
-    workerStdio: t('worker stdio'),
-    workerMessage: 'postMessageToThread',
-    unknown: t('unknown'),
-  };
-  return labels[transport] ?? transport;
+  return transport === 'unknown' ? t('unknown') : t(transportTraits[transport].label);
 }
 
 /** Names the thread of an event if it differs from `thread`. */

@@ -1,9 +1,9 @@
 // Draws the names of measures and marks along the upper edge of their row, where they don't overlap.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { spanKinds } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
+import { spanShape } from './drawSpans.ts';
 import { rowHeight, type Scale, yOf } from './scale.ts';
 
 /** A text that may use the pixels from `left` to `right`. */
@@ -58,7 +58,7 @@ function visibleLabels({ spans, marks, names, originNs }: Tile, scale: Scale): r
     if (left >= 0 && right - left >= minWidth && top > -rowHeight && top < scale.height) labels.push({ text, row, left, right, isMovable });
   }
   for (let i = 0; i < spans.from.length; i++) {
-    if (spanKinds[spans.kind[i]] !== 'performance.measure') continue;
+    if (spanShape(spans.kind[i]) !== 'bracket') continue;
     add(names[spans.name[i]], spans.row[i], Math.max(xOf(spans.from[i]), 0) + padding, xOf(spans.to[i]) - padding, true);
   }
   for (let i = 0; i < marks.at.length; i++) {

@@ -1,7 +1,7 @@
 // Draws marks as diamonds. Alarms are red, with an exclamation mark.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { isAlarm } from '../../src/model/alarms.ts';
+import { isAlarm } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
 import { rowHeight, type Scale, yOf } from './scale.ts';
 

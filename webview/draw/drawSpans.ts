@@ -1,7 +1,8 @@
 // Draws spans: a bracket for a measure, a bar for garbage collection, a red frame for a stall, and hatching for a gap.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { spanKinds } from '../../src/model/vocabulary.ts';
+import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
+import { nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
 import { rowHeight, type Scale, sliceInset, yOf } from './scale.ts';
 
@@ -15,23 +16,22 @@ export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
     const top = yOf(scale, row[i]);
     if (right < left || left > scale.width || top > scale.height || top < -rowHeight) continue;
     const box = { left, top, width: Math.max(right - left, 1) };
-    const spanKind = spanKinds[kind[i]];
-    if (spanKind === 'stall') drawStall(ctx, box, theme);
-    else if (spanKind === 'gc') drawCollection(ctx, box, theme);
-    else if (spanKind === 'gap')
-      drawGap(
-        ctx,
-        {
-          left: Math.max(left, 0),
-          top: top + sliceInset,
-          width: Math.min(right, scale.width) - Math.max(left, 0),
-          height: rowHeight - sliceInset * 2,
-        },
-        theme,
-      );
-    else drawMeasure(ctx, box, theme);
+    painters[spanShape(kind[i])](ctx, box, theme, scale);
   }
 }
+
+/** A kind from a newer release is drawn as a bracket with its name. */
+export function spanShape(code: number): SpanShape {
+  const kind = nameOf(spanKinds, code);
+  return kind === 'unknown' ? 'bracket' : spanTraits[kind].shape;
+}
+
+const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale) => void>> = {
+  bracket: drawBracket,
+  bar: drawBar,
+  frame: drawFrame,
+  hatching: drawHatching,
+};
 
 interface Box {
   readonly left: number;
@@ -39,15 +39,21 @@ interface Box {
   readonly width: number;
 }
 
-function drawStall(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+function drawFrame(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.strokeStyle = theme.alarm;
   ctx.lineWidth = 2;
   ctx.strokeRect(box.left, box.top + sliceInset - 2, box.width, rowHeight - sliceInset * 2 + 4);
 }
 
-function drawCollection(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+function drawBar(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.fillStyle = theme.foreground;
   ctx.fillRect(box.left, box.top + rowHeight - 5, box.width, 3);
+}
+
+function drawHatching(ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale): void {
+  const left = Math.max(box.left, 0);
+  const width = Math.min(box.left + box.width, scale.width) - left;
+  drawGap(ctx, { left, top: box.top + sliceInset, width, height: rowHeight - sliceInset * 2 }, theme);
 }
 
 const hatchStep = 8;
@@ -74,7 +80,7 @@ export function drawGap(
   ctx.restore();
 }
 
-function drawMeasure(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+function drawBracket(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.fillStyle = theme.foreground;
   ctx.fillRect(box.left, box.top + 2, box.width, 1);
   ctx.fillRect(box.left, box.top + 2, 1, 4);

@@ -2,9 +2,10 @@
 
 import { loadTrace } from '../../host/loadTrace.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
-import { exportNdjson } from '../../interchange/ndjson.ts';
+import { type ExportFormat, exportFormats } from '../../interchange/exportFormats.ts';
 import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/excerpt.ts';
 import { countRecords } from '../../model/recordedRun.ts';
+import type { Trace } from '../../model/trace.ts';
 import { formatCount } from '../../text/format.ts';
 import { exportHelp } from '../help.ts';
 import { timelinePage } from '../htmlExport.ts';
@@ -18,9 +19,6 @@ import { traceArgument } from '../traceArgument.ts';
 import { UsageError } from '../usageError.ts';
 import { warnOfDamage } from '../warnings.ts';
 
-const formats = ['ndjson', 'html'] as const;
-type Format = (typeof formats)[number];
-
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
   options: { format: 'value', out: 'value', ...timeRangeOptions },
@@ -30,23 +28,24 @@ export const exportSubcommand: Subcommand = {
 
 async function exportTrace(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const trace = traceArgument(parsed.positionals);
-  const format = parseFormat(parsed.values.get('format'));
+  const { content } = parseFormat(parsed.values.get('format'));
   const out = parsed.values.get('out');
   if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
   const range = parseTimeRange(parsed);
-  await writeOutput(out, format === 'ndjson' ? ndjsonParts(trace, range) : pageParts(trace, range, installation));
+  await writeOutput(out, content === 'timelinePage' ? pageParts(trace, range, installation) : convertedParts(trace, range, content));
 }
 
-function parseFormat(name: string | undefined): Format {
-  if (name === undefined) throw new UsageError(`expected a format: --format ${formats.join('|')}`);
-  const format = formats.find((known) => known === name);
+function parseFormat(name: string | undefined): ExportFormat {
+  const names = exportFormats.map((known) => known.name);
+  if (name === undefined) throw new UsageError(`expected a format: --format ${names.join('|')}`);
+  const format = exportFormats.find((known) => known.name === name);
   if (format !== undefined) return format;
-  const near = suggest(name, formats);
-  throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${formats.join(' or ')}` : `; did you mean ${near}?`}`);
+  const near = suggest(name, names);
+  throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(' or ')}` : `; did you mean ${near}?`}`);
 }
 
 /** @throws UsageError if the requested part is too long to be loaded */
-function* ndjsonParts(path: string, range: TimeRange): Generator<Uint8Array, void> {
+function* convertedParts(path: string, range: TimeRange, convert: (trace: Trace) => Iterable<string>): Generator<Uint8Array, void> {
   const { trace, damage } = loadTrace(path, (run) => {
     const part = excerptOf(run, range);
     const records = countRecords(part);
@@ -56,7 +55,7 @@ function* ndjsonParts(path: string, range: TimeRange): Generator<Uint8Array, voi
     throw new UsageError(`${path}: ${limit}; choose a time range, such as --from ${(fromNs / 1e9).toFixed(3)}s`);
   });
   warnOfDamage(path, damage);
-  yield* blocksOf(exportNdjson(trace));
+  yield* blocksOf(convert(trace));
 }
 
 async function* pageParts(path: string, range: TimeRange, installation: Installation): AsyncGenerator<Uint8Array, void> {

@@ -3,6 +3,7 @@
 import { type ChildProcess, execFile } from 'node:child_process';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
+import { exportFormats } from '../../interchange/exportFormats.ts';
 
 interface FormatItem extends vscode.QuickPickItem {
   readonly format: string;
@@ -11,15 +12,12 @@ interface FormatItem extends vscode.QuickPickItem {
 
 /** Asks for a format and a file, then exports the trace. */
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {
-  const formats: readonly FormatItem[] = [
-    {
-      format: 'html',
-      extension: 'html',
-      label: 'HTML',
-      detail: vscode.l10n.t('Interactive timeline in a single file that opens in a browser'),
-    },
-    { format: 'ndjson', extension: 'ndjson', label: 'NDJSON', detail: vscode.l10n.t('One JSON object per line, with vector clocks') },
-  ];
+  const formats: readonly FormatItem[] = exportFormats.map(({ name, label, extension, description }) => ({
+    format: name,
+    label,
+    extension,
+    detail: vscode.l10n.t(description),
+  }));
   const chosen = await vscode.window.showQuickPick<FormatItem | vscode.QuickPickItem>([...formats, ...contentNotice()], {
     placeHolder: vscode.l10n.t('Select the export format for {0}', basename(trace.fsPath)),
   });

@@ -126,15 +126,7 @@ export interface Records {
   // Messages. An endpoint is one end of a channel, as seen by one thread.
   /**
    * An endpoint was opened and gets the next endpoint id. `transport`: code in {@link transports}.
-   * `key` identifies the channel on both sides:
-   * - messagePort: `<thread>.<n>a` and `…b` for the two ports of the thread's n-th channel; empty for a port that was received in a message
-   * - worker: `<worker's thread>p` in the creator, `…c` in the worker. For `workerData`: `…sp` and `…sc`; its only
-   *   send and receive represent the spawn, not a message
-   * - workerStdio: `<worker's thread>p` in the creator, `…c` in the worker; workerMessage: `<worker's thread>mp` and `…mc`
-   * - broadcastChannel: `<nanoseconds> <name>`, with the time at which the channel was certainly open
-   * - ipc and ipcInternal: `<child's pid>p` in the parent, `…c` in the child; both share one stream of bytes
-   * - tcp: `<local address>:<port>><remote address>:<port>`, prefixed with `tls ` if offsets count decrypted bytes
-   * - unix: `client <path>` and `server <path>`
+   * `key` identifies the channel on both sides. docs/format.md has the keys of each transport.
    */
   endpoint(transport: number, key: string): void;
   /** Replaces the key of an endpoint, for example when a socket has connected and its addresses are known. */

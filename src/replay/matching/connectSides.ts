@@ -1,9 +1,10 @@
-// Connects the endpoints of byte streams: sockets by their addresses, IPC channels by the child process.
-
-import { connectPipes } from './connectPipes.ts';
-import { connectUnixSockets } from './connectUnixSockets.ts';
 import { type Connection, isComplete, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
+
+interface ChannelEnd {
+  readonly channel: string;
+  readonly isLeft: boolean;
+}
 
 interface Sides {
   readonly left: StreamSide[];
@@ -11,28 +12,29 @@ interface Sides {
 }
 
 /** Returns all connections. A side whose peer is unknown gets a connection without `far`. O(endpoints log endpoints). */
-export function connectSides(threadEndpoints: readonly ThreadEndpoint[]): readonly Connection[] {
+export function connectTcpSockets(endpoints: readonly ThreadEndpoint[]): readonly Connection[] {
   const channels = new Map<string, Sides>();
-  const ipc: ThreadEndpoint[] = [];
-  const unix: ThreadEndpoint[] = [];
-  const pipes: ThreadEndpoint[] = [];
-  for (const endpoint of threadEndpoints) {
-    const { transport } = endpoint.of.endpoints[endpoint.index];
-    if (transport === 'unix') unix.push(endpoint);
-    else if (transport === 'pipe') pipes.push(endpoint);
-    else if (transport === 'ipc' || transport === 'ipcInternal') ipc.push(endpoint);
-    else addSides(channels, endpoint, [newSide([endpoint])]);
-  }
-  for (const uncertain of Map.groupBy(ipc, keyOf).values()) {
-    addSides(channels, uncertain[0], Array.from(Map.groupBy(uncertain, ({ thread }) => thread).values(), newSide));
-  }
-  const connections: Connection[] = [];
-  for (const sides of channels.values()) connect(sides, connections);
-  return connections.concat(connectUnixSockets(unix), connectPipes(pipes));
+  for (const endpoint of endpoints) addSides(channels, socketEnd(endpoint), [newSide([endpoint])]);
+  return connectAll(channels);
 }
 
-function addSides(channels: Map<string, Sides>, endpoint: ThreadEndpoint, added: readonly StreamSide[]): void {
-  const { channel, isLeft } = channelOf(endpoint);
+/** Like {@link connectTcpSockets}. The endpoints of a thread with the same key share one stream of bytes. */
+export function connectIpcChannels(endpoints: readonly ThreadEndpoint[]): readonly Connection[] {
+  const channels = new Map<string, Sides>();
+  for (const [key, sameKey] of Map.groupBy(endpoints, keyOf)) {
+    const sides = Array.from(Map.groupBy(sameKey, ({ thread }) => thread).values(), newSide);
+    addSides(channels, { channel: key.slice(0, -1), isLeft: key.endsWith('p') }, sides);
+  }
+  return connectAll(channels);
+}
+
+function connectAll(channels: ReadonlyMap<string, Sides>): readonly Connection[] {
+  const connections: Connection[] = [];
+  for (const sides of channels.values()) connect(sides, connections);
+  return connections;
+}
+
+function addSides(channels: Map<string, Sides>, { channel, isLeft }: ChannelEnd, added: readonly StreamSide[]): void {
   let sides = channels.get(channel);
   if (sides === undefined) {
     sides = { left: [], right: [] };
@@ -46,18 +48,16 @@ function keyOf({ of, index }: ThreadEndpoint): string {
 }
 
 /** For the format of the keys, see docs/format.md. */
-function channelOf({ of, index }: ThreadEndpoint): { readonly channel: string; readonly isLeft: boolean } {
+function socketEnd({ of, index }: ThreadEndpoint): ChannelEnd {
   const { transport, key } = of.endpoints[index];
   const middle = key.indexOf('>');
-  if (middle >= 0) {
-    const space = key.indexOf(' ', middle); // only in HTTP/2 keys, before the number of the stream
-    const local = key.slice(0, middle);
-    const peer = key.slice(middle + 1, space < 0 ? undefined : space);
-    const isLeft = local < peer;
-    const number = space < 0 ? '' : key.slice(space);
-    return { channel: `${transport} ${isLeft ? `${local}>${peer}` : `${peer}>${local}`}${number}`, isLeft };
-  }
-  return { channel: `ipc ${key.slice(0, -1)}`, isLeft: key.endsWith('p') };
+  if (middle < 0) return { channel: '', isLeft: false }; // the addresses are unknown
+  const space = key.indexOf(' ', middle); // only in HTTP/2 keys, before the number of the stream
+  const local = key.slice(0, middle);
+  const peer = key.slice(middle + 1, space < 0 ? undefined : space);
+  const isLeft = local < peer;
+  const number = space < 0 ? '' : key.slice(space);
+  return { channel: `${transport} ${isLeft ? `${local}>${peer}` : `${peer}>${local}`}${number}`, isLeft };
 }
 
 function connect({ left, right }: Sides, connections: Connection[]): void {

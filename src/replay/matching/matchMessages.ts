@@ -1,13 +1,28 @@
 // Matches sends with receives, by the channel keys that both sides recorded.
 
-import type { Transport } from '../../model/vocabulary.ts';
+import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
+import { connectPipes } from './connectPipes.ts';
+import { connectIpcChannels, connectTcpSockets } from './connectSides.ts';
+import { connectUnixSockets } from './connectUnixSockets.ts';
 import { matchBroadcasts } from './matchBroadcasts.ts';
 import { matchDatagrams } from './matchDatagrams.ts';
 import { matchPorts } from './matchPorts.ts';
 import { matchStreams } from './matchStreams.ts';
-import { MessageCreator } from './messageList.ts';
+import { MessageCreator, type MessageSink } from './messageList.ts';
 import type { MatchedMessage, ThreadMessages } from './messageOperations.ts';
 import { listThreadEndpoints, type ThreadEndpoint } from './threadEndpoints.ts';
+
+const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[], messages: MessageSink) => void>> = {
+  ports: matchPorts,
+  broadcasts: matchBroadcasts,
+  datagrams: matchDatagrams,
+  tcpSockets: (endpoints, messages) => matchStreams(connectTcpSockets(endpoints), messages),
+  ipcChannels: (endpoints, messages) => matchStreams(connectIpcChannels(endpoints), messages),
+  unixSockets: (endpoints, messages) => matchStreams(connectUnixSockets(endpoints), messages),
+  pipes: (endpoints, messages) => matchStreams(connectPipes(endpoints), messages),
+  // It has no endpoints: see synchronization/wakeMessages.ts.
+  sharedMemory: () => {},
+};
 
 /** Like {@link visitMessages}, but returns a list. */
 export function matchMessages(threads: readonly ThreadMessages[]): readonly MatchedMessage[] {
@@ -23,18 +38,9 @@ export function matchMessages(threads: readonly ThreadMessages[]): readonly Matc
  */
 export function visitMessages(threads: readonly ThreadMessages[], visit: (message: MatchedMessage) => void): void {
   const messages = new MessageCreator(visit);
-  const families = Map.groupBy(listThreadEndpoints(threads), familyOf);
-  matchPorts(families.get('ports') ?? [], messages);
-  matchBroadcasts(families.get('broadcasts') ?? [], messages);
-  matchDatagrams(families.get('datagrams') ?? [], messages);
-  matchStreams(families.get('streams') ?? [], messages);
-}
-
-const portTransports: ReadonlySet<Transport> = new Set(['messagePort', 'worker', 'workerStdio', 'workerMessage']);
-
-function familyOf({ of, index }: ThreadEndpoint): 'ports' | 'broadcasts' | 'datagrams' | 'streams' {
-  const { transport } = of.endpoints[index];
-  if (portTransports.has(transport)) return 'ports';
-  if (transport === 'udp') return 'datagrams';
-  return transport === 'broadcastChannel' ? 'broadcasts' : 'streams';
+  const groups = Map.groupBy(
+    listThreadEndpoints(threads),
+    ({ of, index }): string => transportTraits[of.endpoints[index].transport].matching,
+  );
+  for (const [matching, match] of Object.entries(matchers)) match(groups.get(matching) ?? [], messages);
 }

@@ -1,18 +1,17 @@
 // Matches messages on byte streams. A message is one write, and its receive is the read that contains the last byte.
 
 import type { UnmatchedReason } from '../../model/vocabulary.ts';
-import { connectSides } from './connectSides.ts';
 import { describePeer } from './describePeer.ts';
 import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
 import { matchHeaders } from './matchHeaders.ts';
 import { type MessageSink, undeliveredReason } from './messageList.ts';
 import { messageOperationKinds } from './messageOperations.ts';
-import type { StreamSide } from './streamSides.ts';
+import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
-/** Adds the messages of endpoints of sockets, pipes and IPC channels. O(operations + endpoints log endpoints). */
-export function matchStreams(threadEndpoints: readonly ThreadEndpoint[], messages: MessageSink): void {
-  for (const { near, far } of connectSides(threadEndpoints)) {
+/** Adds the messages of sockets, pipes and IPC channels. O(operations). */
+export function matchStreams(connections: readonly Connection[], messages: MessageSink): void {
+  for (const { near, far } of connections) {
     if (isHttp2(near)) matchHeaders(near, far, messages);
     if (far === null || far === 'ambiguous') {
       addUnmatchedSide(near, far === null ? 'peerNotTraced' : 'ambiguous', messages);

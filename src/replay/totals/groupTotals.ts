@@ -1,14 +1,14 @@
 // Computes the totals of each task group, and lists the tasks that never settled.
 
 import { isBackgroundTask } from '../../model/backgroundTask.ts';
-import { functionKinds } from '../../model/functionKinds.ts';
 import type { GroupTotals, PendingTotals } from '../../model/runTotals.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
 import type { ThreadPart } from '../assembleMetadata.ts';
 import { outcomeCode, taskCode } from '../codes.ts';
 import { compareTasks, firstOfGroups } from './compareTasks.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 
-const functionCodes: ReadonlySet<number> = new Set(functionKinds.map((kind) => taskCode[kind]));
+const functionCodes = taskCodesOf('function');
 
 /** Returns the groups that have tasks, in order. O(tasks). */
 export function groupTotals({ texts, sources }: ThreadPart, { replay, tasks, removed }: ThreadTotals): readonly GroupTotals[] {

@@ -4,8 +4,9 @@ import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
 import { taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
+import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { threadOfEvent } from '../../model/trace.ts';
-import { type EventKind, eventKinds, outcomes, type TaskKind, taskKinds } from '../../model/vocabulary.ts';
+import { type EventKind, eventKinds, outcomes, taskKinds } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
@@ -102,12 +103,11 @@ const minListedFraction = 0.05;
 /** Whether a step only passes on a result: a promise reaction, tick or microtask without a location in user code. */
 function isInternalStep(index: TraceIndex, hop: CauseHop, wholeNs: number): boolean {
   const { tasks, events } = index.trace;
-  if (hop.task < 0 || tasks.source[hop.task] !== 0 || !internalKinds.has(taskKinds[tasks.kind[hop.task]])) return false;
+  if (hop.task < 0 || tasks.source[hop.task] !== 0 || taskTraits[taskKinds[tasks.kind[hop.task]]].role !== 'job') return false;
   if (hop.kind === 'wait') return taskKinds[tasks.kind[hop.task]] === 'promise' || hop.durationNs < wholeNs * minListedFraction;
   return !hop.otherThread && !messageEvents.has(eventKinds[events.kind[hop.event]]);
 }
 
-const internalKinds: ReadonlySet<TaskKind> = new Set(['promise', 'tick', 'microtask']);
 const messageEvents: ReadonlySet<EventKind> = new Set(['send', 'receive']);
 
 /** Maximum indentation that fits in the panel. */

@@ -3,6 +3,7 @@
 import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
+import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { aggregateOfWait, threadOfEvent } from '../../model/trace.ts';
 import { codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
@@ -15,10 +16,6 @@ import { messagePhrase } from './messageLabel.ts';
 
 const abort = codeOf(eventKinds, 'abort');
 const receive = codeOf(eventKinds, 'receive');
-const timer = codeOf(taskKinds, 'timer');
-const interval = codeOf(taskKinds, 'interval');
-const immediate = codeOf(taskKinds, 'immediate');
-const io = codeOf(taskKinds, 'io');
 
 /** `38.4 ms for the response 200 crawler.ts:52` */
 export function describeWaitTarget(index: TraceIndex, wait: number): Phrase[] {
@@ -39,7 +36,7 @@ export function waitTargetPhrases(index: TraceIndex, wait: number): Phrase[] {
   const message = messageThatWoke(index, wait);
   if (message >= 0) return translatePhrases('for {0}', messagePhrase(index, message, 'receiver'));
   if (waitReasons[reason[wait]] === 'start' || waitReasons[reason[wait]] === 'next')
-    return [{ text: callbackReason(trace.tasks.kind[task[wait]]) }];
+    return [{ text: t(taskTraits[taskKinds[trace.tasks.kind[task[wait]]]].waits) }];
   if (awaited[wait] >= 0) return translatePhrases('for {0}', taskPhrase(index, awaited[wait]));
   const waker = wakerOf(trace, wait);
   const wakingTask = waker < 0 ? -1 : trace.events.task[waker];
@@ -61,13 +58,6 @@ function atomicsWaitPhrases(index: TraceIndex, wait: number): Phrase[] {
   // Code outside of functions, such as the top level of a worker that is still loading, is named after its thread.
   const who = task < 0 ? threadPhrase(index.trace, threadOfEvent(index.trace, notify)) : taskPhrase(index, task);
   return translatePhrases('{0} until {1} notified it', own, who);
-}
-
-function callbackReason(kind: number): string {
-  if (kind === timer) return t('for its timer');
-  if (kind === interval) return t('for its next interval');
-  if (kind === immediate) return t('for the next event loop iteration');
-  return kind === io ? t('for I/O') : t('for its turn in the queue');
 }
 
 /** The latest message in the chain of causes that arrived during the wait; −1 if there is none. */

@@ -3,6 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { exportFormats } from '../../../src/interchange/exportFormats.ts';
+import { markTraits } from '../../../src/model/kinds/markKinds.ts';
+import { spanTraits } from '../../../src/model/kinds/spanKinds.ts';
+import { taskTraits } from '../../../src/model/kinds/taskKinds.ts';
+import { transportTraits } from '../../../src/model/kinds/transports.ts';
 import { laneKinds, outcomes } from '../../../src/model/vocabulary.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -18,8 +23,14 @@ const calls = [
   new RegExp(String.raw`\b(?:t|translatable|translatableText|translateNodes|translatePhrases)\(\s*${text}`, 'g'),
   new RegExp(String.raw`\btranslateCount\([^']*${text}, ${text}`, 'gs'),
 ];
-/** Vocabulary names that are shown to the user. */
-const vocabulary = [...laneKinds.filter((kind) => kind !== 'taskGroup'), ...outcomes];
+/** Names and table columns that are shown to the user. */
+const vocabulary = [
+  ...laneKinds.filter((kind) => kind !== 'taskGroup'),
+  ...outcomes,
+  ...[markTraits, spanTraits, taskTraits, transportTraits].flatMap((table) => Object.values(table).map(({ label }) => label)),
+  ...Object.values(taskTraits).map(({ waits }) => waits),
+  ...exportFormats.map(({ description }) => description),
+];
 
 /** Every English text in the source. */
 function textsOfSource(): readonly string[] {
