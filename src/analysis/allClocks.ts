@@ -1,5 +1,6 @@
 // Vector clocks of all events, computed in one pass for exports that print every clock.
 
+import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { findCrossThreadEdges } from './crossThreadEdges.ts';
 
@@ -22,6 +23,7 @@ class ClockWalk {
   readonly #trace: Trace;
   readonly #visit: (event: number, clock: Uint32Array, thread: number) => void;
   readonly #clocks: Uint32Array[];
+  /** By thread: the event to visit next; −1 at its end. */
   readonly #next: number[];
   /** Clocks of events that cause events in other threads, by event. */
   readonly #savedClocks = new Map<number, Uint32Array>();
@@ -33,26 +35,26 @@ class ClockWalk {
     this.#trace = trace;
     this.#visit = visit;
     this.#clocks = trace.threads.map(() => new Uint32Array(trace.threads.length));
-    this.#next = trace.threads.map((thread) => thread.firstEvent);
+    this.#next = trace.threads.map((thread) => eventAt(thread, 1));
     for (const from of findCrossThreadEdges(trace).from) this.#pendingMerges.set(from, (this.#pendingMerges.get(from) ?? 0) + 1);
   }
 
   /** Visits the thread's events up to the first whose cause was not visited yet. Returns false if it visited none. */
   advance(thread: number): boolean {
-    const { firstEvent, endEvent } = this.#trace.threads[thread];
+    const trace = this.#trace;
     const clock = this.#clocks[thread];
     let event = this.#next[thread];
     const start = event;
-    for (; event < endEvent; event++) {
-      const cause = this.#trace.events.cause[event];
-      const crosses = cause >= 0 && (cause < firstEvent || cause >= endEvent);
+    for (; event >= 0; event = adjacentEvent(trace, event, 1)) {
+      const cause = trace.events.cause[event];
+      const crosses = cause >= 0 && threadOfEvent(trace, cause) !== thread;
       if (crosses && !this.#merge(clock, cause, event)) break;
-      clock[thread] = event - firstEvent + 1;
+      clock[thread] = sequenceOfEvent(trace, event);
       if (this.#pendingMerges.has(event)) this.#savedClocks.set(event, clock.slice());
       this.#visit(event, clock, thread);
     }
     this.#next[thread] = event;
-    return event > start;
+    return event !== start;
   }
 
   #merge(clock: Uint32Array, cause: number, event: number): boolean {
@@ -73,7 +75,7 @@ class ClockWalk {
     let earliest = -1;
     for (let thread = 0; thread < this.#next.length; thread++) {
       const event = this.#next[thread];
-      if (event >= this.#trace.threads[thread].endEvent) continue;
+      if (event < 0) continue;
       if (earliest < 0 || this.#trace.events.timeNs.at(event) < this.#trace.events.timeNs.at(earliest)) earliest = event;
     }
     if (earliest >= 0) this.#ignoredCauses.add(earliest);

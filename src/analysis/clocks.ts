@@ -1,6 +1,7 @@
 // Vector clocks: the partial order of events across processes and threads.
 
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 import { type CrossThreadEdges, edgesUpTo, findCrossThreadEdges } from './crossThreadEdges.ts';
 import { edgeClocks } from './edgeClocks.ts';
 
@@ -30,7 +31,7 @@ export function clockOf(index: ClockIndex, event: number): Uint32Array {
   const thread = threadOfEvent(trace, event);
   const edge = edgesUpTo(edges, thread, event) - 1;
   const clock = edge < edges.first[thread] ? new Uint32Array(threads) : index.edgeClocks.slice(edge * threads, (edge + 1) * threads);
-  clock[thread] = event - trace.threads[thread].firstEvent + 1;
+  clock[thread] = sequenceOfEvent(trace, event);
   return clock;
 }
 
@@ -46,7 +47,7 @@ export function walkClock({ trace, edges }: Pick<ClockIndex, 'trace' | 'edges'>,
   while (pending.length > 0) {
     const from = pending.pop()!;
     const thread = pending.pop()!;
-    const sequence = from - trace.threads[thread].firstEvent + 1;
+    const sequence = sequenceOfEvent(trace, from);
     if (sequence <= frontier[thread]) continue;
     frontier[thread] = sequence;
     const end = edgesUpTo(edges, thread, from);
@@ -62,7 +63,7 @@ export function happensBefore(index: ClockIndex, a: number, b: number): boolean 
   const { trace } = index;
   const thread = threadOfEvent(trace, a);
   if (thread === threadOfEvent(trace, b)) return a < b;
-  return clockOf(index, b)[thread] >= a - trace.threads[thread].firstEvent + 1;
+  return clockOf(index, b)[thread] >= sequenceOfEvent(trace, a);
 }
 
 /** Whether `a` and `b` are different events and neither happened before the other. */

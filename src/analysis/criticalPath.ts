@@ -1,5 +1,6 @@
 // The critical path: the steps that determined how long the program took, up to the last code that ran on its main thread.
 
+import { eventAt } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { PathSearch, type Position } from './pathSearch.ts';
@@ -31,10 +32,11 @@ export function longestPart(path: readonly PathStep[]): PathStep | null {
 function lastPosition({ tasks, slices, threads }: Trace): Position | null {
   let last: Position | null = null;
   for (let task = 0; task < tasks.count; task++) {
-    const slice = tasks.firstSlice[task + 1] - 1;
-    if (slice < tasks.firstSlice[task] || threads[tasks.thread[task]].creator >= 0) continue;
+    const slice = tasks.lastSlice[task];
+    const thread = threads[tasks.thread[task]];
+    if (slice < 0 || thread.creator >= 0) continue;
     const atNs = slices.endNs.at(slice);
-    if (last === null || atNs > last.atNs) last = { task, atNs, event: threads[tasks.thread[task]].endEvent - 1, ended: null };
+    if (last === null || atNs > last.atNs) last = { task, atNs, event: eventAt(thread, thread.eventCount), ended: null };
   }
   return last;
 }

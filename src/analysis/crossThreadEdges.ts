@@ -1,6 +1,7 @@
 // Happens-before edges between threads, grouped by the thread of the effect.
 
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import { threadOfEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 
 /** The edges into thread t have the indexes [first[t], first[t + 1]), in the order of `into`. */
 export interface CrossThreadEdges {
@@ -20,12 +21,13 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
   const from: number[] = [];
   const first = new Uint32Array(threads.length + 1);
   for (let t = 0; t < threads.length; t++) {
-    const { firstEvent, endEvent } = threads[t];
-    for (let event = firstEvent; event < endEvent; event++) {
-      const cause = events.cause[event];
-      if (cause < 0 || (cause >= firstEvent && cause < endEvent)) continue;
-      into.push(event);
-      from.push(cause);
+    for (const range of threads[t].eventRanges) {
+      for (let event = range.first; event < range.end; event++) {
+        const cause = events.cause[event];
+        if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
+        into.push(event);
+        from.push(cause);
+      }
     }
     first[t + 1] = into.length;
   }

@@ -1,5 +1,6 @@
 // Vector clocks at the targets of cross-thread edges. Between two such events, only the thread's own entry changes.
 
+import { sequenceOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { type CrossThreadEdges, edgesUpTo } from './crossThreadEdges.ts';
 
@@ -20,7 +21,7 @@ export function edgeClocks(trace: Trace, edges: CrossThreadEdges): Uint32Array |
     const row = rows.subarray(edge * threads, (edge + 1) * threads);
     if (edge > edges.first[thread]) row.set(rows.subarray((edge - 1) * threads, edge * threads));
     if (follow) mergeSource(trace, edges, rows, edge, row);
-    row[thread] = edges.into[edge] - trace.threads[thread].firstEvent + 1;
+    row[thread] = sequenceOfEvent(trace, edges.into[edge]);
     next[thread] = edge + 1;
   };
   for (;;) {
@@ -46,7 +47,7 @@ function mergeSource(trace: Trace, edges: CrossThreadEdges, rows: Uint32Array, e
     const start = last * row.length;
     for (let thread = 0; thread < row.length; thread++) row[thread] = Math.max(row[thread], rows[start + thread]);
   }
-  row[from] = Math.max(row[from], edges.from[edge] - trace.threads[from].firstEvent + 1);
+  row[from] = Math.max(row[from], sequenceOfEvent(trace, edges.from[edge]));
 }
 
 function earliestBlocked(

@@ -49,9 +49,8 @@ function rejectedChain(trace: Trace, task: number): readonly number[] {
 }
 
 function lastRejected(trace: Trace, task: number): number {
-  const { firstWait } = trace.tasks;
-  const last = firstWait[task + 1] - 1;
-  return last >= firstWait[task] && isRejectedBefore(trace, last) ? trace.waits.awaited[last] : -1;
+  const last = trace.tasks.lastWait[task];
+  return last >= 0 && isRejectedBefore(trace, last) ? trace.waits.awaited[last] : -1;
 }
 
 /** Whether the wait was for a task that was rejected before the waiting task settled. */
@@ -89,18 +88,17 @@ function originByWaits(trace: Trace, task: number): ErrorOrigin {
   const { strings, tasks, waits } = trace;
   let current = task;
   for (;;) {
-    const first = tasks.firstWait[current];
-    let wait = tasks.firstWait[current + 1] - 1;
-    while (wait >= first && waits.awaited[wait] >= 0 && tasks.outcome[waits.awaited[wait]] === fulfilled) wait--;
-    if (wait >= first && isRejectedBefore(trace, wait)) {
+    let wait = tasks.lastWait[current];
+    while (wait >= 0 && waits.awaited[wait] >= 0 && tasks.outcome[waits.awaited[wait]] === fulfilled) wait = waits.previous[wait];
+    if (wait >= 0 && isRejectedBefore(trace, wait)) {
       current = waits.awaited[wait];
       continue;
     }
     const definition = sourceLocation(trace, tasks.source[current]);
     // Either that error was handled, or the later `await` is in a `finally` block.
-    for (let earlier = first; earlier < wait; earlier++)
+    for (let earlier = wait; earlier >= 0; earlier = waits.previous[earlier])
       if (isRejectedBefore(trace, earlier)) return { name: '', location: definition, task: current, isPassedOn: false };
-    const location = (wait < first ? null : sourceLocation(trace, waits.source[wait])) ?? definition;
+    const location = (wait < 0 ? null : sourceLocation(trace, waits.source[wait])) ?? definition;
     return { name: strings[tasks.name[current]], location, task: current, isPassedOn: current !== task };
   }
 }

@@ -5,6 +5,7 @@
 // rejected in the same turn and that no task has waited for since.
 
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
+import { visitEvents } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, eventKinds, markKinds, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import { findOrigin } from './errorOrigin.ts';
@@ -45,10 +46,10 @@ function searchFailures(trace: Trace): readonly FailureFinding[] {
   const found = new Map<string, Failure>();
   const workerErrors = findWorkerErrors(trace);
   let handledSince: Float64Array | undefined;
-  for (const [thread, { firstEvent, endEvent }] of threads.entries()) {
+  for (const thread of threads.keys()) {
     let rejectedTasks: number[] = [];
     let reported = 0;
-    for (let event = firstEvent; event < endEvent; event++) {
+    visitEvents(threads[thread], (event) => {
       const task = events.task[event];
       const kind = events.kind[event];
       if (kind === wake && task >= 0 && turnKinds.has(tasks.kind[task])) [rejectedTasks, reported] = [[], 0];
@@ -61,7 +62,7 @@ function searchFailures(trace: Trace): readonly FailureFinding[] {
       } else if (kind === mark && events.detail[event] === exception) {
         if (!isThrownAgain(trace, thread, event, workerErrors)) addFailure(trace, 'uncaughtException', event, task, found);
       }
-    }
+    });
   }
   // The program has handled the error, for example in a listener for the event `error` of a worker.
   const severity = (trace.header.ended?.code ?? trace.header.excerpt?.exitCode) === 0 ? 'warning' : 'error';
@@ -77,8 +78,9 @@ function searchFailures(trace: Trace): readonly FailureFinding[] {
  */
 function findWorkerErrors({ events, threads }: Trace): ReadonlySet<string> {
   const errors = new Set<string>();
-  for (const { creator, firstEvent, endEvent } of threads) {
-    for (let event = creator < 0 ? endEvent : firstEvent; event < endEvent; event++) {
+  for (const { thread, first, end } of events.ranges) {
+    const { creator } = threads[thread];
+    for (let event = creator < 0 ? end : first; event < end; event++) {
       if (events.kind[event] !== mark || (events.detail[event] !== rejection && events.detail[event] !== exception)) continue;
       errors.add(`${creator} ${events.name[event]}`).add(`${creator} at ${events.source[event]}`);
     }

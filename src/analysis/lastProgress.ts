@@ -17,10 +17,10 @@ export function lastProgress(trace: Trace): readonly Nanoseconds[] {
   for (let task = 0; task < tasks.count; task++) {
     const kind = tasks.kind[task];
     const isCounted = functionCodes.has(kind) || (callbackCodes.has(kind) && tasks.parent[task] >= 0);
-    const hasWaited = tasks.firstWait[task + 1] > tasks.firstWait[task];
-    const endSlice = tasks.firstSlice[task + 1];
-    if (!isCounted || !hasWaited || endSlice === tasks.firstSlice[task] || stateOf(tasks, task, states) === 1) continue;
-    progress[tasks.thread[task]] = Math.max(progress[tasks.thread[task]], slices.endNs.at(endSlice - 1));
+    const hasWaited = tasks.lastWait[task] >= 0;
+    const slice = tasks.lastSlice[task];
+    if (!isCounted || !hasWaited || slice < 0 || stateOf(tasks, task, states) === 1) continue;
+    progress[tasks.thread[task]] = Math.max(progress[tasks.thread[task]], slices.endNs.at(slice));
   }
   return progress;
 }

@@ -1,7 +1,8 @@
 // How a run used its machine: CPU time and memory by process, and thread pools of unsuitable size.
 
 import { poolLaneName } from '../model/counters.ts';
-import type { Lane, Trace } from '../model/trace.ts';
+import type { RunTotals } from '../model/runTotals.ts';
+import type { Lane } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { findSeries, integralOf, sumSeries, type TimeGrid, timeGridFor } from './counterTimes.ts';
 
@@ -52,7 +53,7 @@ const minFraction = 0.05;
 const idleFraction = 0.5;
 
 /** The parts of a trace that this analysis needs. */
-type Run = Pick<Trace, 'header' | 'lanes' | 'threads' | 'counters'>;
+type Run = Pick<RunTotals, 'header' | 'lanes' | 'threads' | 'counters'>;
 
 /** Null if nothing was sampled. O(samples + series × 5,000). */
 export function machineUse(trace: Run): MachineUse | null {

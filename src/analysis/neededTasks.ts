@@ -1,5 +1,6 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
+import { waitsOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, taskKinds } from '../model/vocabulary.ts';
 import { lastProgress } from './lastProgress.ts';
@@ -58,8 +59,9 @@ function keyOf({ sources, tasks, waits }: Trace, wait: number): number {
 }
 
 /** Whether the task has waited at the same await before, that is, in a loop. */
-function isRepeated({ tasks, waits }: Trace, task: number, wait: number): boolean {
-  return waits.source.subarray(tasks.firstWait[task], wait).includes(waits.source[wait]);
+function isRepeated(trace: Trace, task: number, wait: number): boolean {
+  const { source } = trace.waits;
+  return waitsOf(trace, task).some((other) => other !== wait && source[other] === source[wait]);
 }
 
 /** The tasks that `Promise.race` or a similar function no longer needed, because its own promise had settled. */

@@ -3,12 +3,13 @@
 // Code runs because a wait has ended, because it was called, because a message has arrived, or because its thread has started. In each case,
 // the search continues in the task that caused it. A wait with an unknown cause is one step.
 
-import type { Times } from '../model/times.ts';
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import { lastSliceBy, lastWaitEndedBy } from '../model/taskHistory.ts';
+import { adjacentEvent, countEventsBefore, eventAt } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, eventKinds, nameOf, taskKinds, transports } from '../model/vocabulary.ts';
 import { type EndedWait, PathSteps, threadTitle } from './pathSteps.ts';
-import { actorOf, lastWaitEndedBy } from './waits.ts';
+import { actorOf } from './waits.ts';
 
 /** A task at a time at which it ran. */
 export interface Position {
@@ -51,7 +52,7 @@ export class PathSearch {
     const { task, atNs } = position;
     let { ended } = position;
     while (ended !== null && waits.startNs.at(ended.wait) >= atNs) ended = ended.outer;
-    const slice = sliceAt(this.#trace, task, atNs);
+    const slice = lastSliceBy(this.#trace, task, atNs);
     const startNs = slice < 0 ? atNs : slices.startNs.at(slice);
     if (slice >= 0 && slices.endNs.at(slice) < atNs) return this.#afterReturn(position, slices.endNs.at(slice), ended);
     const last = lastWaitEndedBy(this.#trace, task, startNs);
@@ -118,14 +119,14 @@ export class PathSearch {
     if (tasks.parent[task] >= 0)
       return { task: tasks.parent[task], atNs: Math.min(startNs, tasks.createdNs.at(task)), event: tasks.createEvent[task], ended };
     const thread = tasks.thread[task];
-    const { firstEvent, endEvent } = threads[thread];
     if (tasks.kind[task] !== rootKind) {
       // The runtime created the callback, for example for a message that was sent before the thread was ready for it.
-      const before = this.#positionOf(lastBy(events.timeNs, firstEvent, endEvent, startNs - 1), startNs, ended);
+      const last = eventAt(threads[thread], countEventsBefore(this.#trace, threads[thread], startNs));
+      const before = this.#positionOf(last, startNs, ended);
       if (before !== null) this.steps.add('waited', task, 0, ended, startNs - before.atNs);
       return before;
     }
-    const spawn = firstEvent < endEvent ? events.cause[firstEvent] : -1;
+    const spawn = events.cause[eventAt(threads[thread], 1)];
     const creator = this.#positionOf(spawn, startNs, ended);
     // The run starts with its first process.
     const spawnedNs = creator?.atNs ?? (threads[thread].startNs === this.#firstStartNs ? 0 : startNs);
@@ -135,10 +136,8 @@ export class PathSearch {
 
   /** The last message or exit of a thread that `task` received before `event` in the same slice; −1 if there is none. */
   #arrivalBefore(event: number, task: number): number {
-    if (event < 0) return -1;
-    const { events, threads } = this.#trace;
-    const { firstEvent } = threads[threadOfEvent(this.#trace, event)];
-    for (let at = event; at >= firstEvent; at--, this.#searchedEvents++) {
+    const { events } = this.#trace;
+    for (let at = event; at >= 0; at = adjacentEvent(this.#trace, at, -1), this.#searchedEvents++) {
       if (events.task[at] !== task) continue;
       if (events.kind[at] === receiveKind || events.kind[at] === joinKind) return at;
       if (events.kind[at] === wakeKind) return -1;
@@ -148,33 +147,14 @@ export class PathSearch {
 
   /** The task that caused an event. For the exit of a thread, that is the last one that ran there. */
   #positionOf(event: number, latestNs: Nanoseconds, ended: EndedWait | null): Position | null {
-    if (event < 0) return null;
-    const { events, threads, slices } = this.#trace;
-    const { firstEvent } = threads[threadOfEvent(this.#trace, event)];
-    for (let at = event; at >= firstEvent; at--, this.#searchedEvents++) {
+    const { events, slices } = this.#trace;
+    for (let at = event; at >= 0; at = adjacentEvent(this.#trace, at, -1), this.#searchedEvents++) {
       const task = events.kind[at] === exitKind ? -1 : actorOf(this.#trace, at);
       if (task < 0) continue;
-      const slice = at === event ? -1 : sliceAt(this.#trace, task, events.timeNs.at(at));
+      const slice = at === event ? -1 : lastSliceBy(this.#trace, task, events.timeNs.at(at));
       const actedNs = slice < 0 ? events.timeNs.at(at) : slices.endNs.at(slice);
       return { task, atNs: Math.min(latestNs, actedNs), event: at, ended };
     }
     return null;
   }
-}
-
-/** The task's last slice that started by `atNs`; −1 if there is none. */
-function sliceAt({ tasks, slices }: Trace, task: number, atNs: Nanoseconds): number {
-  return lastBy(slices.startNs, tasks.firstSlice[task], tasks.firstSlice[task + 1], atNs);
-}
-
-/** The last row in [first, end) whose time is at most `atNs`; −1 if there is none. O(log rows). */
-function lastBy(times: Times, first: number, end: number, atNs: Nanoseconds): number {
-  let low = first;
-  let high = end;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (times.at(middle) <= atNs) low = middle + 1;
-    else high = middle;
-  }
-  return low === first ? -1 : low - 1;
 }

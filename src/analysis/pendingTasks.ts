@@ -1,6 +1,7 @@
 // Finds functions that were still pending at the end of their thread's records, and where they wait.
 
 import { isBackgroundTask, maxWaitsPerRound } from '../model/backgroundTask.ts';
+import { openWaitOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 
@@ -27,10 +28,7 @@ export function pendingTasks(trace: Trace): readonly PendingTask[] {
     if (tasks.outcome[task] !== pendingOutcome) continue;
     if (timerCodes.has(tasks.kind[task])) withTimers.add(tasks.parent[task]);
     if (!functionCodes.has(tasks.kind[task])) continue;
-    // Only a task's last wait can be open.
-    const last = tasks.firstWait[task + 1] - 1;
-    const isOpen = last >= tasks.firstWait[task] && Number.isNaN(waits.endNs.at(last));
-    pending.push({ task, wait: isOpen ? last : -1 });
+    pending.push({ task, wait: openWaitOf(trace, task) });
   }
   const awaited = new Set(pending.map(({ wait }) => (wait < 0 ? -1 : waits.awaited[wait])));
   return pending.map(({ task, wait }) => ({
@@ -44,7 +42,7 @@ export function pendingTasks(trace: Trace): readonly PendingTask[] {
 function isBackground({ tasks, waits }: Trace, task: number, wait: number, isAwaited: boolean, hasTimer: boolean): boolean {
   const kind = tasks.kind[task];
   if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
-  const first = Math.max(tasks.firstWait[task], wait - maxWaitsPerRound);
-  const earlier = Array.from({ length: wait - first }, (_, at) => waits.source[first + at]);
+  const earlier: number[] = [];
+  for (let at = waits.previous[wait]; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at]) earlier.push(waits.source[at]);
   return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait], source: waits.source[wait], earlier });
 }

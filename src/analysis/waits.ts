@@ -1,6 +1,8 @@
 // Finds out why a task waited: the chain of events and tasks that made it ready, from the latest to the earliest.
 
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import { lastWaitEndedBy } from '../model/taskHistory.ts';
+import { adjacentEvent, threadOfEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, eventKinds, taskKinds, transports } from '../model/vocabulary.ts';
 
@@ -92,27 +94,16 @@ export function actorOf(trace: Trace, event: number): number {
 function receivedBefore(trace: Trace, event: number, actor: number): number {
   const { events } = trace;
   if (actor < 0) return -1;
-  const first = Math.max(trace.threads[threadOfEvent(trace, event)].firstEvent, event - maxSearchedEvents);
-  for (let at = event - 1; at >= first; at--) {
+  for (
+    let at = adjacentEvent(trace, event, -1), searched = 0;
+    at >= 0 && searched < maxSearchedEvents;
+    at = adjacentEvent(trace, at, -1), searched++
+  ) {
     if (events.task[at] !== actor) continue;
     if (events.kind[at] === receiveKind) return at;
     if (events.kind[at] === wakeKind) return -1;
   }
   return -1;
-}
-
-/** The task's latest wait that ended at or before `timeNs`; −1 if there is none. O(log waits of the task). */
-export function lastWaitEndedBy(trace: Trace, task: number, timeNs: Nanoseconds): number {
-  const first = trace.tasks.firstWait[task];
-  let low = first;
-  let high = trace.tasks.firstWait[task + 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    // The end of an open wait is NaN, which compares false.
-    if (trace.waits.endNs.at(middle) <= timeNs) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1 < first ? -1 : low - 1;
 }
 
 /**

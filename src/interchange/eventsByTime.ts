@@ -2,6 +2,7 @@
 
 import { visitClocks } from '../analysis/allClocks.ts';
 import { findCrossThreadEdges } from '../analysis/crossThreadEdges.ts';
+import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 
 export interface TimedEvent {
@@ -33,7 +34,7 @@ export function* eventsByTime(trace: Trace): Generator<TimedEvent, void> {
       others[thread] = clockOfOthers(trace, clock, thread);
       merged.delete(event);
     }
-    const own = `"l${trace.threads[thread].lane}":${event - trace.threads[thread].firstEvent + 1}`;
+    const own = `"l${trace.threads[thread].lane}":${sequenceOfEvent(trace, event)}`;
     yield { event, clock: others[thread] === '' ? own : `${own},${others[thread]}` };
   }
 }
@@ -51,8 +52,7 @@ function mergedClocks(trace: Trace): Map<number, Uint32Array> | null {
   let entries = 0;
   visitClocks(trace, (event, clock, thread) => {
     const cause = events.cause[event];
-    const { firstEvent, endEvent } = threads[thread];
-    if (cause >= 0 && (cause < firstEvent || cause >= endEvent)) {
+    if (cause >= 0 && threadOfEvent(trace, cause) !== thread) {
       merged.set(event, clock.slice());
       entriesOf[thread] = countEntries(clock);
     }
@@ -85,7 +85,7 @@ class ThreadQueue {
 
   constructor(trace: Trace) {
     this.#trace = trace;
-    this.#next = trace.threads.map((thread) => thread.firstEvent);
+    this.#next = trace.threads.map((thread) => eventAt(thread, 1));
     for (let thread = 0; thread < trace.threads.length; thread++) this.#insert(thread);
   }
 
@@ -94,8 +94,9 @@ class ThreadQueue {
     const heap = this.#heap;
     const thread = heap[0];
     if (thread === undefined) return -1;
-    this.taken = this.#next[thread]++;
-    if (this.#next[thread] >= this.#trace.threads[thread].endEvent) {
+    this.taken = this.#next[thread];
+    this.#next[thread] = adjacentEvent(this.#trace, this.taken, 1);
+    if (this.#next[thread] < 0) {
       const last = heap.pop()!;
       if (heap.length > 0) heap[0] = last;
     }
@@ -104,7 +105,7 @@ class ThreadQueue {
   }
 
   #insert(thread: number): void {
-    if (this.#next[thread] >= this.#trace.threads[thread].endEvent) return;
+    if (this.#next[thread] < 0) return;
     const heap = this.#heap;
     let at = heap.length;
     heap.push(thread);

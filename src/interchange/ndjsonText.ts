@@ -1,6 +1,7 @@
 // Formats a trace's ids, names, locations and times as JSON. Caches strings and locations.
 
-import { sequenceOfEvent, type Trace, threadOfEvent } from '../model/trace.ts';
+import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 
 export class NdjsonText {
   readonly #trace: Trace;
@@ -58,6 +59,6 @@ export class NdjsonText {
   event(event: number): string {
     if (event < 0) return 'null';
     const thread = threadOfEvent(this.#trace, event);
-    return `${this.#lanes[thread].slice(0, -1)}:${event - this.#trace.threads[thread].firstEvent + 1}"`;
+    return `${this.#lanes[thread].slice(0, -1)}:${sequenceOfEvent(this.#trace, event)}"`;
   }
 }

@@ -6,7 +6,7 @@ import type { MessagePair } from './messageIndex.ts';
 import { type RowLayout, rowOfTask, rowOfThread } from './rows.ts';
 import { firstAtOrAfter } from './threadMarks.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 /** Maximum number of arrows in a tile. */
 export const maxArrows = 1_000;
@@ -36,14 +36,14 @@ interface PairRange {
  * Returns the messages that were sent or received in the window's time range and whose arrow crosses its rows.
  * At most {@link maxArrows} arrows. O(thread pairs × log messages + arrows).
  */
-export function gatherArrows(index: TimelineIndex, layout: RowLayout, window: TileWindow): Tile['arrows'] {
+export function gatherArrows(index: TraceIndex, layout: RowLayout, window: TileWindow): Tile['arrows'] {
   const ranges = index.messages.pairs.map((pair) => rangeOf(index, window, pair)).filter((range) => range !== null);
   const total = ranges.reduce((sum, { sent, received }) => sum + sent[1] - sent[0] + received[1] - received[0], 0);
   const arrows = total <= maxExactMessages ? exactArrows(index, layout, window, ranges) : binnedArrows(index, layout, window, ranges);
   return toColumns(index, window, bundle(index, arrows, window.stepNs * minDistancePixels));
 }
 
-function rangeOf(index: TimelineIndex, window: TileWindow, pair: MessagePair): PairRange | null {
+function rangeOf(index: TraceIndex, window: TileWindow, pair: MessagePair): PairRange | null {
   const { sentNs, receivedNs } = index.messages;
   const sent = rangeIn(sentNs, pair.bySend, window);
   const received = rangeIn(receivedNs, pair.byReceive, window);
@@ -55,7 +55,7 @@ function rangeIn(times: Times, items: Uint32Array, window: TileWindow): [number,
   return [first, firstAtOrAfter(times, items, window.toNs, first)];
 }
 
-function exactArrows(index: TimelineIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
+function exactArrows(index: TraceIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
   const { sentNs, endpoints } = index.messages;
   const arrows: Arrow[] = [];
   const add = (message: number): void => {
@@ -75,13 +75,13 @@ function exactArrows(index: TimelineIndex, layout: RowLayout, window: TileWindow
 }
 
 /** The row of the task; without a task, the row of the thread; −1 if both are unknown. */
-function rowOfEndpoint(index: TimelineIndex, layout: RowLayout, thread: number, task: number): number {
+function rowOfEndpoint(index: TraceIndex, layout: RowLayout, thread: number, task: number): number {
   if (task >= 0) return rowOfTask(index, layout, task);
   return thread < 0 ? -1 : rowOfThread(index, layout, thread);
 }
 
 /** One arrow per time bin and thread pair. The first message of a bin represents the others. */
-function binnedArrows(index: TimelineIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
+function binnedArrows(index: TraceIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
   const arrows: Arrow[] = [];
   const visible = ranges
     .map((range) => ({
@@ -115,7 +115,7 @@ function touchesRows(window: TileWindow, fromRow: number, toRow: number): boolea
 }
 
 /** Merges arrows between the same rows whose endpoints are within `reachNs`. Doubles `reachNs` until at most {@link maxArrows} are left. */
-function bundle(index: TimelineIndex, arrows: readonly Arrow[], reachNs: number): readonly Arrow[] {
+function bundle(index: TraceIndex, arrows: readonly Arrow[], reachNs: number): readonly Arrow[] {
   const { messages } = index;
   const bundles = new Map<string, Arrow>();
   for (const arrow of arrows) {
@@ -129,11 +129,11 @@ function bundle(index: TimelineIndex, arrows: readonly Arrow[], reachNs: number)
   const result = [...bundles.values()];
   if (result.length <= maxArrows) return result;
   // Now every pair of rows has only one bundle, and a larger reach has no effect: keep the largest bundles.
-  if (reachNs > index.metadata.header.durationNs) return result.sort((a, b) => b.count - a.count).slice(0, maxArrows);
+  if (reachNs > index.trace.header.durationNs) return result.sort((a, b) => b.count - a.count).slice(0, maxArrows);
   return bundle(index, result, reachNs * 2);
 }
 
-function toColumns(index: TimelineIndex, window: TileWindow, arrows: readonly Arrow[]): Tile['arrows'] {
+function toColumns(index: TraceIndex, window: TileWindow, arrows: readonly Arrow[]): Tile['arrows'] {
   const { messages } = index;
   const length = arrows.length;
   const columns = {

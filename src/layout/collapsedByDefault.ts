@@ -1,6 +1,6 @@
 // Chooses the lanes that are collapsed by default so that the most useful ones fit on the first screen.
 
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 /** Number of rows that expanded threads may fill in total. */
 const firstViewRows = 60;
@@ -15,20 +15,20 @@ const maxCrowdedGroupRows = 3;
 const maxThreadRows = 48;
 
 /** Returns the lanes that are collapsed by default. A collapsed group shows all its tasks on one row. */
-export function collapsedByDefault(index: TimelineIndex): ReadonlySet<number> {
-  const { metadata, children } = index;
+export function collapsedByDefault(index: TraceIndex): ReadonlySet<number> {
+  const { trace, children } = index;
   const collapsed = new Set<number>();
   // Rows of machine metrics start collapsed.
-  for (const [at, lane] of metadata.lanes.entries()) if (lane.kind === 'system' && children[at].length > 0) collapsed.add(at);
-  const processes = metadata.lanes.flatMap((lane, at) => (lane.kind === 'process' ? [at] : []));
-  if (metadata.threads.length > maxThreadRows) for (const process of processes.slice(1)) collapsed.add(process);
-  const uncrowded = Math.max(maxPackedRows, firstViewRows / Math.max(1, metadata.threads.length));
+  for (const [at, lane] of trace.lanes.entries()) if (lane.kind === 'system' && children[at].length > 0) collapsed.add(at);
+  const processes = trace.laneOrder.filter((lane) => trace.lanes[lane].kind === 'process');
+  if (trace.threads.length > maxThreadRows) for (const process of processes.slice(1)) collapsed.add(process);
+  const uncrowded = Math.max(maxPackedRows, firstViewRows / Math.max(1, trace.threads.length));
   let rows = 0;
-  for (const [order, thread] of metadata.threads.entries()) {
+  for (const [order, thread] of trace.threads.entries()) {
     const groups = children[thread.lane].filter((lane) => index.groups.has(lane));
     const crowded = packedRows(index, groups, uncrowded) > uncrowded;
     const tall = groups.filter(
-      (lane) => (crowded || metadata.lanes[lane].source === 0) && (index.groups.get(lane)?.rowCount('packed') ?? 1) > maxCrowdedGroupRows,
+      (lane) => (crowded || trace.lanes[lane].source === 0) && (index.groups.get(lane)?.rowCount('packed') ?? 1) > maxCrowdedGroupRows,
     );
     for (const group of tall) collapsed.add(group);
     const needed =
@@ -39,7 +39,7 @@ export function collapsedByDefault(index: TimelineIndex): ReadonlySet<number> {
         firstViewRows,
       ) +
       tall.length;
-    const isOnly = metadata.threads.length === 1 && order === 0;
+    const isOnly = trace.threads.length === 1 && order === 0;
     if (rows + needed > firstViewRows && !isOnly) collapsed.add(thread.lane);
     else rows += needed;
   }
@@ -47,7 +47,7 @@ export function collapsedByDefault(index: TimelineIndex): ReadonlySet<number> {
 }
 
 /** Number of rows that the packed groups need. Stops counting above `enough`. */
-function packedRows(index: TimelineIndex, groups: readonly number[], enough: number): number {
+function packedRows(index: TraceIndex, groups: readonly number[], enough: number): number {
   let rows = groups.length;
   for (const lane of groups) {
     if (rows > enough) return rows;

@@ -5,7 +5,7 @@ import type { CounterLayer, CounterTrack } from './counterTracks.ts';
 import type { Tile } from './geometry.ts';
 import type { RowLayout } from './rows.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 interface CounterColumns {
   readonly from: FloatColumn;
@@ -19,7 +19,7 @@ interface CounterColumns {
 }
 
 /** O(rows × pixels × log samples), or less if there are fewer samples than pixels. */
-export function gatherCounters(index: TimelineIndex, layout: RowLayout, window: TileWindow): Tile['counters'] {
+export function gatherCounters(index: TraceIndex, layout: RowLayout, window: TileWindow): Tile['counters'] {
   const columns: CounterColumns = {
     from: new FloatColumn(),
     to: new FloatColumn(),
@@ -31,9 +31,9 @@ export function gatherCounters(index: TimelineIndex, layout: RowLayout, window: 
     high: new FloatColumn(),
   };
   for (let row = window.firstRow; row < window.endRow; row++) {
-    const content = layout.contents[row];
-    const track = content.kind === 'counter' ? index.counters.of(content.lane) : undefined;
-    if (content.kind === 'counter' && track !== undefined) gatherTrack(track, window, row, content.lane, columns);
+    const { lane } = layout.rows[row];
+    const track = layout.contents[row] === 'counter' ? index.counters.of(lane) : undefined;
+    if (track !== undefined) gatherTrack(track, window, row, lane, columns);
   }
   return {
     from: columns.from.take(),

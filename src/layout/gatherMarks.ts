@@ -7,7 +7,7 @@ import { type RowLayout, rowOfThread } from './rows.ts';
 import type { MarkList } from './threadMarks.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 const namedKind = codeOf(markKinds, 'performance.mark');
 /** Closer marks get no names, which limits the number of strings in a tile. */
@@ -23,7 +23,7 @@ interface MarkColumns {
 }
 
 /** Places marks on the row of their thread. O(rows × pixels × log marks). */
-export function gatherMarks(index: TimelineIndex, layout: RowLayout, window: TileWindow, names: TileNames): Tile['marks'] {
+export function gatherMarks(index: TraceIndex, layout: RowLayout, window: TileWindow, names: TileNames): Tile['marks'] {
   const columns: MarkColumns = {
     at: new FloatColumn(),
     row: new IntegerColumn(),
@@ -32,7 +32,7 @@ export function gatherMarks(index: TimelineIndex, layout: RowLayout, window: Til
     event: new IntegerColumn(),
     name: new IntegerColumn(),
   };
-  for (const [thread, marks] of index.marks.entries()) {
+  for (const [thread, { marks }] of index.threads.entries()) {
     const row = rowOfThread(index, layout, thread);
     if (row < window.firstRow || row >= window.endRow) continue;
     addPerPixel(window, marks.others, row, columns, names);

@@ -1,17 +1,22 @@
 // Collects the slices and waits of one row of a tile.
 
 import type { Nanoseconds } from '../model/units.ts';
+import { codeOf, outcomes } from '../model/vocabulary.ts';
+import type { Row } from './geometry.ts';
 import { PixelGrid } from './pixelGrid.ts';
 import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { RowContent } from './rows.ts';
+import { trackKinds } from './taskGroup.ts';
 import type { TileNames } from './tileNames.ts';
 import type { TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 import type { Track } from './track.ts';
 import { walkTrack } from './walkTrack.ts';
 
-export interface RowTarget {
-  readonly index: TimelineIndex;
+const rejected = codeOf(outcomes, 'rejected');
+
+export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
+  readonly index: TraceIndex;
   readonly content: RowContent;
   /** The row's color. Rows that show several functions use a color for each slice instead. */
   readonly hue: number;
@@ -24,24 +29,30 @@ export interface RowTarget {
 }
 
 export function gatherRow(target: RowTarget): void {
-  const { content, index } = target;
-  if (content.kind === 'thread') gatherSlices(target, index.threads[content.thread], true);
-  if (content.kind === 'threads') gatherThreads(target, content.threads);
-  if (content.kind === 'group') {
-    const { slices, waits } = content.group.tracksOf(content.rowInGroup, content.grouping);
-    gatherSlices(target, slices, false);
-    gatherWaits(target, waits);
-  }
+  const { content, index, lane, rowInGroup } = target;
+  if (content === 'nothing' || content === 'counter') return;
+  if (content === 'thread') return gatherSlices(target, index.trackOfThread(index.trace.lanes[lane].thread), true);
+  if (content === 'threads') return gatherThreads(target, threadsBelow(index, lane));
+  const [slices, waits] = trackKinds.map((kind) => index.groups.get(lane)?.trackOf(kind, rowInGroup, content));
+  if (slices) gatherSlices(target, slices, false);
+  if (waits) gatherWaits(target, waits);
+}
+
+function threadsBelow(index: TraceIndex, lane: number): readonly number[] {
+  const { kind, thread } = index.trace.lanes[lane];
+  return kind === 'thread' ? [thread] : index.children[lane].flatMap((child) => threadsBelow(index, child));
 }
 
 function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): void {
   const { index, row, window, slices, strips, names } = target;
-  const { tasks } = index;
-  const hueOf = huePerSlice ? (slice: number): number => index.hueOfLane[tasks.laneOf(tasks.taskOfSlice(slice))] : (): number => target.hue;
+  const { tasks, strings } = index.trace;
+  const taskOf = index.trace.slices.task;
+  const hueOf = huePerSlice ? (slice: number): number => index.hueOfLane[tasks.group[taskOf[slice]]] : (): number => target.hue;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
-      const name = names.indexOf(tasks.nameOf(tasks.taskOfSlice(slice)));
-      slices.add(row, hueOf(slice), from, to, slice, name, tasks.failedIn(slice) ? 1 : 0);
+      const task = taskOf[slice];
+      const hasFailed = tasks.outcome[task] === rejected && slice === tasks.lastSlice[task];
+      slices.add(row, hueOf(slice), from, to, slice, names.indexOf(strings[tasks.name[task]]), hasFailed ? 1 : 0);
     },
     merged(from, to, weight, longest, count) {
       strips.add(row, hueOf(longest), from, to, weight / (to - from || 1), longest, count);
@@ -53,7 +64,7 @@ function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): vo
 function gatherThreads(target: RowTarget, threads: readonly number[]): void {
   const { index, row, window, strips, hue } = target;
   const grid = new PixelGrid(window);
-  for (const thread of threads) grid.addTrack(index.threads[thread]);
+  for (const thread of threads) grid.addTrack(index.trackOfThread(thread));
   grid.visitStrips((from, to, weight, longest, count) =>
     strips.add(row, hue, from, to, weight / (to - from) / threads.length, longest, count),
   );

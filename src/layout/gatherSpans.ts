@@ -4,18 +4,18 @@ import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import { fairLimit } from './fairLimit.ts';
 import type { Tile } from './geometry.ts';
-import { type RowLayout, rowOfThread } from './rows.ts';
+import { type RowLayout, rowOfLane, rowOfThread } from './rows.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 const gc = codeOf(spanKinds, 'gc');
 /** Maximum number of spans in a tile. More would not be distinguishable. All rows get a fair share. */
 const maxSpans = 2_000;
 
 /** If several spans of one kind start in the same pixel, keeps only the longest. If a row has too many spans, drops the shortest. */
-export function gatherSpans(index: TimelineIndex, layout: RowLayout, window: TileWindow, names: TileNames): Tile['spans'] {
-  const { spans } = index.metadata;
+export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWindow, names: TileNames): Tile['spans'] {
+  const { spans } = index.trace;
   const columns = {
     from: new FloatColumn(),
     to: new FloatColumn(),
@@ -36,7 +36,7 @@ export function gatherSpans(index: TimelineIndex, layout: RowLayout, window: Til
       columns.row.push(row);
       columns.kind.push(spans.kind[span]);
       columns.span.push(span);
-      columns.name.push(names.indexOf(index.metadata.strings[spans.name[span]]));
+      columns.name.push(names.indexOf(index.trace.strings[spans.name[span]]));
     }
   }
   return {
@@ -50,7 +50,7 @@ export function gatherSpans(index: TimelineIndex, layout: RowLayout, window: Til
 }
 
 /** The spans on each visible row. A collapsed process has those of all its threads. */
-function spansByRow(index: TimelineIndex, layout: RowLayout, window: TileWindow): ReadonlyMap<number, readonly number[]> {
+function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): ReadonlyMap<number, readonly number[]> {
   const byRow = new Map<number, number[]>();
   const gcRows = new Map<number, number>();
   for (const [thread, own] of index.spans.entries()) {
@@ -60,7 +60,7 @@ function spansByRow(index: TimelineIndex, layout: RowLayout, window: TileWindow)
     if (visible.length === 0) continue;
     const found = longestPerPixel(index, window, own.items, own.firstEndingAfter(window.fromNs));
     for (const row of visible) {
-      const shown = row === rows.own ? found : found.filter((span) => index.metadata.spans.kind[span] === gc);
+      const shown = row === rows.own ? found : found.filter((span) => index.trace.spans.kind[span] === gc);
       const list = byRow.get(row);
       if (list === undefined) byRow.set(row, shown);
       else for (const span of shown) list.push(span);
@@ -70,7 +70,7 @@ function spansByRow(index: TimelineIndex, layout: RowLayout, window: TileWindow)
 }
 
 /** Returns the `limit` longest spans, in their original order. */
-function keepLongest(index: TimelineIndex, spans: readonly number[], limit: number): readonly number[] {
+function keepLongest(index: TraceIndex, spans: readonly number[], limit: number): readonly number[] {
   if (spans.length <= limit) return spans;
   const kept = new Set(spans.toSorted((a, b) => lengthOf(index, b) - lengthOf(index, a)).slice(0, limit));
   return spans.filter((span) => kept.has(span));
@@ -81,19 +81,19 @@ function keepLongest(index: TimelineIndex, spans: readonly number[], limit: numb
  * it has none.
  */
 function rowsOfSpans(
-  index: TimelineIndex,
+  index: TraceIndex,
   layout: RowLayout,
   thread: number,
   gcRows: Map<number, number>,
 ): { readonly own: number; readonly gc: number } {
-  const { lanes, threads } = index.metadata;
+  const { lanes, threads } = index.trace;
   const own = rowOfThread(index, layout, thread);
   const process = lanes[threads[thread].lane].parent;
   let gc = gcRows.get(process);
   if (gc === undefined) {
     const system =
       process < 0 ? undefined : index.children[process].find((lane) => lanes[lane].kind === 'system' && !index.groups.has(lane));
-    gc = system === undefined ? -1 : layout.rowOfLane[system];
+    gc = system === undefined ? -1 : rowOfLane(layout, system);
     gcRows.set(process, gc);
   }
   return { own, gc: gc < 0 ? own : gc };
@@ -103,13 +103,13 @@ function isVisible(window: TileWindow, row: number): boolean {
   return row >= window.firstRow && row < window.endRow;
 }
 
-export function endOfSpan(index: TimelineIndex, span: number): number {
-  const end = index.metadata.spans.endNs.at(span);
-  return Number.isNaN(end) ? index.metadata.header.durationNs : end;
+export function endOfSpan(index: TraceIndex, span: number): number {
+  const end = index.trace.spans.endNs.at(span);
+  return Number.isNaN(end) ? index.trace.header.durationNs : end;
 }
 
-function longestPerPixel(index: TimelineIndex, window: TileWindow, items: Uint32Array, first: number): number[] {
-  const { startNs, kind } = index.metadata.spans;
+function longestPerPixel(index: TraceIndex, window: TileWindow, items: Uint32Array, first: number): number[] {
+  const { startNs, kind } = index.trace.spans;
   const kept: number[] = [];
   /** By kind: the pixel of the last span kept, and its position in `kept`. */
   const last = new Map<number, { readonly cell: number; readonly position: number }>();
@@ -124,6 +124,6 @@ function longestPerPixel(index: TimelineIndex, window: TileWindow, items: Uint32
   return kept;
 }
 
-function lengthOf(index: TimelineIndex, span: number): number {
-  return endOfSpan(index, span) - index.metadata.spans.startNs.at(span);
+function lengthOf(index: TraceIndex, span: number): number {
+  return endOfSpan(index, span) - index.trace.spans.startNs.at(span);
 }

@@ -1,8 +1,9 @@
 // Indexes messages by sender and receiver thread, in the order of sending and of receipt.
 
 import { orderByTime } from '../analysis/orderByTime.ts';
+import { threadOfEvent } from '../model/threadEvents.ts';
 import { Times } from '../model/times.ts';
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 /** All messages from one thread to another. A thread is −1 if its endpoint was not traced. */

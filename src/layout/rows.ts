@@ -6,8 +6,9 @@ import { t, translateCount } from '../text/translate.ts';
 import { collapsedByDefault } from './collapsedByDefault.ts';
 import { formatCounter } from './counterTracks.ts';
 import type { Row } from './geometry.ts';
-import { type Grouping, type GroupRows, maxGroupRows } from './taskGroup.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { Grouping, TaskGroup } from './taskGroup.ts';
+import { maxGroupRows } from './taskPacking.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 /** The user's changes to the row list. */
 export interface RowOptions {
@@ -19,56 +20,57 @@ export interface RowOptions {
   readonly hideIdle: boolean;
 }
 
-/** The content of a row. `threads`: all threads of a collapsed machine or process; `group`: one of the rows of a task group. */
-export type RowContent =
-  | { readonly kind: 'nothing' }
-  | { readonly kind: 'thread'; readonly thread: number }
-  | { readonly kind: 'threads'; readonly threads: readonly number[] }
-  | { readonly kind: 'counter'; readonly lane: number }
-  | { readonly kind: 'group'; readonly group: GroupRows; readonly grouping: Grouping; readonly rowInGroup: number };
+export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 
+/** What a row shows of its lane. `threads`: all threads of a collapsed machine or process; a grouping: one of the rows of a task group. */
+export type RowContent = 'nothing' | 'thread' | 'threads' | 'counter' | Grouping;
+
+/** Stays valid while the trace grows. Newer lanes then have no rows. */
 export interface RowLayout {
   readonly rows: readonly Row[];
   readonly contents: readonly RowContent[];
   /** By lane: the row with its label; for a hidden lane, the row of the nearest visible ancestor; −1 if there is none. */
   readonly rowOfLane: Int32Array;
-  /** How the tasks of each lane are grouped. Only for visible lanes with tasks. */
-  readonly groupings: ReadonlyMap<number, Grouping>;
   readonly collapsed: ReadonlySet<number>;
 }
 
 /** O(lanes + rows), plus packing the visible groups. */
-export function layoutRows(index: TimelineIndex, options: RowOptions): RowLayout {
+export function layoutRows(index: TraceIndex, options: RowOptions): RowLayout {
   return new RowBuilder(index, options).build();
 }
 
 /** The row of a task; if it is hidden, the row of the nearest visible ancestor lane. */
-export function rowOfTask(index: TimelineIndex, layout: RowLayout, task: number): number {
-  const lane = index.tasks.laneOf(task);
-  const row = layout.rowOfLane[lane];
-  const grouping = layout.groupings.get(lane);
-  return grouping === undefined ? row : row + (index.groups.get(lane) as GroupRows).rowInGroup(task, grouping);
+export function rowOfTask(index: TraceIndex, layout: RowLayout, task: number): number {
+  const lane = index.trace.tasks.group[task];
+  const first = rowOfLane(layout, lane);
+  if (layout.rows[first]?.lane !== lane) return first;
+  const row = first + index.groups.get(lane)!.rowInGroup(task, layout.contents[first] as Grouping);
+  return layout.rows[row]?.lane === lane ? row : first;
+}
+
+/** See {@link RowLayout.rowOfLane}. */
+export function rowOfLane(layout: RowLayout, lane: number): number {
+  return layout.rowOfLane[lane] ?? -1;
 }
 
 /** The row of a thread, which also shows its marks and spans. */
-export function rowOfThread(index: TimelineIndex, layout: RowLayout, thread: number): number {
-  return layout.rowOfLane[index.metadata.threads[thread].lane];
+export function rowOfThread(index: TraceIndex, layout: RowLayout, thread: number): number {
+  return rowOfLane(layout, index.trace.threads[thread].lane);
 }
 
 class RowBuilder {
-  readonly #index: TimelineIndex;
+  readonly #index: TraceIndex;
   readonly #options: RowOptions;
   readonly #collapsed: ReadonlySet<number>;
   readonly #oneTaskPerRow: ReadonlySet<number>;
   readonly #rows: Row[] = [];
   readonly #contents: RowContent[] = [];
   readonly #rowOfLane: Int32Array;
-  readonly #groupings = new Map<number, Grouping>();
 
-  constructor(index: TimelineIndex, options: RowOptions) {
+  constructor(index: TraceIndex, options: RowOptions) {
     this.#index = index;
     this.#options = options;
-    this.#rowOfLane = new Int32Array(index.metadata.lanes.length).fill(-1);
+    this.#rowOfLane = new Int32Array(index.trace.lanes.length).fill(-1);
     const collapsed = new Set(collapsedByDefault(index));
     for (const lane of options.toggled) if (!collapsed.delete(lane)) collapsed.add(lane);
     this.#collapsed = collapsed;
@@ -76,7 +78,7 @@ class RowBuilder {
   }
 
   build(): RowLayout {
-    const { lanes } = this.#index.metadata;
+    const { lanes } = this.#index.trace;
     const roots = lanes.flatMap((lane, at) => (lane.parent < 0 ? [at] : []));
     const machines = lanes.filter((lane) => lane.kind === 'machine').length;
     for (const root of roots) {
@@ -87,7 +89,6 @@ class RowBuilder {
       rows: this.#rows,
       contents: this.#contents,
       rowOfLane: this.#rowOfLane,
-      groupings: this.#groupings,
       collapsed: this.#collapsed,
     };
   }
@@ -95,7 +96,7 @@ class RowBuilder {
   #add(at: number, level: number): void {
     if (this.#options.hideIdle && !this.#hasRun(at)) return;
     this.#rowOfLane[at] = this.#rows.length;
-    const lane = this.#index.metadata.lanes[at];
+    const lane = this.#index.trace.lanes[at];
     const group = this.#index.groups.get(at);
     if (group !== undefined) {
       this.#addGroup(at, lane, level, group);
@@ -113,15 +114,14 @@ class RowBuilder {
     }
   }
 
-  #addGroup(at: number, lane: Lane, level: number, group: GroupRows): void {
+  #addGroup(at: number, lane: Lane, level: number, group: TaskGroup): void {
     const grouping = this.#groupingOf(at);
-    this.#groupings.set(at, grouping);
     const rowCount = group.rowCount(grouping);
     const row = this.#rowOf(at, level);
-    const collapsible = group.tasks > 1;
+    const collapsible = group.tasks.length > 1;
     for (let rowInGroup = 0; rowInGroup < rowCount; rowInGroup++) {
-      const isMerged = rowInGroup === rowCount - 1 && group.tasks > rowCount;
-      const task = grouping === 'oneTaskPerRow' && !isMerged ? group.taskAt(rowInGroup) : -1;
+      const isMerged = rowInGroup === rowCount - 1 && group.tasks.length > rowCount;
+      const task = grouping === 'oneTaskPerRow' && !isMerged ? group.tasks[rowInGroup] : -1;
       const label = rowInGroup === 0 ? lane.name : '';
       const facts = groupFacts(group, grouping, rowInGroup, rowCount);
       this.#addRow(
@@ -134,7 +134,7 @@ class RowBuilder {
           collapsible: collapsible && rowInGroup === 0,
           collapsed: collapsible && grouping === 'collapsed',
         },
-        { kind: 'group', group, grouping, rowInGroup },
+        grouping,
       );
     }
   }
@@ -150,19 +150,17 @@ class RowBuilder {
   }
 
   #rowOf(at: number, level: number): Row {
-    const lane = this.#index.metadata.lanes[at];
+    const lane = this.#index.trace.lanes[at];
     const kind = lane.kind === 'taskGroup' ? 'tasks' : lane.kind;
     const hue = this.#index.hueOfLane[at];
     return { kind, lane: at, rowInGroup: 0, level, label: lane.name, facts: '', collapsible: false, collapsed: false, hue, task: -1 };
   }
 
   #contentOf(at: number, isCollapsed: boolean): RowContent {
-    const lane = this.#index.metadata.lanes[at];
-    if (lane.kind === 'thread') return { kind: 'thread', thread: lane.thread };
-    if (this.#index.counters.has(at)) return { kind: 'counter', lane: at };
-    return isCollapsed && (lane.kind === 'process' || lane.kind === 'machine')
-      ? { kind: 'threads', threads: this.#threadsBelow(at) }
-      : { kind: 'nothing' };
+    const lane = this.#index.trace.lanes[at];
+    if (lane.kind === 'thread') return 'thread';
+    if (this.#index.counters.has(at)) return 'counter';
+    return isCollapsed && (lane.kind === 'process' || lane.kind === 'machine') ? 'threads' : 'nothing';
   }
 
   #factsOf(at: number, lane: Lane): Pick<Row, 'facts' | 'top'> {
@@ -172,20 +170,15 @@ class RowBuilder {
 
   /** User functions first, then tasks of the runtime, then machine metrics. */
   #childrenOf(at: number): readonly number[] {
-    const { lanes } = this.#index.metadata;
+    const { lanes } = this.#index.trace;
     const rank = (lane: number): number =>
       lanes[lane].kind === 'taskGroup' && lanes[lane].source === 0 ? 1 : lanes[lane].kind === 'system' ? 2 : 0;
     return this.#index.children[at].toSorted((a, b) => rank(a) - rank(b));
   }
 
-  #threadsBelow(at: number): number[] {
-    const lane = this.#index.metadata.lanes[at];
-    return lane.kind === 'thread' ? [lane.thread] : this.#index.children[at].flatMap((child) => this.#threadsBelow(child));
-  }
-
   #hasRun(at: number): boolean {
-    const lane = this.#index.metadata.lanes[at];
-    if (lane.kind === 'thread') return this.#index.threads[lane.thread].items.length > 0;
+    const lane = this.#index.trace.lanes[at];
+    if (lane.kind === 'thread') return this.#index.trackOfThread(lane.thread).items.length > 0;
     if (this.#index.counters.has(at))
       return (this.#index.counters.of(at)?.layers ?? []).some(({ steps }) => steps.value.some((value) => value > 0));
     return this.#index.groups.get(at)?.hasRun ?? this.#index.children[at].some((child) => this.#hasRun(child));
@@ -203,14 +196,16 @@ function factsOf(lane: Lane): string {
   return t(lane.kind);
 }
 
-function groupFacts(group: GroupRows, grouping: Grouping, rowInGroup: number, rowCount: number): string {
-  if (rowInGroup === 0 && rowCount === 1) return `×${formatCount(group.tasks)}`;
+function groupFacts(group: TaskGroup, grouping: Grouping, rowInGroup: number, rowCount: number): string {
+  if (rowInGroup === 0 && rowCount === 1) return `×${formatCount(group.tasks.length)}`;
   if (rowInGroup === 0)
-    return grouping === 'packed' && group.maxConcurrent > maxGroupRows
-      ? t('×{0}, {1} at once', formatCount(group.tasks), formatCount(group.maxConcurrent))
-      : `×${formatCount(group.tasks)}`;
+    return grouping === 'packed' && rowCount === maxGroupRows && group.maxConcurrent > maxGroupRows
+      ? t('×{0}, {1} at once', formatCount(group.tasks.length), formatCount(group.maxConcurrent))
+      : `×${formatCount(group.tasks.length)}`;
   if (rowInGroup < rowCount - 1) return '';
   if (grouping === 'packed')
-    return group.maxConcurrent > rowCount ? t('{0} merged', translateCount(group.maxConcurrent - rowCount + 1, 'row', 'rows')) : '';
-  return group.tasks > rowCount ? t('{0} merged', translateCount(group.tasks - rowCount + 1, 'task', 'tasks')) : '';
+    return rowCount === maxGroupRows && group.maxConcurrent > rowCount
+      ? t('{0} merged', translateCount(group.maxConcurrent - rowCount + 1, 'row', 'rows'))
+      : '';
+  return group.tasks.length > rowCount ? t('{0} merged', translateCount(group.tasks.length - rowCount + 1, 'task', 'tasks')) : '';
 }

@@ -1,7 +1,6 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
 import type { Times } from '../model/times.ts';
-import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, eventKinds, isAlarm } from '../model/vocabulary.ts';
 
@@ -46,16 +45,6 @@ export class ThreadMarks {
     list.kind.push(kind);
     list.name.push(name);
   }
-}
-
-/** O(events of the thread). */
-export function marksOf({ events, threads, strings }: Trace, thread: number): ThreadMarks {
-  const { firstEvent, endEvent } = threads[thread];
-  const marks = new ThreadMarks();
-  for (let event = firstEvent; event < endEvent; event++) {
-    if (isPointEvent(events.kind[event])) marks.add(event, events.timeNs.at(event), events.detail[event], strings[events.name[event]]);
-  }
-  return marks;
 }
 
 /** Position of the first item at or after `at`, searching from position `low`. O(log items). */

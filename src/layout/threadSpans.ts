@@ -1,5 +1,6 @@
 // A thread's spans by start time. Spans may nest and overlap.
 
+import { indexes, orderByTime } from '../analysis/orderByTime.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -31,4 +32,15 @@ export class ThreadSpans {
     }
     return low;
   }
+}
+
+/** O(spans). */
+export function spansByThread(trace: Trace): readonly ThreadSpans[] {
+  const { spans } = trace;
+  const byThread = Map.groupBy(orderByTime(spans.startNs, indexes(0, spans.count)), (span) => spans.thread[span]);
+  const none = new ThreadSpans(trace, new Uint32Array(0));
+  return trace.threads.map((_, thread) => {
+    const own = byThread.get(thread);
+    return own === undefined ? none : new ThreadSpans(trace, Uint32Array.from(own));
+  });
 }

@@ -11,7 +11,7 @@ import { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { RowLayout } from './rows.ts';
 import { TileNames } from './tileNames.ts';
 import type { TileWindow } from './tileWindow.ts';
-import type { TimelineIndex } from './timelineIndex.ts';
+import type { TraceIndex } from './traceIndex.ts';
 
 /** Maximum width in pixels: wider than any screen. Limits the memory that a request can use. */
 const maxColumns = 32_768;
@@ -20,14 +20,15 @@ const maxColumns = 32_768;
  * Slices at least a pixel wide are returned individually; each narrower slice is part of exactly one strip.
  * Rows outside the row list are empty. O(rows × (toNs − fromNs) ∕ nsPerPixel), independent of the number of events in the trace.
  */
-export function layoutTile(index: TimelineIndex, layout: RowLayout, request: TileRequest): Tile {
+export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRequest): Tile {
   const window = windowOf(layout, request);
   const names = new TileNames();
   const slices = new SliceColumns(window);
   const strips = new StripColumns(window);
   const waits = new WaitColumns(window);
   for (let row = window.firstRow; row < window.endRow; row++) {
-    gatherRow({ index, content: layout.contents[row], hue: layout.rows[row].hue, row, window, names, slices, strips, waits });
+    const { lane, rowInGroup, hue } = layout.rows[row];
+    gatherRow({ index, content: layout.contents[row], lane, rowInGroup, hue, row, window, names, slices, strips, waits });
   }
   return {
     request,

@@ -1,17 +1,7 @@
-// Builds tracks, in one step or incrementally.
+// Builds a track and its tree of summaries.
 
 import { firstRows } from '../model/firstRows.ts';
 import { durationOf, endOf, fan, fanBits, type Intervals, type Level, type Track, weightOf } from './track.ts';
-
-/**
- * Builds a track in one step. O(items).
- * @param ordered - items by start. Skips items that lie completely within an earlier one, because it covers them.
- */
-export function buildTrack(intervals: Intervals, ordered: Uint32Array): Track {
-  const track = new TrackBuilder(ordered.length);
-  for (let i = 0; i < ordered.length; i++) track.push(intervals, ordered[i]);
-  return track.build(intervals);
-}
 
 /** Builds a track incrementally. Items can be added and removed at its end. */
 export class TrackBuilder {
@@ -136,7 +126,7 @@ export class TrackBuilder {
   }
 }
 
-function resizeColumn<Column extends Uint32Array | Float64Array>(column: Column, length: number): Column {
+export function resizeColumn<Column extends Uint8Array | Uint32Array | Float64Array>(column: Column, length: number): Column {
   const resized = new (column.constructor as new (length: number) => Column)(length);
   resized.set(column);
   return resized;

@@ -1,10 +1,11 @@
 // The totals of a run, from which a summary is built without loading the whole trace.
 
-import type { MessageTable, Trace } from './trace.ts';
+import type { MessageTable, Thread, Trace } from './trace.ts';
 import type { Nanoseconds } from './units.ts';
 
 /** Indexes of strings, sources, lanes and threads are the same as in the {@link Trace} of the same run. */
-export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' | 'lanes' | 'threads' | 'counters'> {
+export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' | 'lanes' | 'counters'> {
+  readonly threads: readonly Omit<Thread, 'eventRanges'>[];
   readonly counts: {
     readonly tasks: number;
     readonly slices: number;
@@ -15,7 +16,7 @@ export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' 
   readonly runningNs: Float64Array;
   /** Task groups with at least one task, ordered by lane. */
   readonly groups: readonly GroupTotals[];
-  /** Functions and top-level code that never settled, in the order of {@link Trace.tasks}. */
+  /** Functions and top-level code that never settled, by group, then creation time. */
   readonly pending: readonly PendingTotals[];
   /** In no particular order. */
   readonly messages: Pick<MessageTable, 'count' | 'transport' | 'bytes' | 'reason'>;

@@ -27,7 +27,12 @@ export class Times {
     this.#plain = plain;
   }
 
-  /** Packs the times block by block. Keeps `values` itself if more than a third of the rows can't be packed. O(values). */
+  /** Uses `values` without copying them. O(1). */
+  static view(values: Float64Array): Times {
+    return new Times(new Float64Array(0), new Uint32Array(0), values);
+  }
+
+  /** Packs the times block by block. Copies them unchanged if more than a third of the rows can't be packed. O(values). */
   static of(values: Float64Array): Times {
     const base = new Float64Array(Math.ceil(values.length / blockRows));
     let plainRows = 0;
@@ -35,7 +40,7 @@ export class Times {
       base[block] = baseOf(values, block);
       if (Number.isNaN(base[block])) plainRows += rowsOf(values, block);
     }
-    if (plainRows > values.length / 3) return new Times(new Float64Array(0), new Uint32Array(0), values);
+    if (plainRows > values.length / 3) return Times.view(values.slice());
     const offset = new Uint32Array(values.length);
     const plain = new Float64Array(plainRows);
     let nextPlain = 0;
@@ -54,6 +59,11 @@ export class Times {
       }
     }
     return new Times(base, offset, plain);
+  }
+
+  /** See {@link of}. */
+  packed(): Times {
+    return this.#offset.length === 0 ? Times.of(this.#plain) : this;
   }
 
   at(row: number): Nanoseconds {

@@ -1,12 +1,8 @@
 // A trace in memory. Tables are stored as columns (struct of arrays), which keeps millions of rows small and fast.
 //
-// Rows are always in this order:
-//   lanes             parents before children
-//   tasks             by group lane, then creation time
-//   slices and waits  by task, then start
-//   events            by thread, then sequence number
-//   messages          by send time, or by receive time if the send is unknown
-// Rows are identified by their index. An index of −1 means "none"; a time of NaN is unknown or still in the future.
+// Rows are identified by their index, which never changes while a trace grows. Tasks, slices, waits and events of all threads are in the
+// order in which they were replayed: the slices and events of one thread are therefore in order of time. Other tables have no order.
+// An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
 import type { CounterTable } from './counters.ts';
 import type { IndexColumn } from './indexColumn.ts';
@@ -21,7 +17,11 @@ export interface Trace {
   /** Texts of all tables. Index 0 is the empty string. */
   readonly strings: readonly string[];
   readonly sources: SourceTable;
+  /** Parents come before their children. */
   readonly lanes: readonly Lane[];
+  /** The lanes in the order of the timeline, without those that only an earlier snapshot of the trace had. */
+  readonly laneOrder: readonly number[];
+  /** By process, then start. Unlike that of its lane, the index of a thread can change while the trace grows. */
   readonly threads: readonly Thread[];
   readonly tasks: TaskTable;
   readonly slices: SliceTable;
@@ -106,9 +106,9 @@ export interface Thread {
   readonly creator: number;
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
-  /** The events of the thread are [firstEvent, endEvent). Event `e` has the sequence number `e − firstEvent + 1`. */
-  readonly firstEvent: number;
-  readonly endEvent: number;
+  readonly eventCount: number;
+  /** See `threadEvents.ts`. */
+  readonly eventRanges: readonly EventRange[];
   readonly exitCode: number | null;
   /** Whether the thread ended because nothing was left to do: not by `process.exit`, by an error, or from outside. */
   readonly isFinished: boolean;
@@ -120,6 +120,8 @@ export interface Thread {
 
 export interface TaskTable {
   readonly count: number;
+  /** Increases when a task of an earlier snapshot changes its group: the function of a task that started in a gap is found out later. */
+  readonly revision: number;
   readonly thread: Uint16Array;
   /** Index of a lane of kind `taskGroup`. */
   readonly group: IndexColumn;
@@ -137,15 +139,16 @@ export interface TaskTable {
   readonly outcome: Uint8Array;
   readonly createEvent: Int32Array;
   readonly settleEvent: Int32Array;
-  /** The slices of task `t` are [firstSlice[t], firstSlice[t + 1]). Length: count + 1. */
-  readonly firstSlice: Uint32Array;
-  /** Like `firstSlice`, for waits. */
-  readonly firstWait: Uint32Array;
+  /** Leads to the earlier ones through the column `previous`. See `taskHistory.ts`. */
+  readonly lastSlice: Int32Array;
+  readonly lastWait: Int32Array;
 }
 
 export interface SliceTable {
   readonly count: number;
-  readonly task: Uint32Array;
+  readonly task: Int32Array;
+  /** The task's row before this one. */
+  readonly previous: Int32Array;
   readonly startNs: Times;
   /** The end of the trace if the slice was still running. */
   readonly endNs: Times;
@@ -155,7 +158,9 @@ export interface SliceTable {
 
 export interface WaitTable {
   readonly count: number;
-  readonly task: Uint32Array;
+  readonly task: Int32Array;
+  /** The task's row before this one. */
+  readonly previous: Int32Array;
   readonly startNs: Times;
   readonly readyNs: Times;
   readonly endNs: Times;
@@ -182,8 +187,19 @@ export interface AggregateTable {
   readonly memberSettle: Int32Array;
 }
 
+/** Consecutive rows [first, end) of the event table that belong to one thread. */
+export interface EventRange {
+  readonly first: number;
+  readonly end: number;
+  readonly thread: number;
+  /** Number of earlier events of the thread. */
+  readonly before: number;
+}
+
 export interface EventTable {
   readonly count: number;
+  /** Cover all rows, in order. */
+  readonly ranges: readonly EventRange[];
   readonly timeNs: Times;
   /** Code in eventKinds. */
   readonly kind: Uint8Array;
@@ -229,33 +245,4 @@ export interface SpanTable {
   readonly delayed: Int32Array;
   /** For a stall: the part of its duration in which its thread waited for a CPU, because the machine was busy. */
   readonly waitedNs: Float64Array;
-}
-
-/** Returns the index of the thread that an event belongs to. O(log threads). */
-export function threadOfEvent(trace: Trace, event: number): number {
-  let low = 0;
-  let high = trace.threads.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (trace.threads[middle]!.firstEvent <= event) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
-
-/** Returns the row of a wait in {@link Trace.aggregates}; −1 if it is not a wait for several promises. O(log rows). */
-export function aggregateOfWait({ aggregates }: Trace, wait: number): number {
-  let low = 0;
-  let high = aggregates.count;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (aggregates.wait[middle]! < wait) low = middle + 1;
-    else high = middle;
-  }
-  return aggregates.wait[low] === wait ? low : -1;
-}
-
-/** Returns the sequence number of an event in its thread, starting at 1. */
-export function sequenceOfEvent(trace: Trace, event: number): number {
-  return event - trace.threads[threadOfEvent(trace, event)]!.firstEvent + 1;
 }

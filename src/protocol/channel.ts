@@ -9,7 +9,7 @@ import { type LiveSource, liveSourceMethods, type TraceChange } from './liveSour
 
 /**
  * The methods of the server: a {@link LiveSource}, preceded by a call that opens its trace.
- * `advance` and `remap` reject if the trace is not live.
+ * `advance` rejects if the trace is not live.
  */
 interface TimelineService extends Omit<LiveSource, 'onChange'> {
   /**

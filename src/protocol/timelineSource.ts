@@ -25,15 +25,11 @@ import {
 } from './checks.ts';
 
 export interface TimelineSource {
+  /** Resolves when the trace is completely loaded: with true if only its first part was available before. */
+  whenComplete(): Promise<boolean>;
   /**
-   * Resolves when the trace is completely loaded. If only the first part was available before, all rows, tiles and indexes returned
-   * earlier are then invalid, and the result is the last {@link RowOptions}, converted to the new lanes. Null if the trace was complete from
-   * the start.
-   */
-  whenComplete(): Promise<RowOptions | null>;
-  /**
-   * Loads the excerpt of a long run that contains `atNs`, which also invalidates everything returned earlier. {@link whenComplete} then
-   * refers to this excerpt. Returns null if nothing has changed, because the excerpt is already loaded.
+   * Loads the excerpt of a long run that contains `atNs`, which has another numbering. {@link whenComplete} then refers to this excerpt.
+   * Returns the last {@link RowOptions}, converted to its lanes; null if the excerpt is already loaded.
    */
   load(atNs: Nanoseconds): Promise<RowOptions | null>;
   overview(): Promise<Overview>;
@@ -111,6 +107,8 @@ export interface Overview {
   };
   /** True while only the first part of the trace has been loaded. */
   readonly isPartial: boolean;
+  /** Indexes of items stay valid as long as this is the same, also while the trace grows. */
+  readonly numbering: string;
   /** How the program ended, as text; null while it runs. */
   readonly ended: string | null;
   /** True if the program ended by an uncaught error, an exit code other than 0, or a signal that users do not stop programs with. */

@@ -14,12 +14,13 @@ import type { Lane } from '../model/trace.ts';
 import { type CounterKind, codeOf, counterKinds } from '../model/vocabulary.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { type Activity, delaySeries, poolSeries } from './derivedCounters.ts';
+import type { LaneList } from './laneList.ts';
 import { type AssignedSeries, assignCounters, type ProcessCounters, type ThreadCounters } from './processCounters.ts';
 
 export interface AssembledCounters {
   readonly counters: CounterTable;
-  /** The lanes to append after all other lanes. */
-  readonly lanes: readonly Lane[];
+  /** Their lanes, which come after all other lanes. */
+  readonly order: readonly number[];
 }
 
 /** Thread names of the libuv thread pool since libuv 1.50. Older versions don't name their threads. */
@@ -27,16 +28,17 @@ const poolThread = /^libuv-worker/;
 
 /** Adds lanes only to processes with samples. O(samples + lanes), plus one pass over the activity. */
 export function assembleCounters(
-  { processes, samplers, lanes: { lanes, threadLane }, header }: RunMetadata,
+  { processes, samplers, lanes: { list, threadLane }, header }: RunMetadata,
   activity: Activity,
 ): AssembledCounters {
   const assigned = assignCounters(processes, samplers);
-  if (assigned.machine.length === 0 && !assigned.processes.some(isSampled)) return { counters: noCounters, lanes: [] };
+  if (assigned.machine.length === 0 && !assigned.processes.some(isSampled)) return { counters: noCounters, order: [] };
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   const sizes = processes.map(({ threads }) => threadPoolSizeOf(threads[0].header.threadPoolSize));
   const pools = poolSeries(activity, processOf, sizes);
   const delays = delaySeries(activity, threadLane.length);
-  const table = new CounterLanes(lanes.length);
+  const { lanes } = list;
+  const table = new CounterLanes(list);
   let thread = 0;
   processes.forEach(({ pid, threads }, index) => {
     const first = thread;
@@ -55,7 +57,7 @@ export function assembleCounters(
   if (assigned.machine.length > 0) table.add({ ...system, parent: 0, name: 'CPU of the machine' }, assigned.machine);
   // The launcher samples the whole run, also for an excerpt of it.
   const range = header.excerpt ?? { fromNs: 0, toNs: Infinity };
-  return { counters: table.table(range), lanes: table.lanes };
+  return { counters: table.table(range), order: list.takeOrder() };
 }
 
 const system = { kind: 'system', pid: 0, threadId: 0, thread: -1, source: 0 } as const;
@@ -79,12 +81,11 @@ interface ProcessToAdd {
 }
 
 class CounterLanes {
-  readonly lanes: Lane[] = [];
-  readonly #firstLane: number;
+  readonly #list: LaneList;
   readonly #series: { readonly lane: number; readonly thread: number; readonly assigned: AssignedSeries }[] = [];
 
-  constructor(firstLane: number) {
-    this.#firstLane = firstLane;
+  constructor(list: LaneList) {
+    this.#list = list;
   }
 
   addProcess({ parent, pid, threadLanes, firstThread, counters: { whole, threads, others }, pool }: ProcessToAdd): void {
@@ -98,7 +99,8 @@ class CounterLanes {
       const { name, threadId } = threadLanes[position];
       for (const [label, ...kinds] of threadRows) {
         const own = ofKinds(series, ...kinds);
-        if (own.length > 0) this.add({ ...lane, threadId, parent: cpuLane, name: `${name} · ${label}` }, own, firstThread + position);
+        if (own.length > 0)
+          this.add({ ...lane, threadId, parent: cpuLane, name: `${name} · ${label}` }, own, firstThread + position, `${threadId} ${label}`);
       }
     });
     this.#addGroup(
@@ -118,12 +120,12 @@ class CounterLanes {
       const name = nameOf(thread);
       const number = (numbers.get(name) ?? 0) + 1;
       numbers.set(name, number);
-      this.add({ ...lane, parent, name: sameName.get(name)!.length === 1 ? name : `${name} ${number}` }, thread.series);
+      this.add({ ...lane, parent, name: sameName.get(name)!.length === 1 ? name : `${name} ${number}` }, thread.series, -1, name);
     }
   }
 
-  add(lane: Lane, series: readonly AssignedSeries[], thread = -1): number {
-    const index = this.#firstLane + this.lanes.push(lane) - 1;
+  add(lane: Lane, series: readonly AssignedSeries[], thread = -1, key = lane.name): number {
+    const index = this.#list.set(`counter ${lane.parent} ${key}`, lane);
     for (const assigned of series) this.#series.push({ lane: index, thread, assigned });
     return index;
   }

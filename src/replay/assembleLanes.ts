@@ -3,35 +3,39 @@
 import type { RunManifest } from '../model/launch.ts';
 import type { Lane } from '../model/trace.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import type { LaneList } from './laneList.ts';
 import type { KnownProcess, KnownThread } from './processes.ts';
 import type { TraceTexts } from './traceTexts.ts';
 import type { UntracedProcess } from './untracedProcesses.ts';
 
+/** What keeps its indexes from one snapshot of a trace to the next. */
+export interface Numbering {
+  readonly texts: TraceTexts;
+  readonly laneList: LaneList;
+}
+
 export interface AssembledLanes {
-  readonly lanes: readonly Lane[];
+  readonly list: LaneList;
+  readonly order: readonly number[];
   /** By thread: its lane. */
   readonly threadLane: readonly number[];
-  /** By thread: the lane of its first task group. The lanes of its other groups follow. */
-  readonly firstGroup: readonly number[];
 }
 
 const gcKind = codeOf(spanKinds, 'gc');
 
-/** `sources`: by thread, maps its site ids to sources of the trace. O(lanes). */
+/** O(lanes). */
 export function assembleLanes(
   manifest: RunManifest,
   processes: readonly KnownProcess[],
   untraced: readonly UntracedProcess[],
-  sources: readonly Uint32Array[],
-  texts: TraceTexts,
+  { texts, laneList: list }: Numbering,
 ): AssembledLanes {
-  const lanes: Lane[] = [];
   const threadLane: number[] = [];
-  const firstGroup: number[] = [];
   const nothing = { pid: 0, threadId: 0, thread: -1, source: 0 };
-  const add = (lane: Lane): number => lanes.push({ ...lane, name: texts.strings[texts.intern(lane.name)] }) - 1;
+  // Names can't be keys, because they change when a second process or thread with the same name starts.
+  const add = (lane: Lane, startNs = 0): number =>
+    list.set(`${lane.kind} ${lane.pid} ${lane.threadId} ${startNs}`, { ...lane, name: texts.strings[texts.intern(lane.name)] });
   const machine = add({ ...nothing, kind: 'machine', parent: -1, name: manifest.machine.hostname });
-
   const processNames = distinctNames(processes.map(({ threads, pid }) => ({ name: processName(threads), mark: `(pid ${pid})` })));
   processes.forEach((process, index) => {
     const { pid } = process;
@@ -41,20 +45,25 @@ export function assembleLanes(
     );
     process.threads.forEach((known, position) => {
       const thread = threadLane.length;
-      const { threadId } = known.header;
-      const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 });
+      const { threadId, startNs } = known.header;
+      const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 }, startNs);
       threadLane.push(lane);
-      firstGroup.push(lanes.length);
-      const { groups, texts: own } = known.replay.state;
-      for (const { name, site } of groups.list) {
-        add({ kind: 'taskGroup', parent: lane, name: own.texts[name], pid, threadId, thread, source: sources[thread][site] ?? 0 });
-      }
+      for (const group of known.replay.state.groups.own)
+        group.lane = list.setAt(group.lane, {
+          kind: 'taskGroup',
+          parent: lane,
+          name: texts.strings[group.name],
+          pid,
+          threadId,
+          thread,
+          source: group.site,
+        });
     });
     const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === gcKind));
     if (collected) add({ ...nothing, kind: 'system', parent, name: 'garbage collection', pid });
   });
   for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });
-  return { lanes, threadLane, firstGroup };
+  return { list, order: list.takeOrder(), threadLane };
 }
 
 function processName(threads: readonly KnownThread[]): string {

@@ -1,60 +1,24 @@
 // Creates the message table, and adds names and causes to the events of matched messages.
 
-import type { EventTable, MessageTable } from '../model/trace.ts';
+import type { MessageTable } from '../model/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../model/vocabulary.ts';
-import type { Unpacked } from './compactTables.ts';
+import { keepIndexes } from './keepIndexes.ts';
 import type { MatchedMessage } from './matching/messageOperations.ts';
 import type { PairedMessages } from './pairMessages.ts';
-import type { TraceTexts } from './traceTexts.ts';
+import type { RunRows } from './rows/runRows.ts';
 
-type MessageDescription = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer'>;
-
-/** A message with its position in time. `send` and `receive` are event indexes within their threads; −1 if unmatched. */
-export interface OrderedMessage {
-  readonly description: MessageDescription;
-  readonly sendThread: number;
+/** `send` and `receive` are events; −1 if unmatched. */
+interface MessageRow {
+  readonly description: Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer'>;
   readonly send: number;
-  readonly receiveThread: number;
   readonly receive: number;
-  /** Time of the send, or of the receive if the send is unknown. */
-  readonly timeNs: number;
 }
 
-/** Returns all messages and wake-ups, ordered by {@link OrderedMessage.timeNs}. O(messages log messages). */
-export function orderMessages(
-  { threads, matched, wakes }: PairedMessages,
-  timeOf: (thread: number, event: number) => number,
-): readonly OrderedMessage[] {
-  const toOrdered = (
-    description: MessageDescription,
-    sendThread: number,
-    send: number,
-    receiveThread: number,
-    receive: number,
-  ): OrderedMessage => {
-    const timeNs = send < 0 ? timeOf(receiveThread, receive) : timeOf(sendThread, send);
-    return { description, sendThread, send, receiveThread, receive, timeNs };
-  };
-  const eventOf = (thread: number, end: number): number => (end < 0 ? -1 : threads[thread].operations.event[end]);
-  const rows = matched.map((message) => {
-    const { sendThread, sendRow, receiveThread, receiveRow } = message;
-    return toOrdered(message, sendThread, eventOf(sendThread, sendRow), receiveThread, eventOf(receiveThread, receiveRow));
-  });
-  for (const { sendThread, send, receiveThread, receive, reason } of wakes)
-    rows.push(
-      toOrdered({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', reason }, sendThread, send, receiveThread, receive),
-    );
-  return rows.sort((a, b) => a.timeNs - b.timeNs);
-}
-
-/** `firstEvent`: by thread, the index of its first event. O(messages). */
-export function assembleMessages(
-  rows: readonly OrderedMessage[],
-  firstEvent: readonly number[],
-  events: Unpacked<EventTable>,
-  texts: TraceTexts,
-): MessageTable {
-  const eventOf = (thread: number, event: number): number => (event < 0 ? -1 : firstEvent[thread] + event);
+/** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
+export function assembleMessages(paired: PairedMessages, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
+  const timeOf = ({ send, receive }: MessageRow): number => events.timeNs[send < 0 ? receive : send];
+  const found = listMessages(paired).sort((a, b) => timeOf(a) - timeOf(b));
+  const rows = previous === undefined ? found : keepMessageIndexes(found, previous);
   const count = rows.length;
   const table = {
     count,
@@ -66,10 +30,7 @@ export function assembleMessages(
     reason: new Uint8Array(count),
     peer: new Uint32Array(count),
   };
-  rows.forEach((ordered, row) => {
-    const { description: message } = ordered;
-    const send = eventOf(ordered.sendThread, ordered.send);
-    const receive = eventOf(ordered.receiveThread, ordered.receive);
+  rows.forEach(({ description: message, send, receive }, row) => {
     table.transport[row] = codeOf(transports, message.transport);
     table.send[row] = send;
     table.receive[row] = receive;
@@ -77,14 +38,42 @@ export function assembleMessages(
     table.name[row] = texts.intern(message.name);
     table.reason[row] = codeOf(unmatchedReasons, message.reason);
     table.peer[row] = texts.intern(message.peer);
-    if (send >= 0 && receive >= 0) events.cause[receive] = send;
-    if (send >= 0) nameEvent(events, send, table.name[row], table.transport[row]);
-    if (receive >= 0) nameEvent(events, receive, table.name[row], table.transport[row]);
   });
+  // In order of time: of several messages that one read has received, the last one is its cause.
+  for (const { description, send, receive } of found) {
+    const name = texts.intern(description.name);
+    const transport = codeOf(transports, description.transport);
+    if (send >= 0) events.link(send, -1, name, transport);
+    if (receive >= 0) events.link(receive, send, name, transport);
+  }
   return table;
 }
 
-function nameEvent(events: Unpacked<EventTable>, event: number, name: number, transport: number): void {
-  if (name !== 0) events.name[event] = name;
-  events.detail[event] = transport;
+function listMessages({ threads, matched, wakes }: PairedMessages): MessageRow[] {
+  const eventOf = (thread: number, row: number): number => (row < 0 ? -1 : threads[thread].operations.event[row]);
+  const rows = matched.map(
+    (message): MessageRow => ({
+      description: message,
+      send: eventOf(message.sendThread, message.sendRow),
+      receive: eventOf(message.receiveThread, message.receiveRow),
+    }),
+  );
+  for (const { send, receive, reason } of wakes)
+    rows.push({ description: { transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', reason }, send, receive });
+  return rows;
+}
+
+/** A broadcast has several receives, a read can have several sends, and either side may be recorded later. */
+function keepMessageIndexes(rows: readonly MessageRow[], previous: MessageTable): readonly MessageRow[] {
+  const byEvent = new Map<number, number>();
+  for (let index = 0; index < previous.count; index++) byEvent.set(previous.send[index], index).set(previous.receive[index], index);
+  byEvent.delete(-1);
+  const ifSame = (index: number | undefined, { send, receive }: MessageRow): number | undefined =>
+    index !== undefined && previous.send[index] === send && previous.receive[index] === receive ? index : undefined;
+  return keepIndexes(
+    rows,
+    (row) => ifSame(byEvent.get(row.send), row) ?? ifSame(byEvent.get(row.receive), row),
+    ({ send }) => byEvent.get(send),
+    ({ receive }) => byEvent.get(receive),
+  );
 }

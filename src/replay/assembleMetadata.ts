@@ -3,6 +3,7 @@
 import { endsEarly } from '../model/excerpt.ts';
 import type { RunManifest } from '../model/launch.ts';
 import type { Thread, TraceHeader } from '../model/trace.ts';
+import type { Numbering } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { withoutIdleStalls, withoutUnsampledStalls } from './busyStalls.ts';
 import { countLosses, describeGaps } from './gaps.ts';
@@ -10,10 +11,10 @@ import { joinThreads, type ThreadJoins } from './joinThreads.ts';
 import { describeProcesses } from './processDescriptions.ts';
 import { groupProcesses, type KnownProcess, type KnownThread } from './processes.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
+import { countEvents } from './rows/eventRows.ts';
 import { SampledThreads } from './sampledThreads.ts';
 import { threadEnds } from './threadEnds.ts';
 import type { ThreadReplay } from './threadReplay.ts';
-import { TraceTexts } from './traceTexts.ts';
 import { findUntraced } from './untracedProcesses.ts';
 
 /** The replay of one thread, and the state of its segment. */
@@ -32,26 +33,15 @@ export interface RunMetadata {
   readonly known: readonly KnownThread[];
   readonly samplers: readonly ThreadReplay[];
   readonly joins: ThreadJoins;
-  readonly texts: TraceTexts;
   readonly lanes: AssembledLanes;
   readonly parts: readonly ThreadPart[];
   readonly threads: readonly Thread[];
   readonly header: TraceHeader;
 }
 
-/** What is needed to copy the rows of one thread into the tables of the trace. */
+/** What the other threads and the launcher add to the records of one thread. */
 export interface ThreadPart {
   readonly replay: ThreadReplay;
-  /** The thread's events are [firstEvent, endEvent) in the trace. If {@link exitNs} is set, the last one is an added exit event. */
-  readonly firstEvent: number;
-  readonly endEvent: number;
-  /** Time of an exit that only the parent thread recorded; null if the thread recorded its exit itself, or if it has not ended. */
-  readonly exitNs: number | null;
-  /** Lane of the thread's first task group. */
-  readonly firstGroup: number;
-  /** Maps the thread's text ids to strings of the trace; `sources` maps its site ids to sources. */
-  readonly texts: Uint32Array;
-  readonly sources: Uint32Array;
   /** End time for slices that are still running. */
   readonly endNs: number;
   /** Index of the thread's process. */
@@ -61,9 +51,17 @@ export interface ThreadPart {
   readonly spans: readonly ReplayedSpan[];
 }
 
-/** Does not modify the replays. `isLive`: see `AssembleOptions`. O(lanes + texts + sources), plus the cost of {@link joinThreads}. */
-export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadInput[], isLive: boolean): RunMetadata {
-  const live = isLive || endsEarly(manifest);
+/** `growing`: more records will be replayed. `running`: none will, but the program still runs. */
+export type RunState = 'growing' | 'running' | 'ended';
+
+/** Unless the run is growing, adds the exits that only other threads have recorded. O(lanes + spans), plus the cost of {@link joinThreads}. */
+export function assembleMetadata(
+  manifest: RunManifest,
+  inputs: readonly ThreadInput[],
+  numbering: Numbering,
+  state: RunState,
+): RunMetadata {
+  const live = state !== 'ended' || endsEarly(manifest);
   const headed = inputs
     .filter((input) => input.replay.header !== null)
     .map(({ replay, cutBytes, damage }): KnownThread => ({ replay, cutBytes, damage, header: replay.header! }));
@@ -75,15 +73,15 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const known = processes.flatMap((process) => process.threads);
   const joins = joinThreads(processes);
   const untraced = findUntraced(manifest, joins, known);
-  const texts = new TraceTexts();
-  const sources = known.map(({ replay }) => texts.sourcesOf(replay.state.texts));
-  const lanes = assembleLanes(manifest, processes, untraced, sources, texts);
+  const lanes = assembleLanes(manifest, processes, untraced, numbering);
   const lastNs = known.reduce((last, { replay }) => Math.max(last, replay.state.nowNs), 0);
   const durationNs = Math.max(lastNs, (live ? manifest.excerpt?.toNs : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
   const sampled = new SampledThreads(samplers);
   const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
-  const parts = describeParts({ processes, known, lanes, sources, texts, seenToEnd, live, durationNs, ends, sampled });
+  for (const thread of seenToEnd)
+    if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled });
   const gaps = describeGaps(
     manifest,
     known,
@@ -98,7 +96,6 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     known,
     samplers,
     joins,
-    texts,
     lanes,
     parts,
     threads: describeThreads(known, parts, lanes, joins, ends),
@@ -112,48 +109,23 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   };
 }
 
-interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'lanes' | 'texts' | 'live'> {
-  readonly sources: readonly Uint32Array[];
+interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly seenToEnd: ReadonlySet<number>;
   readonly durationNs: number;
-  readonly ends: readonly number[];
   readonly sampled: SampledThreads;
 }
 
-function describeParts({
-  processes,
-  known,
-  lanes,
-  sources,
-  texts,
-  seenToEnd,
-  live,
-  durationNs,
-  ends,
-  sampled,
-}: PartsInput): readonly ThreadPart[] {
+function describeParts({ processes, known, seenToEnd, live, durationNs, sampled }: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
-  let firstEvent = 0;
   return known.map(({ replay }, thread) => {
-    const { state, ended } = replay;
     const own = sampled.of(known[thread]);
-    const exitNs = ended === null && seenToEnd.has(thread) ? ends[thread] : null;
-    const endEvent = firstEvent + state.events.length + (exitNs === null ? 0 : 1);
-    const part: ThreadPart = {
+    return {
       replay,
-      firstEvent,
-      endEvent,
-      exitNs,
-      firstGroup: lanes.firstGroup[thread],
-      texts: texts.textsOf(state.texts),
-      sources: sources[thread],
-      endNs: ended === null && exitNs === null && live ? durationNs : state.nowNs,
+      endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
       spans: withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own),
     };
-    firstEvent = endEvent;
-    return part;
   });
 }
 
@@ -171,8 +143,8 @@ function describeThreads(
     creator: joins.creator[thread],
     startNs: header.startNs,
     endNs: ends[thread],
-    firstEvent: parts[thread].firstEvent,
-    endEvent: parts[thread].endEvent,
+    eventCount: countEvents(replay.eventRanges),
+    eventRanges: replay.eventRanges,
     exitCode: replay.ended?.exitCode ?? null,
     isFinished: replay.isFinished,
     lost: replay.ended?.lost ?? 0,

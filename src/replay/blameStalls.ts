@@ -3,12 +3,15 @@
 import type { SliceTable, SpanTable, TaskTable } from '../model/trace.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 
+type Slices = Omit<SliceTable, 'previous'>;
+
 const stallKind = codeOf(spanKinds, 'stall');
 
 /** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
-export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: SliceTable): void {
+export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: Slices): void {
   const stalls = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spans.kind[span] === stallKind);
   if (stalls.length === 0) return;
+  stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
   for (const stall of stalls) spans.task[stall] = -1;
   /** By thread: the first stall that a slice overlaps, and all slices that overlap stalls. */
   const threads = new Map<number, { readonly firstStall: number; readonly ran: number[] }>();
@@ -42,7 +45,7 @@ function firstEndingAfter(spans: SpanTable, stalls: readonly number[], thread: n
 }
 
 /** Visits the intervals in which a task ran, without those of the tasks that it called. In order of time. `ran`: slices of one thread. */
-function visitSelfTimes(slices: SliceTable, ran: number[], visit: (task: number, fromNs: number, toNs: number) => void): void {
+function visitSelfTimes(slices: Slices, ran: number[], visit: (task: number, fromNs: number, toNs: number) => void): void {
   const running: number[] = [];
   let now = 0;
   const runUntil = (timeNs: number): void => {

@@ -43,6 +43,7 @@ export class Coroutines {
   }
 
   setRoot(task: number): void {
+    this.#thread.root = task;
     this.#taskOf[this.#ids.allocate()] = task;
   }
 
@@ -91,15 +92,15 @@ export class Coroutines {
   #identifyFunction(task: number, site: number): void {
     const { tasks, groups, texts } = this.#thread;
     if (this.#enteredInGap.size === 0 || groups.list[tasks.group[task]].site !== 0) return;
-    const entered = texts.functionOf(site);
-    if (entered > 0) tasks.group[task] = groups.groupOf(tasks.kind[task], 'async function', entered);
+    const entered = texts.functionOf[site];
+    if (entered > 0) tasks.regroup(task, groups.groupOf(tasks.kind[task], 'async function', entered));
   }
 
   enter(time: number, site: number): void {
     const thread = this.#thread;
     thread.nowNs = time;
     this.#settling.forget();
-    const kind = thread.texts.site(site)?.kind === asyncGeneratorSite ? taskCode['async generator'] : taskCode['async function'];
+    const kind = thread.texts.sites[site]?.kind === asyncGeneratorSite ? taskCode['async generator'] : taskCode['async function'];
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#taskOf[this.#ids.allocate()] = task;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;
@@ -142,7 +143,7 @@ export class Coroutines {
     if (task < 0) return;
     thread.pop();
     this.#identifyFunction(task, site);
-    const isYield = thread.texts.site(site)?.kind === yieldSite;
+    const isYield = thread.texts.sites[site]?.kind === yieldSite;
     const isThenable = awaited === foreignThenable;
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
@@ -175,11 +176,8 @@ export class Coroutines {
     this.#settling.forget();
     const caller = thread.stack.top;
     const wait = thread.tasks.openWait[task];
-    if (caller !== undefined) {
-      this.#claimPromise(task);
-      if (wait >= 0) thread.waits.wokenBy[wait] = caller.event;
-    }
-    if (wait >= 0) thread.waits.readyNs[wait] = time;
+    if (caller !== undefined) this.#claimPromise(task);
+    if (wait >= 0) thread.readyBy(wait, caller?.event ?? -1, time);
     thread.wake(task);
   }
 

@@ -1,9 +1,10 @@
 // Counters that are computed from tasks instead of being sampled: use of the libuv thread pool and event-loop delay.
 
-import type { SliceTable, TaskTable, WaitTable } from '../model/trace.ts';
+import { slicesOf } from '../model/taskHistory.ts';
 import { type CounterKind, codeOf, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import type { AssignedSeries } from './processCounters.ts';
 import { isPoolWork } from './resourceTypes.ts';
+import type { RowTables } from './rows/viewTables.ts';
 
 /** The tasks of a run, as needed for these counters. `thread` is the index of a thread. */
 export interface Activity {
@@ -12,14 +13,6 @@ export interface Activity {
   eachRequest(visit: (thread: number, createdNs: number, endNs: number) => void): void;
   /** Visits the waits of tasks that Node.js calls back. Times are NaN if they are unknown. */
   eachWait(visit: (thread: number, readyNs: number, endNs: number) => void): void;
-}
-
-export interface ActivityTables {
-  readonly tasks: Pick<TaskTable, 'count' | 'thread' | 'kind' | 'name' | 'createdNs' | 'settledNs' | 'firstSlice' | 'firstWait'>;
-  readonly slices: Pick<SliceTable, 'startNs'>;
-  readonly waits: Pick<WaitTable, 'readyNs' | 'endNs'>;
-  readonly strings: readonly string[];
-  readonly durationNs: number;
 }
 
 /** Maximum number of steps in a series. If there are more, the run is divided into this number of intervals, with one step each. */
@@ -37,22 +30,22 @@ export function isRequest(kind: number, name: string): boolean {
 }
 
 /** Reads the activity from the tables of a trace. */
-export function activityOf({ tasks, slices, waits, strings, durationNs }: ActivityTables): Activity {
+export function activityOf(tables: RowTables, strings: readonly string[], durationNs: number): Activity {
+  const { tasks, slices, waits } = tables;
   return {
     durationNs,
     eachRequest(visit) {
-      const isPool = Uint8Array.from(strings, (name) => Number(isPoolWork(name)));
       for (let task = 0; task < tasks.count; task++) {
-        if (tasks.kind[task] !== io || isPool[tasks.name[task]] === 0) continue;
-        const first = tasks.firstSlice[task];
-        const end = first < tasks.firstSlice[task + 1] ? slices.startNs.at(first) : tasks.settledNs.at(task);
+        if (!isRequest(tasks.kind[task], strings[tasks.name[task]])) continue;
+        const first = slicesOf(tables, task)[0];
+        const end = first === undefined ? tasks.settledNs.at(task) : slices.startNs.at(first);
         visit(tasks.thread[task], tasks.createdNs.at(task), end);
       }
     },
     eachWait(visit) {
       for (let task = 0; task < tasks.count; task++) {
         if (!callbackKinds.has(tasks.kind[task])) continue;
-        for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1]; wait++)
+        for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait])
           visit(tasks.thread[task], waits.readyNs.at(wait), waits.endNs.at(wait));
       }
     },

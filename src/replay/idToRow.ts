@@ -1,6 +1,6 @@
 // Maps ids to rows in a stream of records with gaps. Objects that were created in a gap have an id, but no row.
 
-import { countBefore } from './binarySearch.ts';
+import { countBefore } from '../model/binarySearch.ts';
 
 /** A gap with the ids (from, to]. `skipped`: see {@link IdToRow.#skipped}, at its end. */
 interface Gap {

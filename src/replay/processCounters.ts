@@ -1,8 +1,8 @@
 // Assigns counter series to processes and threads. They come from the launcher's sampler and from the threads themselves.
 
+import { countBefore } from '../model/binarySearch.ts';
 import { isRate } from '../model/counters.ts';
 import type { CounterKind } from '../model/vocabulary.ts';
-import { countBefore } from './binarySearch.ts';
 import type { KnownProcess } from './processes.ts';
 import type { SampledSeries } from './sampledSeries.ts';
 import type { ThreadReplay } from './threadReplay.ts';

@@ -5,8 +5,6 @@ import type { Settling } from './settling.ts';
 import type { StackFrame } from './taskStack.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
-const rootTask = 0;
-
 export class Reactions {
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
@@ -55,9 +53,9 @@ export class Reactions {
 
   /** Whether the reaction belongs to Node's module loader. These run while the top-level code is on the stack, and don't become tasks. */
   #isLoading(promise: number): boolean {
-    const { stack, promises, tasks } = this.#thread;
-    const isOfRoot = promises.creator[promise] === rootTask && promises.site[promise] === 0;
-    return isOfRoot && stack.depth === 1 && stack.task === rootTask && tasks.openWait[rootTask] < 0;
+    const { stack, promises, tasks, root } = this.#thread;
+    const isOfRoot = promises.creator[promise] === root && promises.site[promise] === 0;
+    return isOfRoot && stack.depth === 1 && stack.task === root && tasks.openWait[root] < 0;
   }
 
   /**

@@ -3,10 +3,8 @@
 import type { RunManifest } from '../model/launch.ts';
 import type { Frame } from '../model/segment.ts';
 import type { Trace } from '../model/trace.ts';
-import type { ThreadInput } from './assembleMetadata.ts';
-import { type AssembleOptions, assembleTrace } from './assembleTrace.ts';
-import { replayFrames } from './replayUntilDamage.ts';
-import { ThreadReplay } from './threadReplay.ts';
+import type { SegmentReplay } from './segmentReplay.ts';
+import { TraceBuilder } from './traceBuilder.ts';
 
 export interface SegmentInput {
   /** In the order in which they were written. */
@@ -15,20 +13,24 @@ export interface SegmentInput {
   readonly cutBytes: number;
 }
 
+export interface ReplayOptions {
+  /** Whether the program still runs. Threads that have not closed their segments then don't count as having lost records. */
+  readonly live?: boolean;
+}
+
 /**
  * Replays all segments of a run. Does not throw on damaged or unknown records: keeps the records before them and describes the damage in
  * `header.gaps`. O(records).
  */
-export function replay(
-  manifest: RunManifest,
-  segments: readonly SegmentInput[],
-  options: Omit<AssembleOptions, 'releaseRows'> = {},
-): Trace {
-  const threads = segments.map((segment) => replaySegment(segment, manifest.excerpt !== undefined));
-  return assembleTrace(manifest, threads, { ...options, releaseRows: true });
-}
-
-function replaySegment({ frames, cutBytes }: SegmentInput, isExcerpt: boolean): ThreadInput {
-  const thread = new ThreadReplay(isExcerpt);
-  return { replay: thread, cutBytes, damage: replayFrames(thread, frames) };
+export function replay(manifest: RunManifest, segments: readonly SegmentInput[], { live = false }: ReplayOptions = {}): Trace {
+  const builder = new TraceBuilder(manifest);
+  for (const { frames, cutBytes } of segments) {
+    let segment: SegmentReplay | undefined;
+    for (const { payload } of frames) {
+      segment ??= builder.addSegment(payload);
+      segment.cutBytes = cutBytes;
+      segment.push(payload);
+    }
+  }
+  return builder.snapshot(live ? 'running' : 'ended');
 }

@@ -90,7 +90,7 @@ export class Resources {
 
   /** Distinguishes intervals from timeouts by the call that created them, because Node.js uses the type `Timeout` for both. */
   #kindOf(type: ResourceType, site: number): number {
-    const callee = this.#thread.texts.site(site)?.name ?? '';
+    const callee = this.#thread.texts.sites[site]?.name ?? '';
     return type.kind === 'timer' && callee.endsWith('setInterval') ? taskCode.interval : taskCode[type.kind];
   }
 

@@ -1,6 +1,6 @@
 // Finds what the launcher sampled about the OS threads of JavaScript threads.
 
-import { countBefore } from './binarySearch.ts';
+import { countBefore } from '../model/binarySearch.ts';
 import type { KnownThread } from './processes.ts';
 import type { SampledSeries } from './sampledSeries.ts';
 import type { ThreadReplay } from './threadReplay.ts';

@@ -1,45 +1,41 @@
 // Groups the tasks of one thread by function or call site, or by kind and name if the site is unknown.
 
-import type { ThreadTexts } from './threadTexts.ts';
+import type { TraceTexts } from './traceTexts.ts';
 
 export interface TaskGroup {
-  readonly kind: number;
-  /** Text id of the thread. */
   readonly name: number;
-  /** Site id; 0 if unknown. */
+  /** Index into sources; 0 if unknown. */
   readonly site: number;
+  /** −1 until the first snapshot that contains the group. */
+  lane: number;
 }
 
 export class TaskGroups {
-  readonly list: TaskGroup[] = [];
-  readonly #texts: ThreadTexts;
-  readonly #bySite: number[] = [];
+  /** The groups of all threads, by index. */
+  readonly list: TaskGroup[];
+  /** Those of this thread. */
+  readonly own: TaskGroup[] = [];
+  readonly #texts: TraceTexts;
+  readonly #bySite = new Map<number, number>();
   /** By kind, then name. */
   readonly #byName: Map<string, number>[] = [];
 
-  constructor(texts: ThreadTexts) {
+  constructor(list: TaskGroup[], texts: TraceTexts) {
+    this.list = list;
     this.#texts = texts;
   }
 
   /** Returns the index of a group, and creates the group if necessary. `kind` and `name` are used only if the site is unknown. */
   groupOf(kind: number, name: string, site: number): number {
-    const known = this.#texts.site(site);
-    if (known === null) return this.#named(kind, name);
-    const group = this.#bySite[site];
-    if (group !== undefined) return group;
-    const added = this.list.push({ kind, name: this.#texts.intern(known.name === '' ? name : known.name), site }) - 1;
-    this.#bySite[site] = added;
-    return added;
+    if (site !== 0) return this.#bySite.get(site) ?? this.#add(this.#bySite, site, this.#texts.sites[site]?.name || name, site);
+    this.#byName[kind] ??= new Map();
+    return this.#byName[kind].get(name) ?? this.#add(this.#byName[kind], name, name, 0);
   }
 
-  #named(kind: number, name: string): number {
-    this.#byName[kind] ??= new Map();
-    const byName = this.#byName[kind];
-    let group = byName.get(name);
-    if (group === undefined) {
-      group = this.list.push({ kind, name: this.#texts.intern(name), site: 0 }) - 1;
-      byName.set(name, group);
-    }
-    return group;
+  #add<Key>(known: Map<Key, number>, key: Key, name: string, site: number): number {
+    const group = { name: this.#texts.intern(name), site, lane: -1 };
+    this.own.push(group);
+    known.set(key, this.list.length);
+    return this.list.push(group) - 1;
   }
 }

@@ -1,8 +1,8 @@
 // The stack of running tasks on one thread.
 
 import { TraceFormatError } from '../model/errors.ts';
-import { empty, firstCapacity, growColumn } from './rows/growColumn.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
+import type { TaskRows } from './rows/taskRows.ts';
 
 export interface StackFrame {
   task: number;
@@ -28,8 +28,11 @@ const maxDepth = 65_535;
 
 export class TaskStack {
   readonly #frames: StackFrame[] = [];
-  /** By task: its last index. Only valid if the frame at this index belongs to the task. */
-  #indexOf: Uint32Array = empty.uint32;
+  readonly #tasks: TaskRows;
+
+  constructor(tasks: TaskRows) {
+    this.#tasks = tasks;
+  }
 
   get depth(): number {
     return this.#frames.length;
@@ -51,21 +54,15 @@ export class TaskStack {
    */
   push(frame: StackFrame): void {
     if (this.depth >= maxDepth) throw new TraceFormatError('TRACE_DAMAGED', `expected at most ${maxDepth} nested calls, found more`);
-    this.#setIndex(frame.task, this.#frames.push(frame) - 1);
+    this.#tasks.depth[frame.task] = this.#frames.push(frame) - 1;
   }
 
   replaceRows({ task, promise }: Pick<RowReplacer, 'task' | 'promise'>): void {
-    for (const [at, frame] of this.#frames.entries()) {
+    for (const frame of this.#frames) {
       frame.task = task(frame.task);
       frame.lastAwaited = promise(frame.lastAwaited);
       frame.awaitCandidates = frame.awaitCandidates.map(promise);
-      this.#setIndex(frame.task, at);
     }
-  }
-
-  #setIndex(task: number, at: number): void {
-    if (task >= this.#indexOf.length) this.#indexOf = growColumn(this.#indexOf, new Uint32Array(Math.max(firstCapacity, task * 2)));
-    this.#indexOf[task] = at;
   }
 
   pop(): StackFrame | undefined {
@@ -74,7 +71,7 @@ export class TaskStack {
 
   /** Returns the index of the task from the bottom; −1 if it is not on the stack. */
   find(task: number): number {
-    const at = this.#indexOf[task];
+    const at = this.#tasks.depth[task];
     return at !== undefined && this.#frames[at]?.task === task ? at : -1;
   }
 

@@ -1,6 +1,6 @@
 // Finds threads by their ids and start times. Ids can be reused within a run.
 
-import { countBefore } from './binarySearch.ts';
+import { countBefore } from '../model/binarySearch.ts';
 import type { KnownProcess, KnownThread } from './processes.ts';
 
 /** Threads with the same id, ordered by start. */

@@ -1,6 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import type { ThreadHeader } from '../model/launch.ts';
+import type { RunManifest, ThreadHeader } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
 import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
@@ -14,12 +14,9 @@ import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts
 import { Reactions } from './reactions.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
-import { EventRows } from './rows/eventRows.ts';
+import type { GrowingRange } from './rows/eventRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
-import { SliceRows } from './rows/sliceRows.ts';
-import { TaskRows } from './rows/taskRows.ts';
-import type { ThreadRows } from './rows/threadRows.ts';
-import { WaitRows } from './rows/waitRows.ts';
+import type { RunRows } from './rows/runRows.ts';
 import { SegmentCounters } from './sampledSeries.ts';
 import { parseSamplerEnd, parseSamplerHeader } from './samplerHeader.ts';
 import { Settling } from './settling.ts';
@@ -29,6 +26,7 @@ import type { ThreadSharing } from './synchronization/threadSharing.ts';
 import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
 import { parseThreadHeader } from './threadHeader.ts';
 import { ThreadTasks } from './threadTasks.ts';
+import { ThreadTexts } from './threadTexts.ts';
 
 /** A thread or process that this thread created. */
 export interface Spawn {
@@ -57,16 +55,6 @@ const broadcastTransport = codeOf(transports, 'broadcastChannel');
 const stallKind = codeOf(spanKinds, 'stall');
 /** Exit codes of Node.js when nothing is left to do: 13 if top-level code is still waiting. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, 13]);
-
-function allRows(): ThreadRows {
-  return {
-    messages: new MessageOperationsBuilder(),
-    events: new EventRows(),
-    tasks: new TaskRows(),
-    slices: new SliceRows(),
-    waits: new WaitRows(),
-  };
-}
 
 /**
  * Replays the frames of one thread, in order. Its state can be assembled into a trace at any time between two frames.
@@ -109,14 +97,14 @@ export class ThreadReplay implements Records {
   readonly sharing: ThreadSharing;
   #nextSite = 0;
 
-  /**
-   * @param isExcerpt - whether the thread can have earlier records that are not loaded
-   * @param rows - where to store rows; by default, all rows are kept
-   */
-  constructor(isExcerpt = false, rows: ThreadRows = allRows()) {
-    this.gaps = new ThreadGaps(isExcerpt ? 'notLoaded' : 'expired');
-    const state = new ThreadTasks(rows);
-    this.messages = rows.messages;
+  readonly eventRanges: GrowingRange[] = [];
+  readonly #ids: ThreadTexts;
+
+  constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
+    this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
+    const state = new ThreadTasks(rows, level === 'full');
+    this.#ids = new ThreadTexts(rows.texts);
+    this.messages = messages;
     this.state = state;
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
@@ -135,7 +123,17 @@ export class ThreadReplay implements Records {
    */
   push(frame: Uint8Array, from = 0, until: number = frame.length): number {
     if (from === 0) this.bytes += frame.length;
-    return this.#reader.read(frame, this, from, until);
+    try {
+      return this.#reader.read(frame, this, from, until);
+    } finally {
+      this.state.events.assignTo(this.eventRanges);
+    }
+  }
+
+  /** Adds an exit that only another thread has recorded. No records may follow. */
+  addExit(timeNs: number): void {
+    this.state.events.add(timeNs, eventCode.exit, -1, 0, -1);
+    this.state.events.assignTo(this.eventRanges);
   }
 
   /** See {@link Resources.forgetSettled}. */
@@ -183,13 +181,13 @@ export class ThreadReplay implements Records {
   }
 
   thread(headerJson: string): void {
-    if (this.header !== null) return;
+    if (this.records > 0) return;
     const header = parseThreadHeader(headerJson);
     const { state } = this;
     this.header = header;
     this.bufferBytes = header.bufferBytes;
     state.nowNs = header.startNs;
-    const start = state.events.add(header.startNs, eventCode.start, 0, 0, -1, state.texts.intern(header.name));
+    const start = state.events.add(header.startNs, eventCode.start, state.tasks.length, 0, -1, state.texts.intern(header.name));
     const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, 'top-level code', 0), -1, header.startNs);
     state.tasks.createEvent[root] = start;
     this.#coroutines.setRoot(root);
@@ -197,15 +195,15 @@ export class ThreadReplay implements Records {
   }
 
   string(text: string): void {
-    this.state.texts.addRecorded(text);
+    this.#ids.addRecorded(text);
   }
 
   sourceFile(path: string, sites: readonly Site[]): void {
-    this.state.texts.addFile(path, sites);
+    this.#ids.addFile(path, sites);
   }
 
   enter(time: number, site: number): void {
-    this.#coroutines.enter(time, site);
+    this.#coroutines.enter(time, this.#ids.sourceOf(site));
   }
 
   exit(time: number, task: number): void {
@@ -217,7 +215,12 @@ export class ThreadReplay implements Records {
   }
 
   suspend(time: number, task: number, site: number, awaited: number): void {
-    this.#coroutines.suspend(time, task, site, awaited > 0 ? this.#promiseIds.rowOf(awaited) || unknownAwaited : awaited);
+    this.#coroutines.suspend(
+      time,
+      task,
+      this.#ids.sourceOf(site),
+      awaited > 0 ? this.#promiseIds.rowOf(awaited) || unknownAwaited : awaited,
+    );
   }
 
   resume(time: number, task: number): void {
@@ -233,7 +236,7 @@ export class ThreadReplay implements Records {
   }
 
   forAwait(time: number, task: number, site: number): void {
-    this.#coroutines.forAwait(time, task, site);
+    this.#coroutines.forAwait(time, task, this.#ids.sourceOf(site));
   }
 
   promise(parent: number): void {
@@ -260,11 +263,11 @@ export class ThreadReplay implements Records {
   }
 
   createdAt(site: number): void {
-    this.#nextSite = site;
+    this.#nextSite = this.#ids.sourceOf(site);
   }
 
   asyncInit(time: number, asyncId: number, type: number, trigger: number): void {
-    this.#resources.init(time, asyncId, this.state.texts.recorded(type), trigger, this.#takeSite());
+    this.#resources.init(time, asyncId, this.#ids.recorded(type), trigger, this.#takeSite());
   }
 
   asyncBefore(time: number, asyncId: number): void {
@@ -313,7 +316,7 @@ export class ThreadReplay implements Records {
 
   checkpoint(time: number, checkpoint: Checkpoint): void {
     const { state } = this;
-    state.texts.resumeFrom(checkpoint.strings, checkpoint.sites);
+    this.#ids.resumeFrom(checkpoint.strings, checkpoint.sites);
     this.sharing.resumeFrom(checkpoint.shared);
     this.counters.resumeFrom(checkpoint.series);
     this.#promiseIds.skipTo(checkpoint.promises);
@@ -357,8 +360,8 @@ export class ThreadReplay implements Records {
     state.suspendIterations();
     state.nowNs = time;
     while (state.stack.depth > 0) state.pop();
-    if (state.tasks.length > 0 && state.tasks.openWait[0] < 0) state.finish(0, outcomeCode.finished);
-    state.events.add(time, eventCode.exit, 0, 0, -1, state.texts.intern(`exit code ${exitCode}`));
+    if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
+    state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
     this.ended = { exitCode, lost };
   }
 

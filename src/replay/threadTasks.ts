@@ -5,14 +5,14 @@ import { eventCode, outcomeCode, reasonCode, taskCode } from './codes.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { ofAggregate, PromiseRows } from './rows/promiseRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
+import type { RunRows } from './rows/runRows.ts';
 import type { SliceRows } from './rows/sliceRows.ts';
 import { type TaskRows, taskFlags } from './rows/taskRows.ts';
-import type { ThreadRows } from './rows/threadRows.ts';
 import type { WaitRows } from './rows/waitRows.ts';
 import { Aggregates } from './synchronization/aggregates.ts';
 import { TaskGroups } from './taskGroups.ts';
 import { type StackFrame, TaskStack } from './taskStack.ts';
-import { ThreadTexts } from './threadTexts.ts';
+import type { TraceTexts } from './traceTexts.ts';
 
 /**
  * A sleep adds a wait for each task on the stack. These limits keep a small trace from filling the memory. A program exceeds them only if it
@@ -25,36 +25,35 @@ const maxWaitsPerEvent = 8;
 const none: number[] = [];
 
 export class ThreadTasks {
-  readonly texts: ThreadTexts = new ThreadTexts();
-  readonly groups: TaskGroups = new TaskGroups(this.texts);
+  readonly texts: TraceTexts;
+  readonly groups: TaskGroups;
   readonly events: EventRows;
   readonly tasks: TaskRows;
   readonly slices: SliceRows;
   readonly waits: WaitRows;
   readonly promises: PromiseRows = new PromiseRows();
   readonly aggregates: Aggregates = new Aggregates(this.promises);
-  readonly stack: TaskStack = new TaskStack();
+  readonly stack: TaskStack;
   /** Time of the last record that has one. */
   nowNs = 0;
   /** By task that waits in a `for await`: the {@link StackFrame.awaitCandidates}. */
   readonly #possiblyAwaited = new Map<number, readonly number[]>();
   /** The task that called `Atomics.wait`, while the thread sleeps; otherwise −1. */
   #sleepingTask = -1;
-  /** Number of waits that sleeps have added. */
-  #sleepWaits = 0;
+  /** Whether the wakers and ready times of waits are recorded. At the light level, only those of `Atomics.wait` are. */
+  readonly hasWakers: boolean;
+  /** The task of the top-level code; −1 before the thread's header. */
+  root = -1;
 
-  constructor(rows: ThreadRows) {
+  constructor(rows: RunRows, hasWakers: boolean) {
+    this.texts = rows.texts;
+    this.groups = new TaskGroups(rows.groups, rows.texts);
     this.events = rows.events;
     this.tasks = rows.tasks;
     this.slices = rows.slices;
     this.waits = rows.waits;
-  }
-
-  /** Reserves memory for the typical number of rows from `records` records, to avoid repeated reallocation. */
-  reserveFor(records: number): void {
-    this.events.reserve(records);
-    this.slices.reserve(records >> 1);
-    for (const rows of [this.tasks, this.waits, this.promises]) rows.reserve(records >> 2);
+    this.stack = new TaskStack(rows.tasks);
+    this.hasWakers = hasWakers;
   }
 
   /** Replaces the rows outside of the tables. */
@@ -84,8 +83,24 @@ export class ThreadTasks {
   /** Pushes a task onto the stack and starts a slice. `event`: the event that starts it. */
   push(task: number, event: number): void {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
-    const slice = this.slices.add(task, this.nowNs, this.stack.depth);
+    const slice = this.#startSlice(task, this.stack.depth);
     this.stack.push({ task, slice, event, forAwaitSite: -1, lastAwaited: 0, awaitCandidates: none });
+  }
+
+  #startSlice(task: number, depth: number): number {
+    const slice = this.slices.add(task, this.nowNs, depth);
+    this.slices.previous[slice] = this.tasks.lastSlice[task];
+    this.tasks.lastSlice[task] = slice;
+    return slice;
+  }
+
+  /** Lets the running slices last until `endNs`. Later records overwrite that. */
+  extendSlices(endNs: number): void {
+    if (this.#sleepingTask >= 0) return;
+    for (let at = this.stack.depth - 1; at >= 0; at--) {
+      const { slice } = this.stack.frameAt(at);
+      this.slices.end(slice, Math.max(endNs, this.slices.startNs[slice]));
+    }
   }
 
   /** Ends the wait of a task and runs it. The cause of the wake event is the waker of the wait or, if that is unknown, `fallbackCause`. */
@@ -123,7 +138,7 @@ export class ThreadTasks {
     if (!this.promises.has(promise)) return;
     this.waits.awaited[wait] = this.promises.owner[promise];
     const event = this.promises.settleEvent[promise];
-    if (event < 0) return;
+    if (event < 0 || !this.hasWakers) return;
     this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait], this.promises.settledNs[promise]);
     // For a combinator such as `Promise.all`, the waker is the deciding member.
     const decider = this.aggregates.has(promise) ? this.events.causeOf(event) : -1;
@@ -142,6 +157,8 @@ export class ThreadTasks {
 
   openWait(task: number, startNs: number, reason: number, source: number): number {
     const wait = this.waits.add(task, startNs, reason, source);
+    this.waits.previous[wait] = this.tasks.lastWait[task];
+    this.tasks.lastWait[task] = wait;
     this.tasks.openWait[task] = wait;
     this.tasks.awaited[task] = 0;
     return wait;
@@ -153,9 +170,10 @@ export class ThreadTasks {
     this.aggregates.waitFor(wait, promise);
   }
 
-  /** Marks a wait as ready from its start. `event`: its waker. */
-  readyBy(wait: number, event: number): void {
-    this.waits.readyNs[wait] = this.waits.startNs[wait];
+  /** Marks a wait as ready, by default from its start. `event`: its waker. */
+  readyBy(wait: number, event: number, readyNs: number = this.waits.startNs[wait]): void {
+    if (!this.hasWakers) return;
+    this.waits.readyNs[wait] = readyNs;
     this.waits.wokenBy[wait] = event;
   }
 
@@ -205,10 +223,13 @@ export class ThreadTasks {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
     const { stack } = this;
     if (stack.depth === 0) this.#beginUnknownReaction(source);
-    this.#sleepWaits += stack.depth;
+    this.waits.sleepCount += stack.depth;
     const maxWaits = minSleepWaits + maxWaitsPerEvent * this.events.length;
-    if (this.#sleepWaits > maxWaits)
-      throw new TraceFormatError('TRACE_DAMAGED', `expected at most ${maxWaits} waits in Atomics.wait so far, found ${this.#sleepWaits}`);
+    if (this.waits.sleepCount > maxWaits)
+      throw new TraceFormatError(
+        'TRACE_DAMAGED',
+        `expected at most ${maxWaits} waits in Atomics.wait so far, found ${this.waits.sleepCount}`,
+      );
     for (let at = 0; at < stack.depth; at++) {
       const { task, slice } = stack.frameAt(at);
       this.slices.end(slice, this.nowNs);
@@ -239,7 +260,7 @@ export class ThreadTasks {
         waits.wokenBy[wait] = wokenBy;
         this.#endWait(frame.task, wait);
       }
-      frame.slice = this.slices.add(frame.task, this.nowNs, at);
+      frame.slice = this.#startSlice(frame.task, at);
       if (at < stack.depth - 1) continue;
       const source = wait < 0 ? 0 : waits.source[wait];
       frame.event = this.events.add(this.nowNs, eventCode.wake, frame.task, source, wokenBy, result);

@@ -1,37 +1,23 @@
-// The strings and source sites of one thread, by the ids that its records use.
+// Converts the ids of strings and sites in the records of one thread to the strings and sources of the trace.
 
 import { TraceFormatError } from '../model/errors.ts';
 import type { Site } from '../model/wire/records.ts';
-import { asyncFunctionSite, asyncGeneratorSite } from './codes.ts';
+import type { TraceTexts } from './traceTexts.ts';
 
 export class ThreadTexts {
-  /** Unique texts. Index 0 is the empty string. */
-  readonly texts: string[] = [''];
-  readonly files: { readonly path: string; readonly firstSite: number; readonly sites: readonly Site[] }[] = [];
-  /** Site 0 is "none". */
-  readonly #sites: (Site | null)[] = [null];
-  readonly #ids = new Map<string, number>([['', 0]]);
-  /** Maps the ids of string records to indexes in {@link texts}. */
+  readonly #texts: TraceTexts;
   readonly #recorded: number[] = [0];
-  /** The results of {@link functionOf}, up to the last site that it was called for. */
-  readonly #functionOf: number[] = [0];
-  /** By name: the last function site in {@link #functionOf}. */
-  readonly #lastFunction = new Map<string, number>();
+  readonly #sites: number[] = [0];
   /** Ids of the next string and the next site. After a gap, records may repeat definitions, so these can be ids that are already known. */
   #nextString = 1;
   #nextSite = 1;
 
-  intern(text: string): number {
-    let id = this.#ids.get(text);
-    if (id === undefined) {
-      id = this.texts.push(text) - 1;
-      this.#ids.set(text, id);
-    }
-    return id;
+  constructor(texts: TraceTexts) {
+    this.#texts = texts;
   }
 
   addRecorded(text: string): void {
-    this.#recorded[this.#nextString++] = this.intern(text);
+    this.#recorded[this.#nextString++] = this.#texts.intern(text);
   }
 
   /**
@@ -50,35 +36,19 @@ export class ThreadTexts {
 
   /** Returns the text of a string record; empty if the id is unknown. */
   recorded(id: number): string {
-    return this.texts[this.#recorded[id] ?? 0];
+    return this.#texts.strings[this.#recorded[id] ?? 0];
   }
 
   addFile(path: string, sites: readonly Site[]): void {
     const firstSite = this.#nextSite;
     this.#nextSite += sites.length;
     if (firstSite < this.#sites.length) return;
-    this.files.push({ path, firstSite, sites });
-    for (const site of sites) this.#sites.push(site);
+    const firstSource = this.#texts.addFile(path, sites);
+    for (let at = 0; at < sites.length; at++) this.#sites.push(firstSource + at);
   }
 
-  /**
-   * Finds the function whose body contains `site`: the nearest function site before it with the same name. Returns 0 if there is none.
-   * Amortized O(1).
-   */
-  functionOf(site: number): number {
-    for (let at = this.#functionOf.length; at <= site && at < this.#sites.length; at++) {
-      const { kind, name } = this.#sites[at]!;
-      if (kind === asyncFunctionSite || kind === asyncGeneratorSite) this.#lastFunction.set(name, at);
-      this.#functionOf.push(this.#lastFunction.get(name) ?? 0);
-    }
-    return this.#functionOf[site] ?? 0;
-  }
-
-  site(id: number): Site | null {
-    return this.#sites[id] ?? null;
-  }
-
-  get siteCount(): number {
-    return this.#sites.length;
+  /** 0 if the id is unknown. */
+  sourceOf(site: number): number {
+    return this.#sites[site] ?? 0;
   }
 }

@@ -2,12 +2,19 @@
 
 import type { SourceTable } from '../model/trace.ts';
 import type { Site } from '../model/wire/records.ts';
-import type { ThreadTexts } from './threadTexts.ts';
+import { asyncFunctionSite, asyncGeneratorSite } from './codes.ts';
 
 export class TraceTexts {
   readonly strings: string[] = [''];
   readonly #ids = new Map<string, number>([['', 0]]);
-  readonly #sites: { readonly file: number; readonly site: Site }[] = [];
+  /** By source. Source 0 is "none". */
+  readonly sites: (Site | null)[] = [null];
+  /** By source: the function whose body contains it, that is the nearest one before it in its file with the same name; 0 if there is none. */
+  readonly functionOf: number[] = [0];
+  /** By source: indexes into {@link strings}. */
+  readonly #fileOf = [0];
+  readonly #nameOf = [0];
+  #table: SourceTable | null = null;
   /** By path and checksum: the versions of the file that threads have loaded, with the index of each version's first source. */
   readonly #files = new Map<string, { readonly sites: readonly Site[]; readonly firstSource: number }[]>();
 
@@ -20,52 +27,40 @@ export class TraceTexts {
     return id;
   }
 
-  /** Maps the thread's text ids to strings of the trace. */
-  textsOf(thread: ThreadTexts): Uint32Array {
-    return Uint32Array.from(thread.texts, (text) => this.intern(text));
-  }
-
-  /** Maps the thread's site ids to sources of the trace. Threads that loaded the same version of a file share its sources. */
-  sourcesOf(thread: ThreadTexts): Uint32Array {
-    const sources = new Uint32Array(thread.siteCount);
-    for (const { path, firstSite, sites } of thread.files) {
-      const first = this.#firstSource(path, sites);
-      for (let index = 0; index < sites.length; index++) sources[firstSite + index] = first + index;
-    }
-    return sources;
-  }
-
-  #firstSource(path: string, sites: readonly Site[]): number {
+  /** Returns the source of the first site; the others follow. Threads that loaded the same version of a file share its sources. */
+  addFile(path: string, sites: readonly Site[]): number {
     const key = `${checksumOf(sites)} ${path}`;
     const versions = this.#files.get(key) ?? [];
     this.#files.set(key, versions);
     const known = versions.find((version) => equalSites(version.sites, sites));
     if (known !== undefined) return known.firstSource;
-    const firstSource = this.#sites.length + 1;
+    const firstSource = this.sites.length;
     versions.push({ sites, firstSource });
     const file = this.intern(path);
-    for (const site of sites) this.#sites.push({ file, site });
+    const lastFunction = new Map<string, number>();
+    for (const site of sites) {
+      const source = this.sites.push(site) - 1;
+      if (site.kind === asyncFunctionSite || site.kind === asyncGeneratorSite) lastFunction.set(site.name, source);
+      this.functionOf.push(lastFunction.get(site.name) ?? 0);
+      this.#fileOf.push(file);
+      this.#nameOf.push(this.intern(site.name));
+    }
     return firstSource;
   }
 
+  /** O(sources) if files were added since the last call. */
   sourceTable(): SourceTable {
-    const count = this.#sites.length + 1;
-    const table = {
-      count,
-      file: new Uint32Array(count),
-      line: new Uint32Array(count),
-      column: new Uint32Array(count),
-      kind: new Uint8Array(count),
-      name: new Uint32Array(count),
+    const { sites } = this;
+    if (this.#table?.count === sites.length) return this.#table;
+    this.#table = {
+      count: sites.length,
+      file: Uint32Array.from(this.#fileOf),
+      line: Uint32Array.from(sites, (site) => site?.line ?? 0),
+      column: Uint32Array.from(sites, (site) => site?.column ?? 0),
+      kind: Uint8Array.from(sites, (site) => site?.kind ?? 0),
+      name: Uint32Array.from(this.#nameOf),
     };
-    this.#sites.forEach(({ file, site }, index) => {
-      table.file[index + 1] = file;
-      table.line[index + 1] = site.line;
-      table.column[index + 1] = site.column;
-      table.kind[index + 1] = site.kind;
-      table.name[index + 1] = this.intern(site.name);
-    });
-    return table;
+    return this.#table;
   }
 }
 
@@ -76,6 +71,9 @@ function checksumOf(sites: readonly Site[]): number {
 function equalSites(a: readonly Site[], b: readonly Site[]): boolean {
   return (
     a.length === b.length &&
-    a.every((site, index) => site.line === b[index].line && site.column === b[index].column && site.kind === b[index].kind)
+    a.every(
+      (site, index) =>
+        site.line === b[index].line && site.column === b[index].column && site.kind === b[index].kind && site.name === b[index].name,
+    )
   );
 }

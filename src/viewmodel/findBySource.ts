@@ -1,6 +1,5 @@
 // Finds the tasks and waits at a source location, to navigate from a line in an editor to the timeline.
 
-import { taskStart } from '../layout/taskGroup.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Selection, SourceMatches, SourceRange } from '../protocol/timelineSource.ts';
 import { BoundedHeap } from './search/boundedHeap.ts';
@@ -53,7 +52,7 @@ function offerTasks(trace: Trace, inside: Uint8Array, found: BoundedHeap<Selecti
   const { tasks } = trace;
   if (!inside.includes(1)) return;
   for (let task = 0; task < tasks.count; task++)
-    if (inside[tasks.source[task]] === 1) found.offer(taskStart(trace, task), () => ({ kind: 'task', index: task }));
+    if (inside[tasks.source[task]] === 1) found.offer(trace.tasks.createdNs.at(task), () => ({ kind: 'task', index: task }));
 }
 
 function offerWaits({ waits, tasks }: Trace, inside: Uint8Array, found: BoundedHeap<Selection>): void {

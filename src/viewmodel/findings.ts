@@ -1,4 +1,4 @@
-// The findings of a trace, computed on the first request: as a list and by timeline item.
+// The findings of a trace: as a list and by timeline item.
 
 import type { Finding } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
@@ -16,16 +16,12 @@ export interface Findings {
 }
 
 export function createFindings(trace: Trace): Findings {
-  let all: readonly Finding[] | undefined;
+  const findings = collectFindings(trace);
   let byEvidence: ReadonlyMap<string, Finding> | undefined;
-  const findings = (): readonly Finding[] => {
-    all ??= collectFindings(trace);
-    return all;
-  };
   return {
-    list: () => findings().map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),
+    list: () => findings.map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),
     of({ kind, index }) {
-      byEvidence ??= indexEvidence(trace, findings());
+      byEvidence ??= indexEvidence(trace, findings);
       const task = kind === 'slice' ? trace.slices.task[index] : -1;
       return byEvidence.get(`${kind} ${index}`) ?? byEvidence.get(`task ${task}`) ?? null;
     },

@@ -1,10 +1,10 @@
 // Display names of tasks, threads and messages, and links to them.
 
-import { taskName } from '../layout/taskGroup.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
 import { shortLocation, sourceLocation } from '../model/sourceLocation.ts';
-import { type Trace, threadOfEvent } from '../model/trace.ts';
+import { threadOfEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 import { nameOf, transports } from '../model/vocabulary.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
 import { formatCount } from '../text/format.ts';
@@ -24,9 +24,9 @@ export function sourcePhrases(trace: Trace, source: number, before: string = ' '
  * `fetchPage #12`: the task's name and its number among the tasks of the function on its thread. Without the number if it is the only one.
  */
 export function taskTitle(index: TraceIndex, task: number): string {
-  const name = taskName(index.trace, task) || taskKindLabel(index.trace.tasks.kind[task]);
+  const name = index.trace.strings[index.trace.tasks.name[task]] || taskKindLabel(index.trace.tasks.kind[task]);
   const group = index.groups.get(index.trace.tasks.group[task]);
-  return group === undefined || group.tasks === 1 ? name : `${name} #${formatCount(task - group.firstTask + 1)}`;
+  return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.positionOf(task) + 1)}`;
 }
 
 export function taskPhrase(index: TraceIndex, task: number): Phrase {

@@ -1,34 +1,26 @@
 // Finds the position of an item on the timeline: its time range, its row, and the collapsed lanes that hide the row.
 
-import { type RowLayout, rowOfTask } from '../layout/rows.ts';
-import { taskEnd, taskStart } from '../layout/taskGroup.ts';
-import type { TimelineIndex } from '../layout/timelineIndex.ts';
+import { type RowLayout, rowOfLane, rowOfTask } from '../layout/rows.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { endOf } from '../layout/track.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
-import { threadOfEvent } from '../model/trace.ts';
+import { taskEnd } from '../model/taskHistory.ts';
+import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Selection, TimelinePosition } from '../protocol/timelineSource.ts';
 
 /** Identifies the row of an item: the row of its task; without a task, the row of its lane. */
-export interface RowAnchor {
+interface RowAnchor {
   readonly lane: number;
   /** −1 if the item belongs to no task. */
   readonly task: number;
 }
 
 export function locateSelection(index: TraceIndex, layout: RowLayout, selection: Selection): TimelinePosition {
-  return toTimelinePosition(index, layout, rowAnchorOf(index, selection), timeOf(index, selection));
-}
-
-export function toTimelinePosition(
-  index: TimelineIndex,
-  layout: RowLayout,
-  { lane, task }: RowAnchor,
-  [fromNs, toNs]: readonly [Nanoseconds, Nanoseconds],
-): TimelinePosition {
+  const { lane, task } = rowAnchorOf(index, selection);
+  const [fromNs, toNs] = timeOf(index, selection);
   const lanes = collapsedAncestors(index, layout, lane);
-  const row = task < 0 ? layout.rowOfLane[lane] : rowOfTask(index, layout, task);
+  const row = task < 0 ? rowOfLane(layout, lane) : rowOfTask(index, layout, task);
   return { fromNs, toNs, row: lanes.length > 0 ? -1 : row, lanes };
 }
 
@@ -38,7 +30,7 @@ export function timeOf(index: TraceIndex, selection: Selection): [Nanoseconds, N
   const at = selection.index;
   switch (selection.kind) {
     case 'task':
-      return [taskStart(trace, at), taskEnd(trace, at)];
+      return [trace.tasks.createdNs.at(at), taskEnd(trace, at)];
     case 'slice':
       return [trace.slices.startNs.at(at), endOf(index.slices, at)];
     case 'wait':
@@ -69,8 +61,8 @@ function timeOfLane(index: TraceIndex, lane: number): [Nanoseconds, Nanoseconds]
   }
   let from = Infinity;
   let to = 0;
-  for (let task = group.firstTask; task < group.endTask; task++) {
-    from = Math.min(from, taskStart(trace, task));
+  for (const task of group.tasks) {
+    from = Math.min(from, trace.tasks.createdNs.at(task));
     to = Math.max(to, taskEnd(trace, task));
   }
   return [from, to];
@@ -114,7 +106,7 @@ function eventOfMessage(index: TraceIndex, message: number): number {
   return send[message] >= 0 ? send[message] : receive[message];
 }
 
-export function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
+function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
   const { trace } = index;
   if (selection.kind === 'lane' || selection.kind === 'counter') return { lane: selection.index, task: -1 };
   // Marks and spans are shown on the row of their thread, even if they belong to a task.
@@ -128,10 +120,10 @@ function threadOf(index: TraceIndex, selection: Selection): number {
 }
 
 /** The collapsed ancestors of `lane`, outermost first; empty if its own row is visible. */
-function collapsedAncestors(index: TimelineIndex, layout: RowLayout, lane: number): number[] {
-  const row = layout.rowOfLane[lane];
+function collapsedAncestors(index: TraceIndex, layout: RowLayout, lane: number): number[] {
+  const row = rowOfLane(layout, lane);
   if (row >= 0 && layout.rows[row].lane === lane) return [];
-  const { lanes } = index.metadata;
+  const { lanes } = index.trace;
   const collapsed: number[] = [];
   for (let at = lanes[lane].parent; at >= 0; at = lanes[at].parent) if (layout.collapsed.has(at)) collapsed.unshift(at);
   return collapsed;

@@ -1,6 +1,6 @@
 // Data of the minimap: the load of each process over the whole run, and the times of errors and stalls.
 
-import type { TimelineIndex } from '../layout/timelineIndex.ts';
+import type { TraceIndex } from '../layout/traceIndex.ts';
 import { totalWeight, weightUntil } from '../layout/track.ts';
 import { runDuration } from '../model/excerpt.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -11,37 +11,37 @@ import type { Minimap } from '../protocol/timelineSource.ts';
 const maxAlarms = 1_000;
 
 /** O(columns × threads × log slices). */
-export function minimapOf(index: TimelineIndex, columns: number): Minimap {
+export function minimapOf(index: TraceIndex, columns: number): Minimap {
   return { series: busyByProcess(index, columns), alarms: alarmsOf(index) };
 }
 
 /** The average number of running threads of each process, in each of `columns` equal parts of the run; 0 in parts that are not loaded. */
-export function busyByProcess(index: TimelineIndex, columns: number): Minimap['series'] {
-  const { lanes, threads, header } = index.metadata;
+export function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
+  const { lanes, laneOrder, threads, header } = index.trace;
   const stepNs = Math.max(1, runDuration(header)) / columns;
   const busy = new Map<number, Float32Array>();
   threads.forEach((thread, at) => {
-    const total = totalWeight(index.threads[at]);
+    const total = totalWeight(index.trackOfThread(at));
     if (total === 0) return;
     const process = lanes[thread.lane].parent;
     const values = busy.get(process) ?? new Float32Array(columns);
     busy.set(process, values);
     for (let column = 0, before = 0; column < columns && before < total; column++) {
-      const until = weightUntil(index.threads[at], (column + 1) * stepNs);
+      const until = weightUntil(index.trackOfThread(at), (column + 1) * stepNs);
       values[column] += (until - before) / stepNs;
       before = until;
     }
   });
   const idle = new Float32Array(columns);
-  return lanes.flatMap(({ kind, name }, lane) =>
-    kind === 'process' ? [{ name, hue: index.hueOfLane[lane], values: busy.get(lane) ?? idle }] : [],
-  );
+  return laneOrder
+    .filter((lane) => lanes[lane].kind === 'process')
+    .map((lane) => ({ name: lanes[lane].name, hue: index.hueOfLane[lane], values: busy.get(lane) ?? idle }));
 }
 
-function alarmsOf(index: TimelineIndex): Nanoseconds[] {
-  const { spans } = index.metadata;
+function alarmsOf(index: TraceIndex): Nanoseconds[] {
+  const { spans } = index.trace;
   const stall = codeOf(spanKinds, 'stall');
-  const times = index.marks.flatMap(({ alarms }) => alarms.timeNs);
+  const times = index.threads.flatMap(({ marks }) => marks.alarms.timeNs);
   for (let span = 0; span < spans.count; span++) if (spans.kind[span] === stall) times.push(spans.startNs.at(span));
   return times.sort((a, b) => a - b).slice(0, maxAlarms);
 }

@@ -1,7 +1,10 @@
 // Keyboard navigation from an item to the next or previous one of its task, to its cause or to its effect.
 
+import { indexes, orderByTime } from '../analysis/orderByTime.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import type { Times } from '../model/times.ts';
+import { historyOf, lastSliceBy } from '../model/taskHistory.ts';
+import { adjacentEvent } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 import { taskOf } from './locate.ts';
 
@@ -18,26 +21,28 @@ function adjacentOf(index: TraceIndex, selection: Selection, step: 1 | -1): Sele
     case 'slice':
     case 'wait':
       return adjacentInTask(index, selection, step);
-    case 'task': {
-      const next = at + step;
-      const same = next >= 0 && next < trace.tasks.count && trace.tasks.group[next] === trace.tasks.group[at];
-      return same ? { kind: 'task', index: next } : null;
-    }
+    case 'task':
+      return adjacentIn(index.groups.get(trace.tasks.group[at])!.tasks, selection, step);
     case 'event':
-      return adjacentEvent(index, at, step);
+      return adjacentOfKind(trace, at, step);
     case 'message':
-      return inRange(at + step, trace.messages.count) ? { kind: 'message', index: at + step } : null;
+      return adjacentIn(
+        orderByTime({ at: (message) => index.messages.startOf(message) }, indexes(0, trace.messages.count)),
+        selection,
+        step,
+      );
     case 'span':
-      return inRange(at + step, trace.spans.count) ? { kind: 'span', index: at + step } : null;
+      return adjacentIn(index.spans[trace.spans.thread[at]].items, selection, step);
     case 'lane':
-      return inRange(at + step, trace.lanes.length) ? { kind: 'lane', index: at + step } : null;
+      return adjacentIn(trace.laneOrder, selection, step);
     case 'counter':
       return adjacentSample(index, at, selection.atNs, step);
   }
 }
 
-function inRange(value: number, count: number): boolean {
-  return value >= 0 && value < count;
+function adjacentIn(list: readonly number[] | Uint32Array, selection: Selection, step: 1 | -1): Selection | null {
+  const index = list[list.indexOf(selection.index) + step];
+  return index === undefined ? null : { ...selection, index };
 }
 
 function adjacentSample(index: TraceIndex, lane: number, atNs: number, step: 1 | -1): Selection | null {
@@ -46,57 +51,14 @@ function adjacentSample(index: TraceIndex, lane: number, atNs: number, step: 1 |
   return next === undefined ? null : { kind: 'counter', index: lane, atNs: next };
 }
 
-/** The next or previous slice or wait of a task by start time. Both lists are sorted, so the result is the nearer of two candidates. */
 function adjacentInTask(index: TraceIndex, selection: Selection, step: 1 | -1): Selection | null {
-  const { slices, waits, tasks } = index.trace;
-  const task = taskOf(index, selection);
-  const start = selection.kind === 'slice' ? slices.startNs.at(selection.index) : waits.startNs.at(selection.index);
-  const nextSlice = neighborIn(
-    slices.startNs,
-    tasks.firstSlice[task],
-    tasks.firstSlice[task + 1],
-    start,
-    step,
-    selection.kind === 'slice' ? selection.index : -1,
-  );
-  const nextWait = neighborIn(
-    waits.startNs,
-    tasks.firstWait[task],
-    tasks.firstWait[task + 1],
-    start,
-    step,
-    selection.kind === 'wait' ? selection.index : -1,
-  );
-  if (nextSlice < 0 && nextWait < 0) return null;
-  if (nextSlice < 0) return { kind: 'wait', index: nextWait };
-  if (nextWait < 0) return { kind: 'slice', index: nextSlice };
-  const sliceFirst = (slices.startNs.at(nextSlice) - waits.startNs.at(nextWait)) * step <= 0;
-  return sliceFirst ? { kind: 'slice', index: nextSlice } : { kind: 'wait', index: nextWait };
+  const steps = historyOf(index.trace, taskOf(index, selection));
+  return steps[steps.findIndex(({ kind, index: at }) => kind === selection.kind && at === selection.index) + step] ?? null;
 }
 
-/**
- * Searches a range that is ordered by start: the neighbor of `own` if that is in the range (≥ 0), else the first item at or after
- * `start` or the last one at or before it. −1 if there is none.
- */
-function neighborIn(starts: Times, first: number, end: number, start: number, step: 1 | -1, own: number): number {
-  if (own >= 0) return own + step >= first && own + step < end ? own + step : -1;
-  let low = first;
-  let high = end;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (step === 1 ? starts.at(middle) < start : starts.at(middle) <= start) low = middle + 1;
-    else high = middle;
-  }
-  const found = step === 1 ? low : low - 1;
-  return found >= first && found < end ? found : -1;
-}
-
-function adjacentEvent(index: TraceIndex, event: number, step: 1 | -1): Selection | null {
-  const { events, threads } = index.trace;
-  const thread = threads.find(({ firstEvent, endEvent }) => event >= firstEvent && event < endEvent);
-  if (thread === undefined) return null;
-  for (let at = event + step; at >= thread.firstEvent && at < thread.endEvent; at += step) {
-    if (events.kind[at] === events.kind[event]) return { kind: 'event', index: at };
+function adjacentOfKind(trace: Trace, event: number, step: 1 | -1): Selection | null {
+  for (let at = adjacentEvent(trace, event, step); at >= 0; at = adjacentEvent(trace, at, step)) {
+    if (trace.events.kind[at] === trace.events.kind[event]) return { kind: 'event', index: at };
   }
   return null;
 }
@@ -163,10 +125,10 @@ function messageFrom(index: TraceIndex, selection: Selection): Selection | null 
 /** The slice in which an event occurred; without one, the event itself. */
 export function sliceAt(index: TraceIndex, event: number): Selection | null {
   if (event < 0) return null;
-  const { events, slices, tasks } = index.trace;
+  const { events, slices } = index.trace;
   const task = events.task[event];
   if (task < 0) return { kind: 'event', index: event };
   const at = events.timeNs.at(event);
-  const slice = neighborIn(slices.startNs, tasks.firstSlice[task], tasks.firstSlice[task + 1], at, -1, -1);
+  const slice = lastSliceBy(index.trace, task, at);
   return slice >= 0 && slices.endNs.at(slice) >= at ? { kind: 'slice', index: slice } : { kind: 'event', index: event };
 }

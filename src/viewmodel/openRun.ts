@@ -1,11 +1,12 @@
 // Opens a recorded run for views: shows the first part of a large trace immediately, and loads a long run in excerpts.
 
-import { buildTraceIndex, type TraceIndex } from '../layout/traceIndex.ts';
+import type { TimeRange } from '../model/excerpt.ts';
 import { divideRun, excerptOf, maxLoadedRecords } from '../model/excerpt.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { RunReplay } from '../replay/runReplay.ts';
-import { type LoadedTrace, RunView } from './runSource.ts';
+import { OpenTrace } from './openTrace.ts';
+import { createRunSource, type LoadedTrace } from './runSource.ts';
 
 /** Records to replay before the first response. About a thousand for each of 10 to 15 threads, enough to show activity in every lane. */
 const firstRecords = 15_000;
@@ -30,35 +31,37 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
   let last: { readonly part: number; readonly trace: LoadedTrace } | null = null;
   const load = (part: number): LoadedTrace => {
     const isLoaded = last?.part === part && (last.trace.complete === null || last.trace.views > 0);
-    if (!isLoaded) last = { part, trace: loadTrace(excerptOf(run, ranges[part]), pause) };
+    if (!isLoaded) last = { part, trace: loadTrace(run, ranges[part], pause) };
     return last!.trace;
   };
-  return () => new RunView(run, ranges, load).source;
+  return () => createRunSource(ranges, load);
 }
 
-function loadTrace(run: RecordedRun, pause: Pause): LoadedTrace {
+/** Replays the same steps each time, so that the rows of a file always have the same indexes. */
+function loadTrace(whole: RecordedRun, range: TimeRange, pause: Pause): LoadedTrace {
+  const run = excerptOf(whole, range);
   const records = countRecords(run);
   const replay = new RunReplay(run.manifest, run.threads);
-  const createIndex = (isLast: boolean): TraceIndex => {
-    const { trace, slices } = replay.assemble(isLast);
-    return buildTraceIndex(trace, slices);
+  const numbering = `file ${range.fromNs} ${records}`;
+  const finish = (): OpenTrace => new OpenTrace(replay.finish(), { numbering, isPartial: false, damage: whole.damage });
+  if (records <= Math.max(maxRecordsAtOnce, run.threads.length * recordsPerThread)) return { trace: finish(), complete: null, views: 0 };
+  replay.replayTo(firstRecords / records);
+  const loaded: LoadedTrace = {
+    trace: new OpenTrace(replay.firstPart(), { numbering, isPartial: true, damage: null }),
+    complete: loadRest(),
+    views: 0,
   };
-  const isSmall = records <= Math.max(maxRecordsAtOnce, run.threads.length * recordsPerThread);
-  replay.replayTo(isSmall ? 1 : firstRecords / records);
-  const loaded: LoadedTrace = { index: createIndex(isSmall), complete: null, views: 0 };
-
   async function loadRest(): Promise<void> {
     const turn = Math.max(recordsPerTurn, run.threads.length * minTurnRecordsPerThread);
     for (let done = firstRecords; done < records; done += turn) {
       await pause();
       if (loaded.views === 0) return;
+      replay.reserve();
       replay.replayTo(done / records);
     }
     await pause();
-    replay.replayTo(1);
-    loaded.index = createIndex(true);
+    loaded.trace = finish();
     loaded.complete = null;
   }
-  if (!isSmall) loaded.complete = loadRest();
   return loaded;
 }

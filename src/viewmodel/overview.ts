@@ -1,24 +1,22 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
-import type { TraceMetadata } from '../layout/timelineIndex.ts';
 import { baseName } from '../model/sourceLocation.ts';
-import type { Trace } from '../model/trace.ts';
+import type { Trace, TraceHeader } from '../model/trace.ts';
+import type { LaneKind } from '../model/vocabulary.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
 import { t } from '../text/translate.ts';
 
-export type Counts = Pick<Overview['counts'], 'tasks' | 'slices' | 'events' | 'messages'>;
-
-export function countsOf({ tasks, slices, events, messages }: Trace): Counts {
-  return { tasks: tasks.count, slices: slices.count, events: events.count, messages: messages.count };
+export interface TraceOrigin extends Pick<Overview, 'numbering' | 'isPartial'> {
+  /** What is wrong with the trace file; null if it is intact. */
+  readonly damage: string | null;
 }
 
 const stopSignals: ReadonlySet<string> = new Set(['SIGINT', 'SIGTERM', 'SIGHUP']);
 
-/** @param trace - the complete trace if the program has ended; metadata is enough while it runs */
-export function overviewOf(trace: TraceMetadata | Trace, counts: Counts, damage: string | null): Overview {
-  const { header, lanes } = trace;
-  const lanesOf = (kind: string): number => lanes.filter((lane) => lane.kind === kind).length;
+export function overviewOf(trace: Trace, { numbering, damage, isPartial }: TraceOrigin): Overview {
+  const { header, lanes, laneOrder } = trace;
+  const lanesOf = (kind: LaneKind): number => laneOrder.filter((lane) => lanes[lane].kind === kind).length;
   return {
     title: header.command.map(baseName).join(' ') || header.runId,
     startedAt: header.startedAt,
@@ -26,22 +24,26 @@ export function overviewOf(trace: TraceMetadata | Trace, counts: Counts, damage:
     durationNs: header.durationNs,
     excerpt: header.excerpt,
     counts: {
-      ...counts,
+      tasks: trace.tasks.count,
+      slices: trace.slices.count,
+      events: trace.events.count,
+      messages: trace.messages.count,
       machines: lanesOf('machine'),
       processes: lanesOf('process'),
       threads: trace.threads.length,
       lost: header.lost,
       lostAtMost: header.lostAtMost,
     },
-    isPartial: false,
-    ended: header.ended === null || !('events' in trace) ? null : describeEnd(trace),
+    isPartial,
+    numbering,
+    ended: header.ended === null ? null : describeEnd(trace),
     failed: hasFailed(header.ended),
     stopped: stopSignals.has(header.ended?.signal ?? ''),
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
   };
 }
 
-function hasFailed(ended: TraceMetadata['header']['ended']): boolean {
+function hasFailed(ended: TraceHeader['ended']): boolean {
   if (ended === null) return false;
   return ended.signal === null ? ended.code !== 0 : !stopSignals.has(ended.signal);
 }
@@ -60,8 +62,10 @@ function uncaughtError(trace: Trace): string | null {
   const { events, strings } = trace;
   const mark = codeOf(eventKinds, 'mark');
   const uncaught = codeOf(markKinds, 'uncaughtException');
-  for (let event = events.count - 1; event >= 0; event--) {
-    if (events.kind[event] === mark && events.detail[event] === uncaught) return strings[events.name[event]];
+  let last = -1;
+  for (let event = 0; event < events.count; event++) {
+    if (events.kind[event] !== mark || events.detail[event] !== uncaught) continue;
+    if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
   }
-  return null;
+  return last < 0 ? null : strings[events.name[last]];
 }

@@ -2,13 +2,9 @@
 
 import { layoutRows } from '../../src/layout/rows.ts';
 import { layoutTile } from '../../src/layout/tile.ts';
-import type { TimelineIndex } from '../../src/layout/timelineIndex.ts';
-import { buildTraceIndex } from '../../src/layout/traceIndex.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { RecordWriter } from '../../src/model/wire/recordWriter.ts';
-import { assembleMetadata } from '../../src/replay/assembleMetadata.ts';
-import { assembleTrace } from '../../src/replay/assembleTrace.ts';
-import { LiveIndex } from '../../src/viewmodel/live/liveIndex/liveIndex.ts';
-import { SegmentReplay } from '../../src/viewmodel/live/segmentReplay.ts';
+import { TraceBuilder } from '../../src/replay/traceBuilder.ts';
 import { minimapOf } from '../../src/viewmodel/minimap.ts';
 import { recordedBytes, site, testManifest } from '../support/recordStream.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
@@ -24,22 +20,25 @@ const updateCount = events / eventsPerUpdate;
 const measuredUpdates = 20;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  const segment = new SegmentReplay();
-  const liveIndex = new LiveIndex(true, () => performance.now());
-  segment.push([{ payload: recordedBytes({}, () => undefined) }]);
+  const header = recordedBytes({}, () => undefined);
+  const builder = new TraceBuilder(testManifest);
+  const segment = builder.addSegment(header);
+  segment.push(header);
+  let index: TraceIndex | undefined;
   const early: number[] = [];
   const late: number[] = [];
   for (const [update, payload] of floodFrames().entries()) {
-    segment.push([{ payload }]);
-    const tookMs = cpuMs(() => queryView(liveIndex.update(assembleMetadata(testManifest, [segment], true)).index));
+    segment.push(payload);
+    const tookMs = cpuMs(() => {
+      index = new TraceIndex(builder.snapshot('growing', testManifest, true), index);
+      queryView(index);
+    });
     if (update >= updateCount / 10 && update < updateCount / 10 + measuredUpdates) early.push(tookMs);
     if (update >= updateCount - measuredUpdates) late.push(tookMs);
   }
   const recorded = segment.replay.state.events.length;
   if (segment.damage !== null || recorded < events) throw new Error(`recorded ${recorded} events: ${segment.damage}`);
-  const fullTraceTimes = Array.from({ length: 5 }, () =>
-    cpuMs(() => queryView(buildTraceIndex(assembleTrace(testManifest, [segment], { live: true })))),
-  );
+  const fullTraceTimes = Array.from({ length: 5 }, () => cpuMs(() => queryView(new TraceIndex(builder.snapshot('growing')))));
   const result = createResult('liveIndex: CPU per update at 1 M events', 'ms', late, { target: 10 });
   const fullTraceMs = createResult('', 'ms', fullTraceTimes).median;
   return [
@@ -55,8 +54,8 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 }
 
 /** Makes the queries of a view after an update. The view shows the last second. */
-function queryView(index: TimelineIndex): void {
-  const { durationNs } = index.metadata.header;
+function queryView(index: TraceIndex): void {
+  const { durationNs } = index.trace.header;
   const layout = layoutRows(index, { toggled: [], oneTaskPerRow: [], hideIdle: false });
   minimapOf(index, 1_200);
   layoutTile(index, layout, { firstRow: 0, endRow: 40, fromNs: durationNs - 1e9, toNs: durationNs, nsPerPixel: 2 ** 19 });

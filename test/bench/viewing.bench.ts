@@ -2,9 +2,10 @@
 
 import { clockOf, indexClocks } from '../../src/analysis/clocks.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
+import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
-import { createTimelineSource } from '../../src/viewmodel/createTimelineSource.ts';
+import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../support/syntheticTrace.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
 
@@ -21,7 +22,6 @@ const sizes: readonly Size[] = [
   { name: '1 M', events: 1e6, indexedMs: 800, tileMs: 4, searchMs: 10, clockMs: 0.2 },
   { name: '10 M', events: 1e7, indexedMs: 5_000, tileMs: 8, searchMs: 50, clockMs: 1 },
 ];
-const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 const visibleRows = 40;
 const pixels = 1_600;
 
@@ -35,11 +35,11 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 async function measure(size: Size): Promise<readonly BenchmarkResult[]> {
   const trace = syntheticTrace({ events: size.events });
   const openTimes: number[] = [];
-  let source = createTimelineSource(trace);
+  let source = sourceOfTrace(trace);
   for (let round = 0; round < 5; round++)
     openTimes.push(
       await timed(async () => {
-        source = createTimelineSource(trace);
+        source = sourceOfTrace(trace);
       }),
     );
   const firstTile = await timed(() =>

@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/readRecordedRun.ts';
-import type { FullTrace } from '../../src/viewmodel/live/fullTrace.ts';
-import { checkRemapping } from '../support/checkRemapping.ts';
+import type { Trace } from '../../src/model/trace.ts';
+import { checkStableIndexes } from '../support/checkStableIndexes.ts';
 import { compareLiveIndex } from '../support/compareLiveIndex.ts';
-import { LiveRun, remapBetween } from '../support/liveRun.ts';
+import { LiveRun } from '../support/liveRun.ts';
 import { programs, runTraced } from './support/runs.ts';
 
 describe('live trace', () => {
@@ -17,19 +17,19 @@ describe('live trace', () => {
       const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
       const { trace } = await runTraced(programArguments, { node: process.execPath });
       const { manifest, threads } = readRecordedRun(trace);
-      const run = new LiveRun(manifest, threads.length);
-      let previous: FullTrace | null = null;
+      const run = new LiveRun(manifest);
+      let previous: Trace | null = null;
       let messageCount = 0;
       for (let step = 1; step <= 6; step++) {
         threads.forEach(({ frames }, thread) => {
           const cut = (at: number): number => Math.floor((frames.length * at) / 6);
           run.push(thread, frames.slice(cut(step - 1), cut(step)));
         });
-        if (step < 6) expect(compareLiveIndex(run.grow(), run.assemble(true))).toEqual([]);
-        const current = run.assemble(step < 6);
-        if (previous !== null) expect(checkRemapping(previous.trace, current.trace, remapBetween(previous, current)).join('\n')).toBe('');
+        if (step < 6) expect(compareLiveIndex(run.grow())).toEqual([]);
+        const current = run.copy(step < 6 ? 'growing' : 'ended');
+        if (previous !== null) expect(checkStableIndexes(previous, current).join('\n')).toBe('');
         previous = current;
-        messageCount += current.trace.messages.count;
+        messageCount += current.messages.count;
       }
       expect(messageCount).toBeGreaterThan(0);
     },

@@ -1,5 +1,6 @@
 // Synthetic traces of any size, deterministic for a given seed.
 
+import { indexes } from '../../src/analysis/orderByTime.ts';
 import { noCounters } from '../../src/model/counters.ts';
 import { Times } from '../../src/model/times.ts';
 import type { AggregateTable, Lane, Thread, Trace } from '../../src/model/trace.ts';
@@ -48,14 +49,13 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
   ];
   const lanes = lanesOf(processes, threads, functions, strings);
   const groupOf = (task: number): number => 1 + processes + threads + recording.functionOf.at(task);
-  const taskOrder = orderBy(recording.functionOf.length, groupOf);
-  const placeOfTask = inverse(taskOrder);
-  const placed = (task: number): number => (task < 0 ? -1 : placeOfTask[task]);
-  const sliceOrder = orderBy(recording.slices.task.length, (slice) => placeOfTask[recording.slices.task.at(slice)]);
-  const waitOrder = orderBy(recording.waits.task.length, (wait) => placeOfTask[recording.waits.task.at(wait)]);
-  const sliceTask = Uint32Array.from(sliceOrder, (slice) => placeOfTask[recording.slices.task.at(slice)]);
-  const waitTask = Uint32Array.from(waitOrder, (wait) => placeOfTask[recording.waits.task.at(wait)]);
-  const taskCount = taskOrder.length;
+  const taskCount = recording.functionOf.length;
+  const taskOrder = indexes(0, taskCount);
+  const sliceOrder = indexes(0, recording.slices.task.length);
+  const waitOrder = indexes(0, recording.waits.task.length);
+  const { last: lastSlice, ...sliceLinks } = linkByTask(recording.slices.task, taskCount);
+  const { last: lastWait, ...waitLinks } = linkByTask(recording.waits.task, taskCount);
+  const threadList = threadsOf(recording, processes, lanes);
   const markText = strings.length - 3;
   const messageText = strings.length - 2;
   return {
@@ -63,7 +63,8 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     strings,
     sources: sourcesOf(functions),
     lanes,
-    threads: threadsOf(recording, processes, lanes),
+    laneOrder: [...lanes.keys()],
+    threads: threadList,
     tasks: {
       count: taskCount,
       thread: Uint16Array.from(taskOrder, (task) => recording.functionOf.at(task) % threads),
@@ -71,7 +72,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
       kind: new Uint8Array(taskCount).fill(codeOf(taskKinds, 'async function')),
       name: Uint32Array.from(taskOrder, (task) => 2 + recording.functionOf.at(task)),
       source: Uint32Array.from(taskOrder, (task) => 1 + recording.functionOf.at(task)),
-      parent: Int32Array.from(taskOrder, (task) => placed(recording.parent.at(task))),
+      parent: Int32Array.from(taskOrder, (task) => recording.parent.at(task)),
       createdNs: Times.of(Float64Array.from(taskOrder, (task) => recording.created.at(task))),
       settledNs: Times.of(Float64Array.from(taskOrder, (task) => recording.settled.at(task))),
       outcome: Uint8Array.from(taskOrder, (task) =>
@@ -79,24 +80,25 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
       ),
       createEvent: Int32Array.from(taskOrder, (task) => recording.createEvent.at(task)),
       settleEvent: Int32Array.from(taskOrder, (task) => recording.settleEvent.at(task)),
-      firstSlice: firstOf(sliceTask, taskCount),
-      firstWait: firstOf(waitTask, taskCount),
+      revision: 0,
+      lastSlice,
+      lastWait,
     },
     slices: {
       count: sliceOrder.length,
-      task: sliceTask,
+      ...sliceLinks,
       startNs: Times.of(Float64Array.from(sliceOrder, (slice) => recording.slices.start.at(slice))),
       endNs: Times.of(Float64Array.from(sliceOrder, (slice) => recording.slices.end.at(slice))),
       depth: new Uint16Array(sliceOrder.length),
     },
     waits: {
       count: waitOrder.length,
-      task: waitTask,
+      ...waitLinks,
       startNs: Times.of(Float64Array.from(waitOrder, (wait) => recording.waits.start.at(wait))),
       readyNs: Times.of(Float64Array.from(waitOrder, (wait) => recording.waits.ready.at(wait))),
       endNs: Times.of(Float64Array.from(waitOrder, (wait) => recording.waits.end.at(wait))),
       reason: new Uint8Array(waitOrder.length),
-      source: Uint32Array.from(waitTask, (task) => 1 + recording.functionOf.at(taskOrder[task])),
+      source: Uint32Array.from(waitLinks.task, (task) => 1 + recording.functionOf.at(task)),
       wokenBy: Int32Array.from(waitOrder, (wait) => recording.waits.wokenBy.at(wait)),
       awaited: new Int32Array(waitOrder.length).fill(-1),
     },
@@ -104,7 +106,8 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
       count: recording.events.count,
       timeNs: Times.of(recording.events.timeNs),
       kind: recording.events.kind,
-      task: recording.events.task.map(placed),
+      task: recording.events.task,
+      ranges: threadList.flatMap(({ eventRanges }) => eventRanges),
       name: Uint32Array.from(recording.events.kind, (kind) =>
         kind === mark ? markText : kind === send || kind === receive ? messageText : 0,
       ),
@@ -127,30 +130,15 @@ const mark = codeOf(eventKinds, 'mark');
 const send = codeOf(eventKinds, 'send');
 const receive = codeOf(eventKinds, 'receive');
 
-/** Returns the indexes 0 … count − 1, sorted by key. The sort is stable. */
-function orderBy(count: number, keyOf: (index: number) => number): Uint32Array {
-  let keys = 0;
-  for (let i = 0; i < count; i++) keys = Math.max(keys, keyOf(i) + 1);
-  const next = new Uint32Array(keys + 1);
-  for (let i = 0; i < count; i++) next[keyOf(i) + 1]++;
-  for (let key = 0; key < keys; key++) next[key + 1] += next[key];
-  const order = new Uint32Array(count);
-  for (let i = 0; i < count; i++) order[next[keyOf(i)]++] = i;
-  return order;
-}
-
-function inverse(order: Uint32Array): Uint32Array {
-  const places = new Uint32Array(order.length);
-  for (let place = 0; place < order.length; place++) places[order[place]] = place;
-  return places;
-}
-
-/** For a sorted owner column, returns the first row of each owner, and the end as an additional entry. */
-function firstOf(owners: Uint32Array, count: number): Uint32Array {
-  const first = new Uint32Array(count + 1);
-  for (const owner of owners) first[owner + 1]++;
-  for (let owner = 0; owner < count; owner++) first[owner + 1] += first[owner];
-  return first;
+function linkByTask(owners: NumberList, tasks: number): Record<'task' | 'previous' | 'last', Int32Array> {
+  const task = Int32Array.from({ length: owners.length }, (_, row) => owners.at(row));
+  const last = new Int32Array(tasks).fill(-1);
+  const previous = task.map((owner, row) => {
+    const before = last[owner];
+    last[owner] = row;
+    return before;
+  });
+  return { task, previous, last };
 }
 
 function headerOf(recording: Recording): Trace['header'] {
@@ -230,8 +218,8 @@ function threadsOf(recording: Recording, processes: number, lanes: readonly Lane
     creator: t === 0 ? -1 : 0,
     startNs: 0,
     endNs,
-    firstEvent: t * recording.eventsPerThread,
-    endEvent: (t + 1) * recording.eventsPerThread,
+    eventCount: recording.eventsPerThread,
+    eventRanges: [{ first: t * recording.eventsPerThread, end: (t + 1) * recording.eventsPerThread, thread: t, before: 0 }],
     exitCode: 0,
     isFinished: true,
     lost: 0,

@@ -1,10 +1,11 @@
 // Computes the totals of a run from its trace, as the expected result for totals that are computed without one.
 
 import { pendingTasks } from '../../src/analysis/pendingTasks.ts';
-import { readyLength, selfTimeByTask, selfTimes, waitLength } from '../../src/analysis/selfTime.ts';
+import { readyLength, selfTimes, waitLength } from '../../src/analysis/selfTime.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../src/model/runTotals.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { codeOf, outcomes, spanKinds } from '../../src/model/vocabulary.ts';
+import { tasksByLane } from './traceToText.ts';
 
 const pending = codeOf(outcomes, 'pending');
 const rejected = codeOf(outcomes, 'rejected');
@@ -17,7 +18,7 @@ export function totalsOfTrace(trace: Trace): RunTotals {
     strings,
     sources,
     lanes,
-    threads,
+    threads: threads.map(({ eventRanges: _, ...thread }) => thread),
     counters,
     counts: { tasks: trace.tasks.count, slices: trace.slices.count, waits: trace.waits.count, events: trace.events.count },
     runningNs: runningOf(trace),
@@ -38,9 +39,9 @@ function runningOf({ threads, slices, tasks }: Trace): Float64Array {
 
 function groupsOf(trace: Trace): readonly GroupTotals[] {
   const { tasks, waits } = trace;
-  const own = selfTimeByTask(trace, selfTimes(trace));
+  const own = selfTimes(trace);
   const rows = new Map<number, { -readonly [Field in keyof GroupTotals]: GroupTotals[Field] }>();
-  for (let task = 0; task < tasks.count; task++) {
+  for (const task of tasksByLane(trace)) {
     const label = { kind: tasks.kind[task], name: tasks.name[task], source: tasks.source[task] };
     const row = rows.get(tasks.group[task]) ?? { ...label, tasks: 0, runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 };
     rows.set(tasks.group[task], row);
@@ -61,6 +62,7 @@ function pendingOf(trace: Trace): readonly PendingTotals[] {
   const { tasks, waits } = trace;
   return pendingTasks(trace)
     .filter(({ isBackground }) => !isBackground)
+    .sort((a, b) => tasks.group[a.task] - tasks.group[b.task] || tasks.createdNs.at(a.task) - tasks.createdNs.at(b.task))
     .map(({ task, wait }) => ({
       group: tasks.group[task],
       name: tasks.name[task],

@@ -1,8 +1,11 @@
 // Invariants of every trace, whatever was recorded.
 
-import { clockProblems } from '../../src/analysis/clockProblems.ts';
-import { selfTimes, slicesByThread } from '../../src/analysis/selfTime.ts';
-import { type Trace, threadOfEvent } from '../../src/model/trace.ts';
+import { indexes } from '../../src/analysis/orderByTime.ts';
+import { selfTimes } from '../../src/analysis/selfTime.ts';
+import { slicesOf, waitsOf } from '../../src/model/taskHistory.ts';
+import { adjacentEvent, threadOfEvent } from '../../src/model/threadEvents.ts';
+import type { Trace } from '../../src/model/trace.ts';
+import { clockProblems } from './clockProblems.ts';
 
 /** Returns a message for each violated invariant. */
 export function checkTrace(trace: Trace): readonly string[] {
@@ -17,21 +20,23 @@ export function checkTrace(trace: Trace): readonly string[] {
   ];
 }
 
-function orderProblems({ lanes, tasks, events, threads }: Trace): string[] {
+function orderProblems(trace: Trace): string[] {
+  const { lanes, events } = trace;
   const problems: string[] = [];
   lanes.forEach((lane, index) => {
     if (lane.parent >= index) problems.push(`lane ${index} precedes its parent`);
   });
-  for (let task = 1; task < tasks.count; task++) {
-    const [a, b] = [tasks.group[task - 1], tasks.group[task]];
-    if (a > b || (a === b && tasks.createdNs.at(task - 1) > tasks.createdNs.at(task))) problems.push(`task ${task} is out of order`);
-  }
-  for (const { firstEvent, endEvent } of threads) {
-    for (let event = firstEvent + 1; event < endEvent; event++) {
-      if (events.timeNs.at(event) < events.timeNs.at(event - 1)) problems.push(`event ${event} is earlier than the one before it`);
-    }
+  for (let event = 0; event < events.count; event++) {
+    const before = adjacentEvent(trace, event, -1);
+    if (before >= 0 && events.timeNs.at(event) < events.timeNs.at(before))
+      problems.push(`event ${event} is earlier than the one before it`);
   }
   return problems;
+}
+
+function slicesByThread({ threads, tasks, slices }: Trace): number[][] {
+  const byThread = Map.groupBy(indexes(0, slices.count), (slice) => tasks.thread[slices.task[slice]]);
+  return threads.map((_, thread) => byThread.get(thread) ?? []);
 }
 
 function nestingProblems(trace: Trace): string[] {
@@ -52,15 +57,16 @@ function nestingProblems(trace: Trace): string[] {
   return problems;
 }
 
-function overlapProblems({ tasks, slices, waits }: Trace): string[] {
+function overlapProblems(trace: Trace): string[] {
+  const { tasks, slices, waits } = trace;
   const problems: string[] = [];
   for (let task = 0; task < tasks.count; task++) {
     const spans: (readonly [number, number])[] = [];
-    for (let slice = tasks.firstSlice[task]; slice < tasks.firstSlice[task + 1]; slice++) {
+    for (const slice of slicesOf(trace, task)) {
       if (slices.task[slice] !== task) problems.push(`slice ${slice} is not of task ${task}`);
       spans.push([slices.startNs.at(slice), slices.endNs.at(slice)]);
     }
-    for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1]; wait++) {
+    for (const wait of waitsOf(trace, task)) {
       if (waits.task[wait] !== task) problems.push(`wait ${wait} is not of task ${task}`);
       const [start, ready, end] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
       if (ready < start || ready > end) problems.push(`wait ${wait} becomes ready outside its own interval`);
@@ -93,7 +99,7 @@ function sumProblems(trace: Trace): string[] {
   const own = selfTimes(trace);
   const { startNs, endNs, depth } = trace.slices;
   return slicesByThread(trace).flatMap((order, thread) => {
-    const self = order.reduce((sum, slice) => sum + own[slice], 0);
+    const self = own.reduce((sum, ns, task) => sum + (trace.tasks.thread[task] === thread ? ns : 0), 0);
     const bottom = order.reduce((sum, slice) => sum + (depth[slice] === 0 ? endNs.at(slice) - startNs.at(slice) : 0), 0);
     return Math.abs(self - bottom) < 1 ? [] : [`self times of thread ${thread} sum up to ${self}, not ${bottom}`];
   });

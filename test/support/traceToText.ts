@@ -1,6 +1,9 @@
 // Formats traces as text for golden comparisons. Times are in microseconds.
 
-import { type Trace, threadOfEvent } from '../../src/model/trace.ts';
+import { indexes, orderByTime } from '../../src/analysis/orderByTime.ts';
+import { slicesOf, waitsOf } from '../../src/model/taskHistory.ts';
+import { sequenceOfEvent, threadOfEvent, visitEvents } from '../../src/model/threadEvents.ts';
+import type { Trace } from '../../src/model/trace.ts';
 import { eventKinds, outcomes, taskKinds, waitReasons } from '../../src/model/vocabulary.ts';
 
 export interface TextOptions {
@@ -8,12 +11,34 @@ export interface TextOptions {
   readonly times?: boolean;
 }
 
+/** The same for two traces that differ only in their indexes. */
+export function traceToText(trace: Trace): string {
+  const { messages, spans, strings } = trace;
+  const unordered = [
+    ...Array.from(
+      indexes(0, messages.count),
+      (at) => `${eventToText(trace, messages.send[at])} → ${eventToText(trace, messages.receive[at])} ${messages.reason[at]}`,
+    ),
+    ...Array.from(
+      indexes(0, spans.count),
+      (at) => `${spans.thread[at]} ${strings[spans.name[at]]} ${spans.startNs.at(at)}–${spans.endNs.at(at)}`,
+    ),
+  ];
+  return [
+    JSON.stringify(trace.header),
+    ...trace.laneOrder.map((lane) => lanePath(trace, lane)),
+    tasksToText(trace),
+    eventsToText(trace),
+    ...unordered.sort(),
+  ].join('\n');
+}
+
 /** Lanes, then each task with its slices and waits. */
 export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): string {
   const { tasks, slices, waits, strings } = trace;
   const lines: string[] = [];
   let lane = -1;
-  for (let task = 0; task < tasks.count; task++) {
+  for (const task of tasksByLane(trace)) {
     if (tasks.group[task] !== lane) {
       lane = tasks.group[task];
       lines.push(lanePath(trace, lane));
@@ -21,11 +46,11 @@ export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): s
     const life = times ? ` ${micro(tasks.createdNs.at(task))}–${micro(tasks.settledNs.at(task))}` : '';
     const parent = tasks.parent[task] < 0 ? '' : ` of ${taskToText(trace, tasks.parent[task])}`;
     lines.push(`  ${taskToText(trace, task)}: ${taskKinds[tasks.kind[task]]}${life} ${outcomes[tasks.outcome[task]]}${parent}`);
-    for (let slice = tasks.firstSlice[task]; slice < tasks.firstSlice[task + 1]; slice++) {
+    for (const slice of slicesOf(trace, task)) {
       const length = times ? ` ${micro(slices.startNs.at(slice))}–${micro(slices.endNs.at(slice))}` : '';
       lines.push(`    ran${length} depth ${slices.depth[slice]}`);
     }
-    for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1]; wait++) {
+    for (const wait of waitsOf(trace, task)) {
       const length = times ? ` ${micro(waits.startNs.at(wait))}–(${micro(waits.readyNs.at(wait))})–${micro(waits.endNs.at(wait))}` : '';
       const line = waits.source[wait] === 0 ? '' : ` line ${trace.sources.line[waits.source[wait]]}`;
       const awaited = waits.awaited[wait] < 0 ? '' : ` for ${taskToText(trace, waits.awaited[wait])}`;
@@ -35,22 +60,30 @@ export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): s
   return `${strings.length > 0 ? lines.join('\n') : ''}\n`;
 }
 
+/** In the order of the timeline, whatever their indexes. */
+export function tasksByLane({ tasks, laneOrder }: Trace): readonly number[] {
+  const byLane = Map.groupBy(orderByTime(tasks.createdNs, indexes(0, tasks.count)), (task) => tasks.group[task]);
+  return laneOrder.flatMap((lane) => byLane.get(lane) ?? []);
+}
+
 /** One line per event, with its cause. */
 export function eventsToText(trace: Trace): string {
   const lines: string[] = [];
-  for (let event = 0; event < trace.events.count; event++) {
-    const cause = trace.events.cause[event];
-    lines.push(`${eventToText(trace, event)}${cause < 0 ? '' : ` ← ${eventToText(trace, cause)}`}`);
-  }
+  for (const thread of trace.threads)
+    visitEvents(thread, (event) => {
+      const cause = trace.events.cause[event];
+      lines.push(`${eventToText(trace, event)}${cause < 0 ? '' : ` ← ${eventToText(trace, cause)}`}`);
+    });
   return `${lines.join('\n')}\n`;
 }
 
 /** `f.2`: the second task of its group. */
 export function taskToText(trace: Trace, task: number): string {
-  const { group, name } = trace.tasks;
-  let first = task;
-  while (first > 0 && group[first - 1] === group[task]) first--;
-  return `${trace.strings[name[task]]}.${task - first + 1}`;
+  const { group, name, createdNs } = trace.tasks;
+  let ordinal = 1;
+  for (let other = 0; other < trace.tasks.count; other++)
+    if (group[other] === group[task] && (createdNs.at(other) - createdNs.at(task) || other - task) < 0) ordinal++;
+  return `${trace.strings[name[task]]}.${ordinal}`;
 }
 
 /** `0:3 settle f.1`. */
@@ -60,7 +93,7 @@ export function eventToText(trace: Trace, event: number): string {
   const task = trace.events.task[event];
   const name = trace.strings[trace.events.name[event]];
   const parts = [
-    `${thread}:${event - trace.threads[thread].firstEvent + 1}`,
+    `${thread}:${sequenceOfEvent(trace, event)}`,
     eventKinds[trace.events.kind[event]],
     task < 0 ? '' : taskToText(trace, task),
     name,

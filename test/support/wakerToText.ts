@@ -1,6 +1,7 @@
 // Formats the waker of a wait as text, for example `timer of chain`, `second` or `itself`.
 
 import { wakerOf } from '../../src/analysis/waits.ts';
+import { waitsOf } from '../../src/model/taskHistory.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { taskKinds } from '../../src/model/vocabulary.ts';
 
@@ -20,9 +21,9 @@ export function wakersOfFunction(trace: Trace, name: string): readonly string[] 
   const tasks = Array.from({ length: trace.tasks.count }, (_, task) => task);
   const [task, ...others] = tasks.filter((one) => trace.strings[trace.tasks.name[one]] === name);
   if (task === undefined || others.length > 0) throw new Error(`${others.length + 1} tasks are named ${name}`);
-  const first = trace.tasks.firstWait[task];
-  const waits = Array.from({ length: trace.tasks.firstWait[task + 1] - first }, (_, index) => first + index);
-  return waits.filter((wait) => trace.waits.source[wait] !== 0).map((wait) => wakerToText(trace, wait));
+  return waitsOf(trace, task)
+    .filter((wait) => trace.waits.source[wait] !== 0)
+    .map((wait) => wakerToText(trace, wait));
 }
 
 function wakerToText(trace: Trace, wait: number): string {

@@ -6,8 +6,6 @@ export interface History<Step> {
   /** Returns the previous state; null if there is none. `present` becomes available to {@link redo}. */
   undo(present: Step): Step | null;
   redo(present: Step): Step | null;
-  /** Replaces every step with the result of `change`, the undo steps from the oldest to the newest first. */
-  map(change: (step: Step) => Step): void;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
 }
@@ -41,9 +39,6 @@ export function createHistory<Step>(mergeMs: number): History<Step> {
       past.push(present);
       lastMs = Number.NEGATIVE_INFINITY;
       return step;
-    },
-    map(change) {
-      for (const steps of [past, future]) steps.splice(0, steps.length, ...steps.map(change));
     },
     get canUndo() {
       return past.length > 0;

@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { rowHeight } from '../draw/scale.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { createHistory, type History } from './history.ts';
+import { createHistory } from './history.ts';
 import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
 import type { Store, ViewState } from './viewState.ts';
 import { createWindowAnimation } from './windowAnimation.ts';
@@ -20,10 +20,6 @@ export interface Navigation {
   readonly bounds: TimeWindow;
   /** Updates the bounds when the run has become longer. Also shows `window` if it is given, without an undo step. */
   setDuration(durationNs: Nanoseconds, window: TimeWindow | null): void;
-  /** The selections in the undo history. */
-  selections(): readonly Selection[];
-  /** Replaces the selections in the undo history, in the order of {@link selections}. Null removes one that no longer exists. */
-  remap(selections: readonly (Selection | null)[]): void;
   zoom(factor: number, atNs?: Nanoseconds): void;
   /** Moves by a fraction of the visible range: 0.1 is a tenth to the right. */
   pan(fraction: number): void;
@@ -79,7 +75,6 @@ export function createNavigation(
       bounds = wholeRun(newDurationNs);
       if (window !== null) jumpTo(clampWindow(window, bounds));
     },
-    ...selectionsIn(history),
     zoom: (factor, atNs) => show(zoomAround(target(), atNs ?? (target().fromNs + target().toNs) / 2, factor, bounds)),
     pan: (fraction) => show(panBy(target(), spanOf(target()) * fraction, bounds)),
     panByTime: (byNs) => show(panBy(target(), byNs, bounds)),
@@ -96,23 +91,6 @@ export function createNavigation(
     },
     get canRedo() {
       return history.canRedo;
-    },
-  };
-}
-
-function selectionsIn(history: History<Step>): Pick<Navigation, 'selections' | 'remap'> {
-  return {
-    selections() {
-      const selections: Selection[] = [];
-      history.map((step) => {
-        if (step.selection !== null) selections.push(step.selection);
-        return step;
-      });
-      return selections;
-    },
-    remap(selections) {
-      let at = 0;
-      history.map((step) => (step.selection === null ? step : { ...step, selection: selections[at++] ?? null }));
     },
   };
 }

@@ -27,8 +27,6 @@ export interface ViewState {
   readonly cursorNs: Nanoseconds | null;
 }
 
-export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
-
 /** The selected lane, or the lane that shows the selected item; −1 if there is none. */
 export function selectedLaneOf({ selection, position, rows }: ViewState): number {
   if (selection?.kind === 'lane') return selection.index;

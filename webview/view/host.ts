@@ -3,20 +3,16 @@
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
-import type { Selection } from '../../src/protocol/timelineSource.ts';
+import type { Overview, Selection } from '../../src/protocol/timelineSource.ts';
 import type { KeyBindings } from '../input/commands.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 
 /** The state of a view, saved to restore it later. */
-export interface SavedView {
+export interface SavedView extends Pick<Overview, 'startedAt' | 'numbering'> {
   readonly window: TimeWindow;
   readonly scrollTop: number;
   readonly rowOptions: RowOptions;
   readonly selection: Selection | null;
-  /** Number of events in the trace. If it differs, the saved indexes are stale. */
-  readonly events: number;
-  /** Generation of the live trace that the indexes belong to; 0 if the trace was not live. */
-  readonly generation: number;
   /** Whether the time range followed the latest events. */
   readonly following: boolean;
 }

@@ -14,8 +14,6 @@ export interface LiveMode {
   readonly following: Following;
   /** Null if the trace is not live. */
   readonly updates: LiveUpdates | null;
-  /** Generation of the trace that the page shows; 0 if the trace is not live. */
-  readonly generation: number;
   /** The state for toolbar and status bar; null if they should not show any. */
   readonly shownState: LiveState | null;
   stopFollowing(): void;
@@ -44,9 +42,6 @@ export function createLiveMode(onStateChange: () => void): LiveMode {
     },
     get updates() {
       return updates;
-    },
-    get generation() {
-      return updates?.generation ?? openedGeneration;
     },
     get shownState() {
       if (updates === null) return null;

@@ -1,9 +1,10 @@
 // Loads the initial data of a view: the overview of its trace, and the saved state of an earlier view.
 
 import type { RowOptions } from '../../src/layout/rows.ts';
+import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { fitInterval } from '../state/timeWindow.ts';
-import { defaultRowOptions, type ViewState } from '../state/viewState.ts';
+import type { ViewState } from '../state/viewState.ts';
 import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
 
@@ -30,6 +31,7 @@ export const emptyView: OpenedView = {
     excerpt: null,
     counts: { machines: 0, processes: 0, threads: 0, tasks: 0, slices: 0, messages: 0, events: 0, lost: 0, lostAtMost: 0 },
     isPartial: false,
+    numbering: '',
     ended: null,
     failed: false,
     stopped: false,
@@ -55,7 +57,7 @@ export async function openView(source: TimelineSource, host: ViewHost): Promise<
   await source.load((host.savedView.window.fromNs + host.savedView.window.toNs) / 2);
   await source.whenComplete();
   const overview = await source.overview();
-  const savedView = await restoreView(host, overview.counts.events);
+  const savedView = restoreView(host.savedView, overview);
   const rowOptions = savedView?.rowOptions ?? defaultRowOptions;
   return { ...(await fetchInitialData(source, rowOptions)), rowOptions, savedView, generation };
 }

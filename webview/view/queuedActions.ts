@@ -1,4 +1,4 @@
-// Selecting items and collapsing lanes in a live trace: queues each action between updates and remaps its indexes to the current generation.
+// Selecting items and collapsing lanes in a live trace: queues each action between updates, which replace the row list.
 
 import type { RowControl } from '../state/rowControl.ts';
 import type { SelectControl } from '../state/selecting.ts';
@@ -8,18 +8,15 @@ import type { LiveUpdates } from './followLiveTrace.ts';
 export function queueSelecting(selecting: SelectControl, liveUpdates: () => LiveUpdates | null): SelectControl {
   return {
     clear: selecting.clear,
-    select(selection, options) {
-      const updates = liveUpdates();
-      if (updates === null) return selecting.select(selection, options);
-      return updates.withSelection(selection, (remapped) => selecting.select(remapped, options));
-    },
+    select: (selection, options) =>
+      liveUpdates()?.enqueue(() => selecting.select(selection, options)) ?? selecting.select(selection, options),
     step: (direction) => liveUpdates()?.enqueue(() => selecting.step(direction)) ?? selecting.step(direction),
   };
 }
 
 export function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates | null): RowControl {
   const onLane = (lane: number, toggle: (lane: number) => Promise<void>): Promise<void> =>
-    liveUpdates()?.withSelection({ kind: 'lane', index: lane }, ({ index }) => toggle(index)) ?? toggle(lane);
+    liveUpdates()?.enqueue(() => toggle(lane)) ?? toggle(lane);
   return {
     toggleCollapsed: (lane) => onLane(lane, rowControl.toggleCollapsed),
     toggleOneTaskPerRow: (lane) => onLane(lane, rowControl.toggleOneTaskPerRow),

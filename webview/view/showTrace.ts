@@ -8,7 +8,7 @@ import { listenToKeys } from '../input/keyboard.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import { createFindingsLoader } from './findingsLoader.ts';
 import type { LiveMode } from './liveMode.ts';
-import { fetchInitialData, initialState, minimapColumns, type OpenedView } from './openedView.ts';
+import { fetchInitialData, initialState, type OpenedView } from './openedView.ts';
 import type { PageFrame } from './pageFrame.ts';
 import type { Painter } from './painter.ts';
 import type { TimelineArea } from './timelineArea.ts';
@@ -59,28 +59,31 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
 
 /** When the whole trace has been read, replaces what was shown for its first part. */
 async function showFullTrace(parts: ViewParts): Promise<void> {
-  const rowOptions = await parts.context.source.whenComplete();
-  if (rowOptions !== null) await showNewLanes(parts, rowOptions);
+  const { source, store, selecting } = parts.context;
+  if (!(await source.whenComplete())) return;
+  await showNewLanes(parts, store.get().rowOptions);
+  const { selection } = store.get();
+  if (selection !== null) await selecting.select(selection, { reveal: 'no' });
 }
 
 /** Loads the part of a long run that contains `atNs`, unless it is already loaded. */
 export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
   const rowOptions = await parts.context.source.load(atNs);
   if (rowOptions === null) return;
+  parts.context.selecting.clear();
   await showNewLanes(parts, rowOptions);
   showFullTrace(parts).catch(parts.context.onError);
 }
 
-/** Replaces everything on the page, because its indexes are stale. */
+/** Replaces everything on the page. */
 async function showNewLanes({ context, area, panels, trace, painter }: ViewParts, rowOptions: RowOptions): Promise<void> {
-  const { source, store, selecting, navigation } = context;
+  const { source, store, navigation } = context;
   const { overview, minimap, list } = await fetchInitialData(source, rowOptions);
   const { rows, generation } = list;
   (await area.tiles.prepare({ ...area.lanes.viewport(), rowCount: rows.length, generation }))();
   trace.show(overview, minimap);
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();
-  selecting.clear();
   store.update({ rowOptions, rows, generation });
   painter.paintAll();
   await panels.side.refresh();
@@ -97,7 +100,6 @@ function startLiveUpdates(
     store,
     navigation,
     tiles,
-    minimapColumns,
     viewport: lanes.viewport,
     onError,
     onUpdate(overview, minimap) {

@@ -48,7 +48,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
   const painter = createPainter({ context, area, panels, trace, live, theme, timings });
 
   store.subscribe((now, before) => {
-    host.saveView(captureView(now, trace.overview, live.generation, live.following));
+    host.saveView(captureView(now, trace.overview, live.following));
     if (now.window !== before.window || now.rows !== before.rows) timings.moved();
     if (now.window !== before.window) loadVisiblePart();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);

@@ -41,6 +41,7 @@ export class FollowedRun {
   #live: LiveTrace | null = null;
   #manifest: RunManifest | null = null;
   #isEmpty = true;
+  #records = 0;
   /** Number of records at which to start again with the last ones. */
   #limit: number;
   #timer: NodeJS.Timeout | undefined;
@@ -67,6 +68,7 @@ export class FollowedRun {
         return;
       case 'frames':
         this.#isEmpty = false;
+        for (const { records } of update.frames) this.#records += records;
         this.#sections.push(update.segment, update.frames);
         this.#live?.push(update.segment, update.frames);
         if (this.#isTooLong()) this.#open(this.#sections);
@@ -83,12 +85,13 @@ export class FollowedRun {
   }
 
   #isTooLong(): boolean {
-    return this.#live !== null && this.#live.records > this.#limit && this.#sections.fromNs > this.#live.fromNs;
+    return this.#live !== null && this.#records > this.#limit && this.#sections.fromNs > this.#live.fromNs;
   }
 
   #open(start: LastSections | null): void {
     this.#live = new LiveTrace(this.#manifest!, timing, start);
-    this.#limit = Math.max(this.#maxRecords, 2 * this.#live.records);
+    this.#records = this.#live.records;
+    this.#limit = Math.max(this.#maxRecords, 2 * this.#records);
     this.#listener.onLive(this.#live);
   }
 
@@ -99,7 +102,7 @@ export class FollowedRun {
     if (live === null && !hasFile) throw new HostError('INPUT_MISSING', why ?? `${this.#file}: expected a trace`);
     if (live === null || (isPacked && live.fromNs > 0)) return this.#listener.onFile();
     // The launcher has packed the trace and deleted the folder, perhaps before the last frames were read here.
-    if (isPacked) return live.endAs(readRecordedRun(this.#file));
+    if (isPacked) return live.endAs(readRecordedRun(this.#file)) ? undefined : this.#listener.onFile();
     if (how === 'gone' && this.#isEmpty) throw new NoTrace(t('No trace was recorded.'));
     if (manifest !== null) live.end(manifest, cut);
     if (live.fromNs > 0) this.#awaitFile();

@@ -1,13 +1,20 @@
-// The events of one thread during replay. Row `i` has the sequence number `i + 1`.
+// The events of a run during replay.
 
+import type { EventRange } from '../../model/trace.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 
-/**
- * `name` contains text ids of the thread, `source` its site ids, and `cause` rows of this table. Causes in other threads are added when
- * the trace is assembled.
- */
+export type GrowingRange = { -readonly [Field in keyof EventRange]: EventRange[Field] };
+
+/** `ranges`: those of one thread. */
+export function countEvents(ranges: readonly EventRange[]): number {
+  const last = ranges.at(-1);
+  return last === undefined ? 0 : last.before + last.end - last.first;
+}
+
+/** Causes in other threads are added when a snapshot is taken. */
 export class EventRows extends GrowableColumns {
+  readonly ranges: GrowingRange[] = [];
   timeNs: Float64Array = empty.float64;
   kind: Uint8Array = empty.uint8;
   task: Int32Array = empty.int32;
@@ -15,6 +22,22 @@ export class EventRows extends GrowableColumns {
   source: Uint32Array = empty.uint32;
   cause: Int32Array = empty.int32;
   detail: Uint8Array = empty.uint8;
+  /** For each call of {@link link}: the event, and its name and detail before. */
+  readonly #unlinked: number[] = [];
+
+  /** Assigns the events that were added since the last call to the thread with these ranges. */
+  assignTo(own: GrowingRange[]): void {
+    const last = this.ranges.at(-1);
+    const first = last?.end ?? 0;
+    if (first === this.length) return;
+    if (last !== undefined && last === own.at(-1)) {
+      last.end = this.length;
+      return;
+    }
+    const range = { first, end: this.length, thread: own[0]?.thread ?? -1, before: countEvents(own) };
+    this.ranges.push(range);
+    own.push(range);
+  }
 
   add(timeNs: number, kind: number, task: number, source: number, cause: number, name = 0, detail = 0): number {
     const row = this.nextRow();
@@ -35,6 +58,25 @@ export class EventRows extends GrowableColumns {
 
   setCause(event: number, cause: number): void {
     this.cause[event] = cause;
+  }
+
+  /** Adds what other threads have recorded about an event. Keeps its cause for −1, and its name for 0. */
+  link(event: number, cause: number, name = 0, detail = 0): void {
+    this.#unlinked.push(event, this.name[event], this.detail[event]);
+    if (cause >= 0) this.cause[event] = cause;
+    if (name !== 0) this.name[event] = name;
+    this.detail[event] = detail;
+  }
+
+  /** Reverts all calls of {@link link}, because later records can change how events match. */
+  unlinkAll(): void {
+    const saved = this.#unlinked;
+    for (let at = saved.length - 3; at >= 0; at -= 3) {
+      this.cause[saved[at]] = -1;
+      this.name[saved[at]] = saved[at + 1];
+      this.detail[saved[at]] = saved[at + 2];
+    }
+    saved.length = 0;
   }
 
   setKind(event: number, kind: number): void {

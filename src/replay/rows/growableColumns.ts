@@ -16,13 +16,6 @@ export abstract class GrowableColumns {
     if (capacity > this.#capacity) this.#resize(capacity);
   }
 
-  /** Removes all rows and releases their memory. No rows can be added afterwards. */
-  clear(): void {
-    this.length = 0;
-    // New empty columns would need about as much memory as the smallest ones.
-    if (this.#capacity > firstCapacity) this.#resize(0);
-  }
-
   /** Removes all other rows. `rows`: ascending. O(capacity). */
   keepRows(rows: Uint32Array): void {
     for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) keepRowsOf(column as Column, rows);

@@ -1,12 +1,13 @@
-// The slices of one thread during replay, ordered by start.
+// The slices of a run during replay.
 
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 
 export class SliceRows extends GrowableColumns {
   task: Int32Array = empty.int32;
+  previous: Int32Array = empty.int32;
   startNs: Float64Array = empty.float64;
-  /** NaN while the slice is running. */
+  /** While the slice is running: NaN, or the time of the last snapshot. */
   endNs: Float64Array = empty.float64;
   depth: Uint16Array = empty.uint16;
 
@@ -25,6 +26,7 @@ export class SliceRows extends GrowableColumns {
 
   protected override resizeColumns(capacity: number): void {
     this.task = growColumn(this.task, new Int32Array(capacity));
+    this.previous = growColumn(this.previous, new Int32Array(capacity));
     this.startNs = growColumn(this.startNs, new Float64Array(capacity));
     this.endNs = growColumn(this.endNs, new Float64Array(capacity));
     this.depth = growColumn(this.depth, new Uint16Array(capacity));

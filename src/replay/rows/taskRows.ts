@@ -1,10 +1,11 @@
-// The tasks of one thread during replay, in the order in which the replay created them.
+// The tasks of a run during replay.
 
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 
 export class TaskRows extends GrowableColumns {
   kind: Uint8Array = empty.uint8;
+  /** Index into `RunRows.groups`. */
   group: Uint32Array = empty.uint32;
   parent: Int32Array = empty.int32;
   createdNs: Float64Array = empty.float64;
@@ -12,6 +13,10 @@ export class TaskRows extends GrowableColumns {
   outcome: Uint8Array = empty.uint8;
   createEvent: Int32Array = empty.int32;
   settleEvent: Int32Array = empty.int32;
+  lastSlice: Int32Array = empty.int32;
+  lastWait: Int32Array = empty.int32;
+  /** The task's last position on its thread's stack. */
+  depth: Uint16Array = empty.uint16;
   /** Row of the task's open wait; −1 if it is running or has ended. */
   openWait: Int32Array = empty.int32;
   /** The promise that the task settles; 0 if there is none. */
@@ -20,6 +25,8 @@ export class TaskRows extends GrowableColumns {
   awaited: Int32Array = empty.int32;
   /** Bits of {@link taskFlags}. */
   flags: Uint8Array = empty.uint8;
+  /** The first row whose group has changed since the last snapshot. */
+  firstRegrouped: number = Infinity;
 
   add(kind: number, group: number, parent: number, createdNs: number, createEvent: number): number {
     const row = this.nextRow();
@@ -30,8 +37,15 @@ export class TaskRows extends GrowableColumns {
     this.settledNs[row] = Number.NaN;
     this.createEvent[row] = createEvent;
     this.settleEvent[row] = -1;
+    this.lastSlice[row] = -1;
+    this.lastWait[row] = -1;
     this.openWait[row] = -1;
     return row;
+  }
+
+  regroup(row: number, group: number): void {
+    this.group[row] = group;
+    this.firstRegrouped = Math.min(this.firstRegrouped, row);
   }
 
   protected override resizeColumns(capacity: number): void {
@@ -43,6 +57,9 @@ export class TaskRows extends GrowableColumns {
     this.outcome = growColumn(this.outcome, new Uint8Array(capacity));
     this.createEvent = growColumn(this.createEvent, new Int32Array(capacity));
     this.settleEvent = growColumn(this.settleEvent, new Int32Array(capacity));
+    this.lastSlice = growColumn(this.lastSlice, new Int32Array(capacity));
+    this.lastWait = growColumn(this.lastWait, new Int32Array(capacity));
+    this.depth = growColumn(this.depth, new Uint16Array(capacity));
     this.openWait = growColumn(this.openWait, new Int32Array(capacity));
     this.promise = growColumn(this.promise, new Int32Array(capacity));
     this.awaited = growColumn(this.awaited, new Int32Array(capacity));

@@ -1,10 +1,11 @@
-// The waits of one thread during replay, ordered by start.
+// The waits of a run during replay.
 
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 
 export class WaitRows extends GrowableColumns {
   task: Int32Array = empty.int32;
+  previous: Int32Array = empty.int32;
   startNs: Float64Array = empty.float64;
   readyNs: Float64Array = empty.float64;
   /** NaN while the wait is open. */
@@ -13,6 +14,8 @@ export class WaitRows extends GrowableColumns {
   source: Uint32Array = empty.uint32;
   wokenBy: Int32Array = empty.int32;
   awaited: Int32Array = empty.int32;
+  /** Number of waits that `Atomics.wait` has added. */
+  sleepCount = 0;
 
   add(task: number, startNs: number, reason: number, source: number): number {
     const row = this.nextRow();
@@ -34,6 +37,7 @@ export class WaitRows extends GrowableColumns {
 
   protected override resizeColumns(capacity: number): void {
     this.task = growColumn(this.task, new Int32Array(capacity));
+    this.previous = growColumn(this.previous, new Int32Array(capacity));
     this.startNs = growColumn(this.startNs, new Float64Array(capacity));
     this.readyNs = growColumn(this.readyNs, new Float64Array(capacity));
     this.endNs = growColumn(this.endNs, new Float64Array(capacity));

@@ -1,4 +1,4 @@
-// The order of the tasks in a trace.
+// The order of the tasks in a summary.
 
 import type { TaskRows } from '../rows/taskRows.ts';
 

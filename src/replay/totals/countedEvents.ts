@@ -19,6 +19,4 @@ export class CountedEvents extends EventRows {
   override areOfOneTask(): boolean {
     return false;
   }
-
-  override reserve(): void {}
 }

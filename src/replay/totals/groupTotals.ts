@@ -3,7 +3,6 @@
 import { isBackgroundTask } from '../../model/backgroundTask.ts';
 import type { GroupTotals, PendingTotals } from '../../model/runTotals.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
-import type { ThreadPart } from '../assembleMetadata.ts';
 import { outcomeCode, taskCode } from '../codes.ts';
 import { compareTasks, firstOfGroups } from './compareTasks.ts';
 import type { ThreadTotals } from './threadTotals.ts';
@@ -11,13 +10,13 @@ import type { ThreadTotals } from './threadTotals.ts';
 const functionCodes = taskCodesOf('function');
 
 /** Returns the groups that have tasks, in order. O(tasks). */
-export function groupTotals({ texts, sources }: ThreadPart, { replay, tasks, removed }: ThreadTotals): readonly GroupTotals[] {
+export function groupTotals({ replay, tasks, removed }: ThreadTotals): readonly GroupTotals[] {
   const { groups } = replay.state;
   const first = firstOfGroups(tasks);
   const rows = groups.list.map(({ name, site }, group) => ({
     kind: 0,
-    name: texts[name],
-    source: sources[site] ?? 0,
+    name,
+    source: site,
     rejected: 0,
     ...removed.sumsOf(group),
   }));
@@ -34,27 +33,25 @@ export function groupTotals({ texts, sources }: ThreadPart, { replay, tasks, rem
   return rows.flatMap((row, group) => (first[group] === undefined ? [] : [{ ...row, kind: tasks.kind[first[group]] }]));
 }
 
-/** Returns the same tasks as `pendingTasks` for a trace, in the order of `Trace.tasks`. O(tasks + pending log pending). */
-export function pendingTotals(part: ThreadPart, thread: ThreadTotals): readonly PendingTotals[] {
-  const { firstGroup, texts, sources } = part;
+/** Returns the same tasks as `pendingTasks` for a trace, by group and creation time. O(tasks + pending log pending). */
+export function pendingTotals(thread: ThreadTotals): readonly PendingTotals[] {
   const { waits } = thread;
   const { tasks, groups } = thread.replay.state;
-  return findPending(part, thread)
+  return findPending(thread)
     .sort((a, b) => compareTasks(tasks, a, b))
     .map((task) => {
-      const group = tasks.group[task];
-      const { name, site } = groups.list[group];
+      const { name, site, lane } = groups.list[tasks.group[task]];
       const wait = tasks.openWait[task];
       return {
-        group: firstGroup + group,
-        name: texts[name],
-        source: sources[site] ?? 0,
-        wait: wait < 0 ? null : { reason: waits.reason[wait], source: sources[waits.source[wait]] ?? 0 },
+        group: lane,
+        name,
+        source: site,
+        wait: wait < 0 ? null : { reason: waits.reason[wait], source: waits.source[wait] },
       };
     });
 }
 
-function findPending({ sources }: ThreadPart, { tasks, waits, timers }: ThreadTotals): number[] {
+function findPending({ tasks, waits, timers }: ThreadTotals): number[] {
   const pending: number[] = [];
   const withTimers = timers.parents();
   for (let task = 0; task < tasks.length; task++) {
@@ -67,14 +64,13 @@ function findPending({ sources }: ThreadPart, { tasks, waits, timers }: ThreadTo
   const awaited = new Set(pending.map((task) => (waitOf(task) < 0 ? -1 : waits.awaited[waitOf(task)])));
   return pending.filter((task) => {
     const wait = waitOf(task);
-    const sourceOf = (site: number): number => sources[site] ?? 0;
     return !isBackgroundTask({
       kind: tasks.kind[task],
       isAwaited: awaited.has(task),
       hasTimer: withTimers.has(task),
       reason: wait < 0 ? -1 : waits.reason[wait],
-      source: wait < 0 ? 0 : sourceOf(waits.source[wait]),
-      earlier: [tasks.lastSource[task], tasks.secondLastSource[task]].map(sourceOf),
+      source: wait < 0 ? 0 : waits.source[wait],
+      earlier: [tasks.lastSource[task], tasks.secondLastSource[task]],
     });
   });
 }

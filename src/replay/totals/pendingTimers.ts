@@ -2,7 +2,7 @@
 //
 // Node.js does not report when it clears its own timers. An HTTP server has one for each request, which stays pending until the end.
 
-import { countBefore } from '../binarySearch.ts';
+import { countBefore } from '../../model/binarySearch.ts';
 import { reasonCode, taskCode } from '../codes.ts';
 import type { Resource } from '../resourceState.ts';
 import type { ResourceStore } from '../resources.ts';

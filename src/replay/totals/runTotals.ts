@@ -4,8 +4,9 @@ import type { RunManifest } from '../../model/launch.ts';
 import type { RunTotals } from '../../model/runTotals.ts';
 import { assembleCounters } from '../assembleCounters.ts';
 import { assembleMetadata, type ThreadPart } from '../assembleMetadata.ts';
-import type { AssembleOptions } from '../assembleTrace.ts';
-import type { SegmentInput } from '../replay.ts';
+import { LaneList } from '../laneList.ts';
+import type { ReplayOptions, SegmentInput } from '../replay.ts';
+import { TraceTexts } from '../traceTexts.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';
@@ -13,7 +14,7 @@ import { stallTotals } from './stallTotals.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
 import { activityOf } from './totalsActivity.ts';
 
-interface TotalsOptions extends Pick<AssembleOptions, 'live'> {
+interface TotalsOptions extends ReplayOptions {
   readonly limitFor?: RowLimit;
 }
 
@@ -29,9 +30,10 @@ export function totalsOf(
   segments: readonly SegmentInput[],
   { live = false, limitFor = limitRows }: TotalsOptions = {},
 ): RunTotals {
-  const replayed = segments.map((segment) => replayTotals(segment, manifest, limitFor));
-  const metadata = assembleMetadata(manifest, replayed, live);
-  const { parts, lanes, texts, header } = metadata;
+  const texts = new TraceTexts();
+  const replayed = segments.map((segment) => replayTotals(segment, { manifest, texts, limitFor }));
+  const metadata = assembleMetadata(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
+  const { parts, lanes, header } = metadata;
   const byReplay = new Map(replayed.map((totals) => [totals.replay, totals]));
   const threads = parts.map(({ replay }) => byReplay.get(replay)!);
   parts.forEach((part, thread) => {
@@ -41,17 +43,17 @@ export function totalsOf(
   return {
     header,
     sources: texts.sourceTable(),
-    lanes: [...lanes.lanes, ...counted.lanes],
-    threads: metadata.threads,
+    lanes: lanes.list.lanes,
+    threads: metadata.threads.map(({ eventRanges: _, ...thread }) => thread),
     counts: {
       tasks: sumOf(threads, ({ tasks, removed }) => tasks.length + removed.count),
       slices: sumOf(threads, ({ slices }) => slices.count),
       waits: sumOf(threads, ({ waits }) => waits.count),
-      events: parts.at(-1)?.endEvent ?? 0,
+      events: sumOf(threads, ({ replay }) => replay.state.events.length),
     },
     runningNs: Float64Array.from(threads, ({ slices }) => slices.runningNs),
-    groups: parts.flatMap((part, thread) => groupTotals(part, threads[thread])),
-    pending: parts.flatMap((part, thread) => pendingTotals(part, threads[thread])),
+    groups: threads.flatMap(groupTotals),
+    pending: threads.flatMap(pendingTotals),
     messages: messageTotals(metadata),
     stalls: stallTotals(parts, threads),
     counters: counted.counters,
@@ -64,9 +66,9 @@ function sumOf(threads: readonly ThreadTotals[], count: (thread: ThreadTotals) =
 }
 
 /** Ends the slices and waits that are still open. */
-function endThread({ replay, endNs }: ThreadPart, { slices, waits, timers }: ThreadTotals, durationNs: number): void {
+function endThread({ replay, endNs }: ThreadPart, { waits, timers }: ThreadTotals, durationNs: number): void {
   const { state } = replay;
-  slices.endAll(endNs);
+  state.extendSlices(endNs);
   timers.addOpen(durationNs);
   waits.addOpen(durationNs, (task, row) => {
     if (state.tasks.openWait[task] === row) state.fillReady(task, row);

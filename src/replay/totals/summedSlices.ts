@@ -51,13 +51,6 @@ export class SummedSlices extends SliceRows {
     if (this.#windows.length > 0 && this.#isInWindow(startNs, endNs)) this.kept.end(this.kept.add(task, startNs, row), endNs);
   }
 
-  /** Ends all running slices at `endNs`. */
-  endAll(endNs: number): void {
-    for (let row = this.length - 1; row >= 0; row--) {
-      if (Number.isNaN(this.endNs[row])) this.end(row, Math.max(endNs, this.startNs[row]));
-    }
-  }
-
   replaceRows({ task }: RowReplacer): void {
     for (let row = 0; row < this.length; row++) if (Number.isNaN(this.endNs[row])) this.task[row] = task(this.task[row]);
     for (let row = 0; row < this.kept.length; row++) this.kept.task[row] = task(this.kept.task[row]);
@@ -73,7 +66,4 @@ export class SummedSlices extends SliceRows {
     }
     return low < this.#windows.length && this.#windows[low].startNs < endNs;
   }
-
-  /** Does nothing, because the number of rows is only the depth of the stack. */
-  override reserve(): void {}
 }

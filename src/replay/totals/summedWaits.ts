@@ -1,6 +1,5 @@
 // Adds up waits as they end, instead of storing them. The row of a wait is reused after its end.
 
-import { reasonCode } from '../codes.ts';
 import { callbackKinds } from '../derivedCounters.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { WaitRows } from '../rows/waitRows.ts';
@@ -15,13 +14,10 @@ export class SummedWaits extends WaitRows {
   readonly delays: number[] = [];
   readonly #free: number[] = [];
   readonly #tasks: TaskSums;
-  readonly #hasWakers: boolean;
 
-  /** @param hasWakers - whether ready times are known. At the light level, they are known only for `Atomics.wait` */
-  constructor(tasks: TaskSums, hasWakers: boolean) {
+  constructor(tasks: TaskSums) {
     super();
     this.#tasks = tasks;
-    this.#hasWakers = hasWakers;
   }
 
   override add(task: number, startNs: number, reason: number, source: number): number {
@@ -66,12 +62,8 @@ export class SummedWaits extends WaitRows {
 
   /** Adds a wait to the sums. @returns its ready time; NaN if unknown */
   #add(row: number, endNs: number): number {
-    const isReadyKnown = this.#hasWakers || this.reason[row] === reasonCode['Atomics.wait'];
-    const readyNs = isReadyKnown ? this.readyNs[row] : Number.NaN;
+    const readyNs = this.readyNs[row];
     this.#tasks.addWait(this.task[row], endNs - this.startNs[row], Number.isNaN(readyNs) ? 0 : endNs - readyNs);
     return readyNs;
   }
-
-  /** Does nothing, because the number of rows is only the maximum number of open waits. */
-  override reserve(): void {}
 }

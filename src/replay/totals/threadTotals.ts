@@ -7,6 +7,7 @@ import type { ThreadInput } from '../assembleMetadata.ts';
 import type { SegmentInput } from '../replay.ts';
 import { replayFrames } from '../replayUntilDamage.ts';
 import { ThreadReplay } from '../threadReplay.ts';
+import type { TraceTexts } from '../traceTexts.ts';
 import { CountedEvents } from './countedEvents.ts';
 import { CountedMessages } from './countedMessages.ts';
 import { PendingTimers } from './pendingTimers.ts';
@@ -19,61 +20,51 @@ import type { ThreadSums } from './threadSums.ts';
 
 export type ThreadTotals = ThreadInput & ThreadSums;
 
+interface TotalsRun {
+  readonly manifest: RunManifest;
+  readonly texts: TraceTexts;
+  readonly limitFor: RowLimit;
+}
+
 const stallKind = codeOf(spanKinds, 'stall');
 const maxAttempts = 3;
 
 /**
  * Replays a thread with stalls twice, because the slices in a stall can be selected only after all stalls are known. `segment.frames` must
  * therefore be iterable twice. O(records). Needs about 100 bytes for each task and 50 for each promise that is pending.
- * @param limitFor - see {@link RowLimit}
  */
-export function replayTotals(segment: SegmentInput, manifest: RunManifest, limitFor: RowLimit): ThreadTotals {
-  const { totals, stalls } = replayFirst(segment, manifest, limitFor);
-  return totals ?? replayExactly(segment, manifest, limitFor, stalls);
+export function replayTotals(segment: SegmentInput, run: TotalsRun): ThreadTotals {
+  const { totals, stalls } = replayFirst(segment, run);
+  return totals ?? replayExactly(segment, run, stalls);
 }
 
 /** Returns the totals only if there are no stalls, so that their memory is released before the second pass. */
-function replayFirst(
-  segment: SegmentInput,
-  manifest: RunManifest,
-  limitFor: RowLimit,
-): { readonly totals: ThreadTotals | null; readonly stalls: readonly Window[] } {
-  const totals = replayExactly(segment, manifest, limitFor, []);
+function replayFirst(segment: SegmentInput, run: TotalsRun): { readonly totals: ThreadTotals | null; readonly stalls: readonly Window[] } {
+  const totals = replayExactly(segment, run, []);
   const stalls = totals.replay.spans.filter(({ kind }) => kind === stallKind).sort((a, b) => a.startNs - b.startNs);
   return { totals: stalls.length === 0 ? totals : null, stalls };
 }
 
 /** If a record needs the content of a removed row, starts again. If that does not help, removes none. */
-function replayExactly(segment: SegmentInput, manifest: RunManifest, limitFor: RowLimit, windows: readonly Window[]): ThreadTotals {
+function replayExactly(segment: SegmentInput, run: TotalsRun, windows: readonly Window[]): ThreadTotals {
   const repeating = new Set<number>();
   for (let attempt = 0, known = -1; attempt < maxAttempts && repeating.size > known; attempt++) {
     known = repeating.size;
-    const totals = replayOnce(segment, manifest, limitFor, windows, repeating);
+    const totals = replayOnce(segment, run, windows, repeating);
     if (!totals.replay.state.promises.needsRemoved) return totals;
   }
-  return replayOnce(segment, manifest, () => Infinity, windows, repeating);
+  return replayOnce(segment, { ...run, limitFor: () => Infinity }, windows, repeating);
 }
 
-function replayOnce(
-  { frames, cutBytes }: SegmentInput,
-  { level, excerpt }: RunManifest,
-  limitFor: RowLimit,
-  windows: readonly Window[],
-  repeating: Set<number>,
-): ThreadTotals {
+function replayOnce({ frames, cutBytes }: SegmentInput, run: TotalsRun, windows: readonly Window[], repeating: Set<number>): ThreadTotals {
   const tasks = new TaskSums();
-  const slices = new SummedSlices(tasks, excerpt?.fromNs ?? 0, windows);
-  const waits = new SummedWaits(tasks, level === 'full');
-  const replay = new ThreadReplay(excerpt !== undefined, {
-    messages: new CountedMessages(),
-    events: new CountedEvents(),
-    tasks,
-    slices,
-    waits,
-  });
+  const slices = new SummedSlices(tasks, run.manifest.excerpt?.fromNs ?? 0, windows);
+  const waits = new SummedWaits(tasks);
+  const rows = { texts: run.texts, groups: [], events: new CountedEvents(), tasks, slices, waits };
+  const replay = new ThreadReplay(run.manifest, rows, new CountedMessages());
   const removed = new RemovedTasks();
   const thread = { replay, tasks, removed, slices, waits, timers: new PendingTimers(replay.state, waits, removed) };
-  const damage = replayFrames(replay, removeAfterEach(frames, new SettledRows(thread, limitFor, repeating)));
+  const damage = replayFrames(replay, removeAfterEach(frames, new SettledRows(thread, run.limitFor, repeating)));
   return { cutBytes, damage, ...thread };
 }
 

@@ -9,7 +9,7 @@ export function activityOf(threads: readonly ThreadTotals[], durationNs: number)
     eachRequest(visit) {
       for (const [thread, { replay, tasks, removed }] of threads.entries()) {
         const { groups, texts } = replay.state;
-        const names = groups.list.map(({ name }) => texts.texts[name]);
+        const names = groups.list.map(({ name }) => texts.strings[name]);
         for (let task = 0; task < tasks.length; task++) {
           if (!isRequest(tasks.kind[task], names[tasks.group[task]])) continue;
           visit(thread, tasks.createdNs[task], tasks.endOfRequest(task));

@@ -1,13 +1,13 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
-import { type ClockIndex, clockOf } from '../../analysis/clocks.ts';
-import type { Finding } from '../../analysis/finding.ts';
+import { clockOf } from '../../analysis/clocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import { threadOfEvent } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { plainText, threadTitle } from '../labels.ts';
+import type { OpenTrace } from '../openTrace.ts';
 import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';
 import { describeLane } from './describeLane.ts';
@@ -16,16 +16,9 @@ import { describeSpan } from './describeSpan.ts';
 import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
 
-export interface DetailContext {
-  readonly index: TraceIndex;
-  readonly clocks: ClockIndex;
-  /** The finding that concerns an item; null if there is none. */
-  readonly findingOf: (selection: Selection) => Finding | null;
-}
-
-export function describe(context: DetailContext, selection: Selection): Detail {
+export function describe(context: OpenTrace, selection: Selection): Detail {
   const { clockEvent, facts, ...rest } = descriptionOf(context.index, selection);
-  const finding = context.findingOf(selection);
+  const finding = context.findings.of(selection);
   const findingFacts = finding === null ? [] : [{ name: t('finding'), value: [{ text: translateText(finding.message) }] }];
   const description = { ...rest, facts: [...findingFacts, ...facts] };
   const vectorClock = clockEvent < 0 ? [] : clockRows(context, clockEvent);
@@ -56,7 +49,7 @@ function descriptionOf(index: TraceIndex, selection: Selection): Description {
 }
 
 /** The event's own thread first, then the others by name. As in ShiViz, omits threads without events in the past of the event. */
-function clockRows({ index, clocks }: DetailContext, event: number): Detail['vectorClock'] {
+function clockRows({ index, clocks }: OpenTrace, event: number): Detail['vectorClock'] {
   const own = threadOfEvent(index.trace, event);
   const rows = Array.from(clockOf(clocks, event), (value, thread) => ({
     thread: threadTitle(index.trace, thread),

@@ -2,8 +2,8 @@
 
 import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
 import type { Range } from '../../layout/stepPyramid.ts';
-import { taskEnd, taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
@@ -96,10 +96,10 @@ function wholeRun({ layers, unit }: CounterTrack, pick: (range: Range) => number
 function requestFacts(index: TraceIndex, lane: number, atNs: Nanoseconds): readonly (readonly [string, string])[] {
   const { lanes } = index.trace;
   const counts = new Map<string, number>();
-  for (const [group, { firstTask, endTask }] of index.groups) {
+  for (const [group, { tasks }] of index.groups) {
     if (lanes[group].pid !== lanes[lane].pid || !isPoolWork(lanes[group].name)) continue;
-    for (let task = firstTask; task < endTask; task++) {
-      if (taskStart(index.trace, task) > atNs || requestEnd(index, task) <= atNs) continue;
+    for (const task of tasks) {
+      if (index.trace.tasks.createdNs.at(task) > atNs || requestEnd(index, task) <= atNs) continue;
       counts.set(lanes[group].name, (counts.get(lanes[group].name) ?? 0) + 1);
     }
   }
@@ -109,7 +109,6 @@ function requestFacts(index: TraceIndex, lane: number, atNs: Nanoseconds): reado
 
 /** The start of the request's callback; without a callback, the end of the task. */
 function requestEnd(index: TraceIndex, task: number): Nanoseconds {
-  const { tasks, slices } = index.trace;
-  const first = tasks.firstSlice[task];
-  return first < tasks.firstSlice[task + 1] ? slices.startNs.at(first) : taskEnd(index.trace, task);
+  const [first] = slicesOf(index.trace, task);
+  return first === undefined ? taskEnd(index.trace, task) : index.trace.slices.startNs.at(first);
 }

@@ -1,7 +1,7 @@
 // Describes an event, such as a mark, a send or a spawn.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { sequenceOfEvent, threadOfEvent } from '../../model/trace.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

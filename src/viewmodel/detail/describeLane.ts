@@ -1,5 +1,6 @@
 // Describes a lane: a machine, a process, a thread or a function.
 
+import { countConcurrent } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
@@ -28,7 +29,7 @@ function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   const { trace } = index;
   const lane = trace.lanes[at];
   const group = index.groups.get(at);
-  if (group !== undefined) return groupFacts(index, at, group.tasks, group.maxConcurrent);
+  if (group !== undefined) return groupFacts(index, at, group.tasks.length, countConcurrent(index.trace, group.tasks));
   if (lane.kind === 'thread') return threadFacts(index, lane.thread);
   if (lane.kind === 'process')
     return [
@@ -54,15 +55,15 @@ function groupFacts(index: TraceIndex, at: number, tasks: number, maxConcurrent:
 
 function threadFacts(index: TraceIndex, thread: number): Detail['facts'] {
   const { trace } = index;
-  const { startNs, endNs, pid, threadId, exitCode, lost, complete, firstEvent, endEvent } = trace.threads[thread];
+  const { startNs, endNs, pid, threadId, exitCode, lost, complete, eventCount } = trace.threads[thread];
   const alive = (Number.isNaN(endNs) ? trace.header.durationNs : endNs) - startNs;
-  const ran = totalWeight(index.threads[thread]);
+  const ran = totalWeight(index.trackOfThread(thread));
   return [
     { name: 'pid', value: [{ text: `${pid} · ${t('thread {0}', String(threadId))}` }] },
     { name: t('lifetime'), value: [{ text: t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs)) }] },
     { name: t('ran'), value: [{ text: t('{0}, {1} of its lifetime', formatDuration(ran), formatPercent(alive > 0 ? ran / alive : 0)) }] },
     ...osThreadFacts(index, thread),
-    { name: t('events'), value: [{ text: formatCount(endEvent - firstEvent) }] },
+    { name: t('events'), value: [{ text: formatCount(eventCount) }] },
     ...(exitCode === null ? [] : [{ name: t('exit code'), value: [{ text: String(exitCode) }] }]),
     ...(lost > 0 ? [{ name: t('lost records'), value: [{ text: formatCount(lost) }] }] : []),
     ...(complete ? [] : [{ name: t('end'), value: [{ text: t('not recorded') }] }]),

@@ -1,7 +1,7 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { threadOfEvent } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';

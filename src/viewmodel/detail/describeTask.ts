@@ -1,8 +1,8 @@
 // Describes a task, a slice or a wait.
 
-import { taskEnd, taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
+import { lastWaitEndedBy, openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
@@ -52,11 +52,7 @@ export function describeSlice(index: TraceIndex, slice: number): Description {
     title: taskTitle(index, task),
     kind: t(
       'selected · {0}',
-      t(
-        'slice {0} of {1}',
-        formatCount(slice - tasks.firstSlice[task] + 1),
-        formatCount(tasks.firstSlice[task + 1] - tasks.firstSlice[task]),
-      ),
+      t('slice {0} of {1}', formatCount(slicesOf(index.trace, task).indexOf(slice) + 1), formatCount(slicesOf(index.trace, task).length)),
     ),
     // The slice continues after the `await` that precedes it.
     source: sourceOrTask(index.trace, before < 0 ? 0 : waits.source[before], task),
@@ -94,17 +90,14 @@ export function describeWait(index: TraceIndex, wait: number): Description {
 
 /** The wait that ended at the start of the slice; −1 for the task's first slice. */
 function waitBefore(index: TraceIndex, slice: number): number {
-  const { slices, tasks, waits } = index.trace;
-  const task = slices.task[slice];
-  let found = -1;
-  for (let wait = tasks.firstWait[task]; wait < tasks.firstWait[task + 1] && waits.startNs.at(wait) <= slices.startNs.at(slice); wait++) {
-    if (waits.endNs.at(wait) === slices.startNs.at(slice)) found = wait;
-  }
-  return found;
+  const { slices, waits } = index.trace;
+  const wait = lastWaitEndedBy(index.trace, slices.task[slice], slices.startNs.at(slice));
+  return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
 }
 
 function taskFacts(index: TraceIndex, task: number): Facts {
-  const { tasks, trace } = { tasks: index.trace.tasks, trace: index.trace };
+  const { trace } = index;
+  const { tasks } = trace;
   const facts: Facts = [{ name: t('task'), value: [taskPhrase(index, task), { text: ` · ${taskKindLabel(tasks.kind[task])}` }] }];
   const source = sourcePhrases(trace, tasks.source[task], '');
   if (source.length > 0) facts.push({ name: t('source'), value: source });
@@ -118,24 +111,21 @@ function taskFacts(index: TraceIndex, task: number): Facts {
     { name: t('outcome'), value: [{ text: t(outcomes[tasks.outcome[task]]) }] },
   );
   if (tasks.parent[task] >= 0) facts.push({ name: t('created by'), value: [taskPhrase(index, tasks.parent[task])] });
-  const last = tasks.firstWait[task + 1] - 1;
-  const waitsNow = last >= tasks.firstWait[task] && Number.isNaN(trace.waits.endNs.at(last));
-  if (waitsNow) facts.push({ name: t('waiting'), value: describeWaitTarget(index, last) });
+  const open = openWaitOf(trace, task);
+  if (open >= 0) facts.push({ name: t('waiting'), value: describeWaitTarget(index, open) });
   return facts;
 }
 
 function ranText(index: TraceIndex, task: number): string {
-  const { firstSlice } = index.trace.tasks;
-  let ran = 0;
-  for (let slice = firstSlice[task]; slice < firstSlice[task + 1]; slice++) ran += durationOf(index.slices, slice);
-  return t('{0} in {1}', formatDuration(ran), translateCount(firstSlice[task + 1] - firstSlice[task], 'slice', 'slices'));
+  const own = slicesOf(index.trace, task);
+  const ran = own.reduce((sum: number, slice) => sum + durationOf(index.slices, slice), 0);
+  return t('{0} in {1}', formatDuration(ran), translateCount(own.length, 'slice', 'slices'));
 }
 
 function waitedText(index: TraceIndex, task: number): string {
-  const { firstWait } = index.trace.tasks;
   let waited = 0;
   let ready = 0;
-  for (let wait = firstWait[task]; wait < firstWait[task + 1]; wait++) {
+  for (const wait of waitsOf(index.trace, task)) {
     waited += durationOf(index.waits, wait);
     ready += weightOf(index.waits, wait);
   }
@@ -143,7 +133,7 @@ function waitedText(index: TraceIndex, task: number): string {
 }
 
 function livedText(index: TraceIndex, task: number): string {
-  const start = taskStart(index.trace, task);
+  const start = index.trace.tasks.createdNs.at(task);
   const end = index.trace.tasks.outcome[task] === pending ? endOfPending(index) : taskEnd(index.trace, task);
   return t('{0}, starting at {1}', formatDuration(end - start), formatInstant(start));
 }

@@ -1,7 +1,8 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { type Trace, threadOfEvent } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';

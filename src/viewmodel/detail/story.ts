@@ -1,11 +1,11 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
 import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
-import { taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
-import { threadOfEvent } from '../../model/trace.ts';
+import { historyOf } from '../../model/taskHistory.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
 import { type EventKind, eventKinds, outcomes, taskKinds } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -24,25 +24,18 @@ const maxStoryLines = 120;
 /** Lists the slices and waits of a task. Times are relative to its creation. */
 export function storyOfTask(index: TraceIndex, task: number): Story {
   const { slices, waits, tasks } = index.trace;
-  const createdNs = taskStart(index.trace, task);
+  const createdNs = index.trace.tasks.createdNs.at(task);
   const line = (at: number, text: readonly Phrase[]): Line => ({ time: `+${formatDuration(at - createdNs)}`, indent: 0, text });
-  const lines: Line[] = [];
-  let slice = tasks.firstSlice[task];
-  let wait = tasks.firstWait[task];
-  const total = tasks.firstSlice[task + 1] - slice + tasks.firstWait[task + 1] - wait;
-  for (let position = 0; position < total; position++) {
-    const sliceIsNext =
-      wait === tasks.firstWait[task + 1] || (slice < tasks.firstSlice[task + 1] && slices.startNs.at(slice) <= waits.startNs.at(wait));
-    const skipped = total > maxStoryLines && position >= maxStoryLines / 2 && position < total - maxStoryLines / 2;
-    if (skipped && position === maxStoryLines / 2)
-      lines.push({ time: '', indent: 0, text: [{ text: t('… {0} more', formatCount(total - maxStoryLines)) }] });
-    if (!skipped)
-      lines.push(
-        sliceIsNext ? line(slices.startNs.at(slice), ranPhrases(index, slice)) : line(waits.startNs.at(wait), waitPhrases(index, wait)),
-      );
-    if (sliceIsNext) slice++;
-    else wait++;
-  }
+  const steps = historyOf(index.trace, task);
+  const skipped = Math.max(0, steps.length - maxStoryLines);
+  const lines = steps
+    .toSpliced(maxStoryLines / 2, skipped)
+    .map((step) =>
+      step.kind === 'slice'
+        ? line(slices.startNs.at(step.index), ranPhrases(index, step.index))
+        : line(waits.startNs.at(step.index), waitPhrases(index, step.index)),
+    );
+  if (skipped > 0) lines.splice(maxStoryLines / 2, 0, { time: '', indent: 0, text: [{ text: t('… {0} more', formatCount(skipped)) }] });
   if (tasks.settledNs.at(task) >= 0) lines.push(line(tasks.settledNs.at(task), [{ text: t(outcomes[tasks.outcome[task]]) }]));
   return { title: t('History of {0}', taskTitle(index, task)), lines };
 }

@@ -1,9 +1,8 @@
 // Searches a trace by name: matches each distinct string once, then scans the tables for matching strings.
 
-import { taskStart } from '../../layout/taskGroup.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
-import { threadOfEvent } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
@@ -66,11 +65,12 @@ function hasDurationFilter(query: Query): boolean {
 }
 
 function scanLanes({ index, query, lanes, found }: Scan): void {
-  index.trace.lanes.forEach((lane, at) => {
+  index.trace.laneOrder.forEach((at, position) => {
+    const lane = index.trace.lanes[at];
     const name = lane.name.toLowerCase();
     if (lanes[at] === 0 || !query.words.every((word) => name.includes(word)) || hasDurationFilter(query)) return;
     // Negative keys list lanes before all other matches.
-    found.offer(at - index.trace.lanes.length, () => ({ kind: 'lane', index: at }));
+    found.offer(position - index.trace.lanes.length, () => ({ kind: 'lane', index: at }));
   });
 }
 
@@ -80,7 +80,7 @@ function scanTasks({ index, query, names, lanes, found }: Scan): void {
   for (let task = 0; task < tasks.count; task++) {
     if (names[tasks.name[task]] === 0 || lanes[tasks.group[task]] === 0) continue;
     if (filtersDuration && !matchesDuration(query, lengthOf(index, { kind: 'task', index: task }))) continue;
-    found.offer(taskStart(index.trace, task), () => ({ kind: 'task', index: task }));
+    found.offer(index.trace.tasks.createdNs.at(task), () => ({ kind: 'task', index: task }));
   }
 }
 
@@ -113,7 +113,7 @@ function scanMessages({ index, query, names, lanes, found }: Scan): void {
 function scanMarks({ index, query, names, lanes, found }: Scan): void {
   if (hasDurationFilter(query)) return;
   const { events, threads } = index.trace;
-  index.marks.forEach((marks, thread) => {
+  index.threads.forEach(({ marks }, thread) => {
     if (lanes[threads[thread].lane] === 0) return;
     for (const { events: list } of [marks.alarms, marks.others]) {
       for (const event of list)
@@ -165,7 +165,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
     case 'counter':
       return { title: lanes[at].name, facts: t('counter') };
     case 'lane': {
-      const tasks = index.groups.get(at)?.tasks;
+      const tasks = index.groups.get(at)?.tasks.length;
       return {
         title: lanes[at].name,
         facts:

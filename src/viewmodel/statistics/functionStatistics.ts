@@ -1,6 +1,6 @@
 // Running and waiting time of each function, summed over all tasks and threads.
 
-import { readyLength, selfTimeByTask, selfTimes, waitLength } from '../../analysis/selfTime.ts';
+import { readyLength, selfTimes, waitLength } from '../../analysis/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import { codeOf, outcomes } from '../../model/vocabulary.ts';
@@ -14,7 +14,7 @@ const pending = codeOf(outcomes, 'pending');
 /** Longest running time first. Merges the same function in several threads; `select` is then its lane in the first one. */
 export function functionStatistics(index: TraceIndex): readonly FunctionRow[] {
   const { tasks, waits } = index.trace;
-  const own = selfTimeByTask(index.trace, selfTimes(index.trace, index.slicesByThread));
+  const own = selfTimes(index.trace);
   const { rows, rowOfLane } = rowsByFunction(index);
   for (let task = 0; task < tasks.count; task++) {
     const row = rowOfLane[tasks.group[task]];

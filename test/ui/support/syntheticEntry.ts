@@ -1,8 +1,8 @@
 // Entry point of the page for tests of the view with a synthetic trace. The URL fragment selects its contents.
 
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { setLocale, type Translations } from '../../../src/text/translate.ts';
 import { createPageHost } from '../../../webview/pageHost.ts';
-import { defaultRowOptions } from '../../../webview/state/viewState.ts';
 import { startView } from '../../../webview/view/startView.ts';
 import { createSyntheticSource } from './syntheticSource.ts';
 

@@ -119,10 +119,11 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
 
   return {
     ...forwardSource(() => Promise.reject(new Error('the synthetic trace does not answer this request'))),
-    whenComplete: async () => null,
+    whenComplete: async () => false,
     load: async () => null,
     overview: async () => ({
       title: 'crawler.ts',
+      numbering: '',
       level: 'full',
       startedAt: '2026-11-20T08:00:00.000Z',
       durationNs,

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allClocks, visitClocks } from '../../../src/analysis/allClocks.ts';
-import { clockProblems } from '../../../src/analysis/clockProblems.ts';
 import { areConcurrent, clockOf, happensBefore, indexClocks, walkClock } from '../../../src/analysis/clocks.ts';
+import { clockProblems } from '../../support/clockProblems.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 import { execute, executions } from './randomExecution.ts';
 
@@ -79,7 +79,7 @@ describe('visitClocks', () => {
         { thread: 1, from: 1 },
       ],
     });
-    const [first, second] = [trace.threads[0].firstEvent, trace.threads[1].firstEvent];
+    const [first, second] = trace.threads.map((thread) => thread.eventRanges[0].first);
     trace.events.cause[first] = second + 1;
     trace.events.cause[second] = first + 1;
     const visited: number[] = [];

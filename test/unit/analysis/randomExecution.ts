@@ -1,9 +1,11 @@
 // Random executions of several threads, with reference vector clocks.
 
 import fc from 'fast-check';
+import { adjacentEvent, eventAt } from '../../../src/model/threadEvents.ts';
 import type { Trace } from '../../../src/model/trace.ts';
-import { replay } from '../../../src/replay/replay.ts';
-import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { LiveRun } from '../../support/liveRun.ts';
+import { framesOf } from '../../support/randomRuns.ts';
+import { testManifest } from '../../support/recordStream.ts';
 
 interface Step {
   readonly thread: number;
@@ -25,23 +27,25 @@ export const executions: fc.Arbitrary<Execution> = fc.integer({ min: 1, max: 6 }
 
 /** Builds a trace of marks with these causes, and computes the full clock of every event step by step, as the definition says. */
 export function execute({ threads, steps }: Execution): { readonly trace: Trace; readonly clocks: readonly (readonly number[])[] } {
-  const own: { time: number }[][] = Array.from({ length: threads }, () => []);
-  steps.forEach(({ thread }, index) => {
-    own[thread].push({ time: 1000 + index });
-  });
-  const segments = own.map((events, thread) =>
-    segmentOf({ pid: 1 + thread, name: `t${thread}`, startNs: thread }, (records) => {
-      for (const { time } of events) records.mark(time, 0, 'step');
-    }),
+  // One frame per event, so that the events of the threads alternate in the table.
+  const mark = { kind: 23, passed: 1, a: 0, b: 0 };
+  const frames = Array.from({ length: threads }, (_, thread) =>
+    framesOf(
+      { pid: 1 + thread, startNs: thread },
+      steps.filter((step) => step.thread === thread).map(() => mark),
+      [1],
+    ),
   );
-  const trace = replay(testManifest, segments);
+  const run = new LiveRun(testManifest);
+  for (const thread of [...frames.keys(), ...steps.map((step) => step.thread)]) run.push(thread, frames[thread].splice(0, 1));
+  const trace = run.copy();
   const clocks: number[][] = new Array(trace.events.count);
   const last: number[] = trace.threads.map((thread, index) => {
-    clocks[thread.firstEvent] = trace.threads.map((_, other) => (other === index ? 1 : 0));
-    return thread.firstEvent;
+    clocks[eventAt(thread, 1)] = trace.threads.map((_, other) => (other === index ? 1 : 0));
+    return eventAt(thread, 1);
   });
   for (const { thread, from } of steps) {
-    const event = last[thread] + 1;
+    const event = adjacentEvent(trace, last[thread], 1);
     const before = clocks[last[thread]];
     const cause = from === thread ? before : clocks[last[from]];
     if (from !== thread) trace.events.cause[event] = last[from];

@@ -1,18 +1,18 @@
 // Self time of calls that are nested more than 255 levels deep.
 
 import { describe, expect, it } from 'vitest';
-import { selfTimeByTask, selfTimes } from '../../../src/analysis/selfTime.ts';
+import { selfTimes } from '../../../src/analysis/selfTime.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 const deep = 300;
 
-describe('selfTimeByTask', () => {
+describe('selfTimes', () => {
   it('excludes the time of nested calls, at call depths above 255', () => {
     const names = Array.from({ length: deep }, (_, level) => `f${level}`);
     const enters = names.map((name) => `enter(${name})`.padEnd(20));
     const exits = names.toReversed().map((name) => `exit(${name})`.padEnd(20));
     const trace = traceFromText(`A: ${enters.join('')}${exits.join('')}exit`);
-    const own = selfTimeByTask(trace, selfTimes(trace));
+    const own = selfTimes(trace);
     const { tasks, strings } = trace;
     const byName = new Map(Array.from(tasks.name, (name, task) => [strings[name], own[task]]));
     const ownOf = (level: number): number | undefined => byName.get(`f${level}`);

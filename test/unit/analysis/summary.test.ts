@@ -2,22 +2,20 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { selfTimeByTask, selfTimes } from '../../../src/analysis/selfTime.ts';
+import { selfTimes } from '../../../src/analysis/selfTime.ts';
 import { type Summary, summarize } from '../../../src/analysis/summary.ts';
-import { threadActivity } from '../../../src/analysis/threadActivity.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
-import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
-describe('selfTimeByTask', () => {
+describe('selfTimes', () => {
   it('excludes the time of nested calls', () => {
     const trace = traceFromText(`
 A:         enter(f)  enter(g)  exit(g)    exit(f)             exit
 `);
-    const own = selfTimeByTask(trace, selfTimes(trace));
+    const own = selfTimes(trace);
     const byName = Object.fromEntries(Array.from(own, (ns, task) => [trace.strings[trace.tasks.name[task]], ns]));
     expect(byName).toEqual({ 'top-level code': 20_500, f: 21_000, g: 10_000 });
   });
@@ -90,20 +88,6 @@ B:               recv(m)
           threads.reduce((sum, { runningNs }) => sum + runningNs, 0),
           3,
         );
-      }),
-    );
-  });
-});
-
-describe('threadActivity', () => {
-  it('property: the activity of a thread adds up to its running time', () => {
-    fc.assert(
-      fc.property(randomRecords, fc.integer({ min: 1, max: 40 }), (random, steps) => {
-        const segments = [segmentOf({}, (records) => writeRandomRecords(records, random))];
-        const { stepNs, busy } = threadActivity(replay(testManifest, segments), steps);
-        const ran = summarize(totalsOf(testManifest, segments)).threads[0].runningNs;
-        const sum = busy[0].reduce((all, part) => all + part * stepNs, 0);
-        expect(Math.abs(sum - ran)).toBeLessThanOrEqual(1e-3 * (ran + steps));
       }),
     );
   });

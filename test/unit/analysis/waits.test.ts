@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { type CauseHop, findWaitCauses, wakerOf } from '../../../src/analysis/waits.ts';
+import { waitsOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, eventKinds, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -19,7 +20,7 @@ function hopToText(trace: Trace, hop: CauseHop): string {
 
 function waitOf(trace: Trace, name: string): number {
   const task = trace.tasks.name.findIndex((text) => trace.strings[text] === name);
-  return trace.tasks.firstWait[task];
+  return waitsOf(trace, task)[0];
 }
 
 describe('findWaitCauses', () => {

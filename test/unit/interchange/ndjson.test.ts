@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { clockOf, indexClocks } from '../../../src/analysis/clocks.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
-import { type Trace, threadOfEvent } from '../../../src/model/trace.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../../src/model/threadEvents.ts';
+import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';
@@ -85,7 +86,7 @@ describe('exportNdjson', () => {
       const thread = threadOfEvent(trace, event);
       const entries = [...clockOf(index, event)].flatMap((count, at) => (count > 0 ? [[threadLanes[at], count]] : []));
       if (entries.length > 1) merged++;
-      expect(clocks.get(`${threadLanes[thread]}:${event - trace.threads[thread].firstEvent + 1}`)).toEqual(Object.fromEntries(entries));
+      expect(clocks.get(`${threadLanes[thread]}:${sequenceOfEvent(trace, event)}`)).toEqual(Object.fromEntries(entries));
     }
     expect(merged).toBeGreaterThan(100);
   });

@@ -7,7 +7,7 @@ import type { Tile } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
 import { layoutRows, type RowLayout } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
-import { buildTraceIndex, type TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
@@ -31,7 +31,7 @@ function sampled(running: readonly number[], runnable: readonly number[], memory
       { kind: 'runnable', pid: 1, osThread: 1, values: runnable },
     ]),
   ]);
-  const index = buildTraceIndex(trace);
+  const index = new TraceIndex(trace);
   const layout = layoutRows(index, { toggled: [...collapsedByDefault(index)], oneTaskPerRow: [], hideIdle: false });
   return { index, layout, rowOf: (lane) => layout.rows.findIndex(({ label }) => label === lane) };
 }

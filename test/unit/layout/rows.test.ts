@@ -2,16 +2,16 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../src/layout/geometry.ts';
-import { layoutRows, type RowOptions, rowOfTask } from '../../../src/layout/rows.ts';
-import { maxGroupRows } from '../../../src/layout/taskGroup.ts';
-import { buildTraceIndex, huesOf } from '../../../src/layout/traceIndex.ts';
+import { huesOf } from '../../../src/layout/hue.ts';
+import { defaultRowOptions, layoutRows, type RowOptions, rowOfTask } from '../../../src/layout/rows.ts';
+import { maxGroupRows } from '../../../src/layout/taskPacking.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
-const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 const small = syntheticTrace({ events: 800, processes: 2, threads: 2, functions: 4 });
 const rowsOf = (trace: Trace, state: Partial<RowOptions> = {}): readonly Row[] =>
-  layoutRows(buildTraceIndex(trace), { ...defaultRowOptions, ...state }).rows;
+  layoutRows(new TraceIndex(trace), { ...defaultRowOptions, ...state }).rows;
 const laneOf = (trace: Trace, name: string): number => trace.lanes.findIndex((lane) => lane.name === name);
 const draw = (rows: readonly Row[]): string[] =>
   rows.map(({ kind, level, label, facts }) => `${'  '.repeat(level)}${kind} ${label} | ${facts}`.trimEnd());
@@ -30,7 +30,7 @@ describe('layoutRows', () => {
   });
 
   it('packs a group into as many rows as it has tasks at the same time, and shows the number of tasks', () => {
-    const index = buildTraceIndex(small);
+    const index = new TraceIndex(small);
     const layout = layoutRows(index, defaultRowOptions);
     for (const [lane, group] of index.groups) {
       const rows = layout.rows.filter((row) => row.lane === lane);
@@ -62,11 +62,11 @@ describe('layoutRows', () => {
 
   it('gives each task of a group its own row if chosen', () => {
     const lane = laneOf(small, 'fetchPage0');
-    const index = buildTraceIndex(small);
+    const index = new TraceIndex(small);
     const layout = layoutRows(index, { ...defaultRowOptions, oneTaskPerRow: [lane] });
     const group = index.groups.get(lane);
     const rows = layout.rows.filter((row) => row.lane === lane);
-    expect(rows.map(({ task }) => task)).toEqual(Array.from({ length: group?.tasks ?? 0 }, (_, i) => (group?.firstTask ?? 0) + i));
+    expect(rows.map(({ task }) => task)).toEqual(group?.tasks);
     for (const { task } of rows) expect(layout.rows[rowOfTask(index, layout, task)].task).toBe(task);
   });
 
@@ -78,14 +78,14 @@ describe('layoutRows', () => {
 
   it('packs the functions of a thread only while they need few rows', () => {
     const crowded = syntheticTrace({ events: 6_000, processes: 1, threads: 1, functions: 10 });
-    const index = buildTraceIndex(crowded);
+    const index = new TraceIndex(crowded);
     const heights = (state: RowOptions): number[] =>
       [...index.groups.keys()].map((lane) => layoutRows(index, state).rows.filter((row) => row.lane === lane).length);
     const packed = [...index.groups.values()].map((group) => group.rowCount('packed'));
     expect(packed.reduce((sum, rowCount) => sum + rowCount, 0)).toBeLessThan(60);
     expect(heights(defaultRowOptions)).toEqual(packed);
     const manyThreads = { ...crowded, threads: [...crowded.threads, ...crowded.threads, ...crowded.threads] };
-    const manyThreadsIndex = buildTraceIndex(manyThreads);
+    const manyThreadsIndex = new TraceIndex(manyThreads);
     const rows = layoutRows(manyThreadsIndex, defaultRowOptions).rows.filter(({ kind }) => kind === 'tasks');
     expect(rows.length).toBeLessThan(packed.reduce((sum, rowCount) => sum + rowCount, 0));
   });
@@ -94,7 +94,7 @@ describe('layoutRows', () => {
     const tall = syntheticTrace({ events: 6_000, processes: 1, threads: 1, functions: 10 });
     const ofRuntime: Trace = { ...tall, lanes: tall.lanes.map((lane) => ({ ...lane, source: 0 })) };
     const highest = (trace: Trace): number => {
-      const { rows } = layoutRows(buildTraceIndex(trace), defaultRowOptions);
+      const { rows } = layoutRows(new TraceIndex(trace), defaultRowOptions);
       return Math.max(...trace.lanes.map((_, lane) => rows.filter((row) => row.lane === lane).length));
     };
     expect(highest(tall)).toBeGreaterThan(3);

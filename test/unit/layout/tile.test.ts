@@ -6,15 +6,14 @@ import { maxArrows } from '../../../src/layout/arrows.ts';
 import type { Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
 import { layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
-import { ThreadMarks } from '../../../src/layout/threadMarks.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
-import { buildTraceIndex } from '../../../src/layout/traceIndex.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { Times } from '../../../src/model/times.ts';
 import { codeOf, markKinds } from '../../../src/model/vocabulary.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
 const trace = syntheticTrace({ events: 20_000 });
-const index = buildTraceIndex(trace);
+const index = new TraceIndex(trace);
 const threadLanes = trace.lanes.flatMap((lane, at) => (lane.kind === 'thread' ? [at] : []));
 /** All rows expanded, so that every task has a row in its group. */
 const expandedLayout = layoutRows(index, { toggled: toggleAll(), oneTaskPerRow: [], hideIdle: false });
@@ -94,7 +93,7 @@ describe('layoutTile', () => {
       endNs: Times.of(one.waits.startNs.toArray().map((start) => toNs * 0.9 + start / 1_000)),
       readyNs: Times.of(new Float64Array(one.waits.count).fill(Number.NaN)),
     };
-    const crowd = buildTraceIndex({ ...one, waits });
+    const crowd = new TraceIndex({ ...one, waits });
     const layout = layoutRows(crowd, { toggled: [one.lanes.length - 1], oneTaskPerRow: [], hideIdle: false });
     const row = layout.rows.length - 1;
     const drawn = layoutTile(crowd, layout, { fromNs: 0, toNs, firstRow: row, endRow: row + 1, nsPerPixel: toNs / 200 }).waits;
@@ -120,7 +119,7 @@ describe('layoutTile', () => {
 
   it('bundles arrows when there are too many, and preserves the number of messages', () => {
     const large = syntheticTrace({ events: 150_000 });
-    const largeIndex = buildTraceIndex(large);
+    const largeIndex = new TraceIndex(large);
     const rows = layoutRows(largeIndex, { toggled: [], oneTaskPerRow: [], hideIdle: false });
     const end = large.header.durationNs + 1;
     const { arrows } = layoutTile(largeIndex, rows, {
@@ -137,7 +136,7 @@ describe('layoutTile', () => {
 
   it('preserves the number of messages when bundles are merged again', () => {
     const large = syntheticTrace({ events: 150_000 });
-    const largeIndex = buildTraceIndex(large);
+    const largeIndex = new TraceIndex(large);
     const rows = layoutRows(largeIndex, { toggled: [], oneTaskPerRow: [], hideIdle: false });
     const toNs = large.header.durationNs * 0.6;
     const { arrows } = layoutTile(largeIndex, rows, { fromNs: 0, toNs, firstRow: 0, endRow: rows.rows.length, nsPerPixel: toNs / 1e5 });
@@ -150,7 +149,7 @@ describe('layoutTile', () => {
   it('draws a garbage collection on the row of its thread and on the system row of its process', () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     const system = { ...trace.lanes[process], kind: 'system' as const, parent: process, name: 'garbage collection' };
-    const withSystem = buildTraceIndex({ ...trace, lanes: [...trace.lanes, system] });
+    const withSystem = new TraceIndex({ ...trace, lanes: [...trace.lanes, system], laneOrder: [...trace.laneOrder, trace.lanes.length] });
     const layout = layoutRows(withSystem, { toggled: [], oneTaskPerRow: [], hideIdle: false });
     const { spans } = layoutTile(withSystem, layout, { ...requestOf(0, duration), endRow: layout.rows.length });
     const own = layout.rowOfLane[trace.threads[0].lane];
@@ -175,7 +174,7 @@ describe('layoutTile', () => {
       name: new Uint32Array(spans.count + added).fill(spans.name[0]),
       task: new Int32Array(spans.count + added).fill(-1),
     };
-    const crowdedIndex = buildTraceIndex({ ...trace, spans: crowded });
+    const crowdedIndex = new TraceIndex({ ...trace, spans: crowded });
     const tile = layoutTile(crowdedIndex, expandedLayout, { ...requestOf(0, duration), nsPerPixel: duration / (2 * added) });
     const [first, ...others] = threadLanes.map((lane) => tile.spans.row.filter((row) => row === expandedLayout.rowOfLane[lane]).length);
     expect(others).toEqual(trace.threads.slice(1).map((_, i) => spans.thread.filter((thread) => thread === i + 1).length));
@@ -199,19 +198,21 @@ describe('layoutTile', () => {
   });
 
   it('names the marks of performance.mark that have room for a label', () => {
-    const own = new ThreadMarks();
+    const marked = new TraceIndex({ ...trace, events: { ...trace.events, count: 0 } });
+    const own = marked.threads[0].marks;
     own.add(0, 100, codeOf(markKinds, 'performance.mark'), 'crowded');
     own.add(1, 105, codeOf(markKinds, 'performance.mark'), 'leader');
     own.add(2, 400, codeOf(markKinds, 'console'), 'a line of output');
-    const { marks, names } = layoutTile({ ...index, marks: [own] }, expandedLayout, requestOf(0, 800));
+    const { marks, names } = layoutTile(marked, expandedLayout, requestOf(0, 800));
     expect(Array.from(marks.name, (name) => names[name])).toEqual(['', 'leader', '']);
   });
 
   it('selects the mark that the label names, if several fall on the same pixel', () => {
-    const own = new ThreadMarks();
+    const marked = new TraceIndex({ ...trace, events: { ...trace.events, count: 0 } });
+    const own = marked.threads[0].marks;
     own.add(0, 100, codeOf(markKinds, 'performance.mark'), 'candidate');
     own.add(1, 101, codeOf(markKinds, 'performance.mark'), 'leader');
-    const tile = layoutTile({ ...index, marks: [own] }, expandedLayout, requestOf(0, 8000));
+    const tile = layoutTile(marked, expandedLayout, requestOf(0, 8000));
     expect(Array.from(tile.marks.name, (name) => tile.names[name])).toEqual(['leader']);
     expect(hitTest(tile, { atNs: 100, row: tile.marks.row[0], reachNs: 10 })).toEqual({ kind: 'event', index: 1 });
   });

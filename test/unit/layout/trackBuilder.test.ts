@@ -3,7 +3,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Intervals } from '../../../src/layout/track.ts';
-import { buildTrack, TrackBuilder } from '../../../src/layout/trackBuilder.ts';
+import { TrackBuilder } from '../../../src/layout/trackBuilder.ts';
+import { buildTrack } from '../../support/buildTrack.ts';
 
 const steps = fc.array(
   fc.record({ cut: fc.integer({ min: 0, max: 600 }), added: fc.array(fc.tuple(fc.nat(3), fc.nat(9)), { maxLength: 90 }) }),

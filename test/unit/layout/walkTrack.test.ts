@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexes } from '../../../src/analysis/orderByTime.ts';
 import { type Intervals, type Track, totalWeight, weightUntil } from '../../../src/layout/track.ts';
-import { buildTrack } from '../../../src/layout/trackBuilder.ts';
 import { walkTrack } from '../../../src/layout/walkTrack.ts';
 import { Times } from '../../../src/model/times.ts';
+import { buildTrack } from '../../support/buildTrack.ts';
 
 interface Found {
   readonly wide: { readonly item: number; readonly from: number; readonly to: number }[];

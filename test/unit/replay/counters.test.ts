@@ -5,7 +5,6 @@ import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
-import { laneKeys } from '../../../src/viewmodel/live/laneKeys.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
@@ -65,7 +64,6 @@ describe('replay, for counters', () => {
     expect(trace.counters.series.map(({ thread }) => thread)).toEqual([-1, -1, -1, -1, 0, 1, -1, -1]);
     expect(trace.header.gaps).toEqual([]);
     expect(trace.header.sampler).toEqual({ everyMs: 1, end: { passes: 3, costNs: 5, unsampledThreads: 0 } });
-    expect(new Set(laneKeys(trace)).size).toBe(trace.lanes.length);
   });
 
   it('assigns samples to the process that had the pid when they were taken', () => {

@@ -2,13 +2,13 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { selfTimes, slicesByThread } from '../../../src/analysis/selfTime.ts';
 import type { Frame } from '../../../src/model/segment.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
 import { recordedBytes, testManifest } from '../../support/recordStream.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
+import { traceToText } from '../../support/traceToText.ts';
 
 /** One thread, with one frame for each list of records. */
 function framesOf(lists: readonly Parameters<typeof writeRandomRecords>[1][]): Frame[] {
@@ -23,22 +23,18 @@ function framesOf(lists: readonly Parameters<typeof writeRandomRecords>[1][]): F
 }
 
 describe('RunReplay', () => {
-  it('property: creates the same trace when it is replayed in parts', () => {
+  it('property: keeps the first part valid while it replays the rest', () => {
     fc.assert(
-      fc.property(
-        fc.array(randomRecords, { minLength: 1, maxLength: 5 }),
-        fc.array(fc.double({ min: 0, max: 1, noNaN: true })),
-        (lists, parts) => {
-          const segments = [{ frames: framesOf(lists), cutBytes: 3 }];
-          const run = new RunReplay(testManifest, segments);
-          for (const part of parts.toSorted((a, b) => a - b)) {
-            run.replayTo(part);
-            expect(checkTrace(run.assemble().trace)).toEqual([]);
-          }
-          run.replayTo(1);
-          expect(run.assemble().trace).toEqual(replay(testManifest, segments));
-        },
-      ),
+      fc.property(fc.array(randomRecords, { minLength: 1, maxLength: 5 }), fc.double({ min: 0, max: 1, noNaN: true }), (lists, part) => {
+        const segments = [{ frames: framesOf(lists), cutBytes: 3 }];
+        const run = new RunReplay(testManifest, segments);
+        run.replayTo(part);
+        const first = run.firstPart();
+        const before = traceToText(first);
+        expect(traceToText(run.finish())).toBe(traceToText(replay(testManifest, segments)));
+        expect(traceToText(first)).toBe(before);
+        expect(checkTrace(first)).toEqual([]);
+      }),
     );
   });
 
@@ -46,18 +42,16 @@ describe('RunReplay', () => {
     const frames = framesOf([[{ kind: 0, passed: 5, a: 0, b: 0 }], [{ kind: 0, passed: 5, a: 0, b: 0 }]]);
     const run = new RunReplay({ ...testManifest, ended: { atNs: 9_000, code: 0, signal: null } }, [{ frames, cutBytes: 0 }]);
     run.replayTo(0.5);
-    expect(run.assemble().trace.header).toMatchObject({ durationNs: 9_000, lostAtMost: 0, gaps: [] });
-    run.replayTo(1);
-    expect(run.assemble().trace.header.lostAtMost).toBe(1024);
+    expect(run.firstPart().header).toMatchObject({ durationNs: 9_000, lostAtMost: 0, gaps: [] });
+    expect(run.finish().header.lostAtMost).toBe(1024);
   });
 
   it('stops in the middle of a large frame', () => {
     const frames = framesOf([Array.from({ length: 1_000 }, () => ({ kind: 0, passed: 5, a: 0, b: 0 }))]);
     const run = new RunReplay(testManifest, [{ frames, cutBytes: 0 }]);
     run.replayTo(0.1);
-    expect(run.assemble().trace.header.records).toBeLessThan(200);
-    run.replayTo(1);
-    expect(run.assemble().trace.header.records).toBeGreaterThan(1_000);
+    expect(run.firstPart().header.records).toBeLessThan(200);
+    expect(run.finish().header.records).toBeGreaterThan(1_000);
   });
 
   it('measures progress in records, not in bytes', () => {
@@ -67,22 +61,6 @@ describe('RunReplay', () => {
     });
     const run = new RunReplay(testManifest, [{ frames: [{ records: 502, payload }], cutBytes: 0 }]);
     run.replayTo(0.5);
-    expect(run.assemble().trace.header.records).toBe(251);
-  });
-
-  it('property: returns the slices of each thread in order of time', () => {
-    fc.assert(
-      fc.property(randomRecords, (list) => {
-        const run = new RunReplay(testManifest, [{ frames: framesOf([list]), cutBytes: 0 }]);
-        run.replayTo(1);
-        const { trace, slices } = run.assemble();
-        const sorted = slicesByThread(trace);
-        expect(slices.map((own) => own.toSorted())).toEqual(sorted.map((own) => own.toSorted()));
-        expect(slices.map((own) => Array.from(own, (slice) => trace.slices.startNs.at(slice)))).toEqual(
-          sorted.map((own) => Array.from(own, (slice) => trace.slices.startNs.at(slice))),
-        );
-        expect(selfTimes(trace, slices)).toEqual(selfTimes(trace));
-      }),
-    );
+    expect(run.firstPart().header.records).toBe(251);
   });
 });

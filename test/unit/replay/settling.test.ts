@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { findWaitCauses, wakerOf } from '../../../src/analysis/waits.ts';
+import { slicesOf, waitsOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -28,7 +29,7 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
 /** The first wait of function `f`. */
 function waitOfF(trace: Trace): number {
   const task = trace.tasks.name.findIndex((name) => trace.strings[name] === 'f');
-  return trace.tasks.firstWait[task];
+  return waitsOf(trace, task)[0];
 }
 
 const chainOfF = (trace: Trace): readonly string[] =>
@@ -155,8 +156,8 @@ describe('replay, for tasks', () => {
       for (const at of [4000, 5000]) records.asyncAfter(at, 9);
     });
     const task = trace.tasks.count - 1;
-    const slice = trace.tasks.firstSlice[task];
+    const slice = slicesOf(trace, task)[0];
     expect([trace.slices.startNs.at(slice), trace.slices.endNs.at(slice)]).toEqual([2000, 5000]);
-    expect(trace.tasks.firstSlice[task + 1] - slice).toBe(1);
+    expect(slicesOf(trace, task).length).toBe(1);
   });
 });

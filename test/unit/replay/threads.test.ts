@@ -1,15 +1,9 @@
 // Replay of several threads: their creators, their names, and lost records.
 
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../../src/model/trace.ts';
-import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
-import { assembleTrace } from '../../../src/replay/assembleTrace.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { ThreadReplay } from '../../../src/replay/threadReplay.ts';
-import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
-import { recordLog } from '../../support/recordLog.ts';
 import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 import { eventsToText } from '../../support/traceToText.ts';
@@ -179,39 +173,3 @@ describe('replay, for lost records', () => {
     ]);
   });
 });
-
-describe('ThreadReplay', () => {
-  it('property: creates the same trace when it is assembled while the thread runs', () => {
-    fc.assert(
-      fc.property(randomRecords, fc.nat(), (random, place) => {
-        const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
-        const ends = recordEnds(bytes);
-        const cut = ends[place % ends.length];
-        const whole = new ThreadReplay();
-        whole.push(bytes);
-        const incremental = new ThreadReplay();
-        incremental.push(bytes.subarray(0, cut));
-        assembleTrace(testManifest, [{ replay: incremental, cutBytes: 0, damage: null }], { live: true });
-        incremental.push(bytes.subarray(cut));
-        const traces = [whole, incremental].map((thread) => assembleTrace(testManifest, [{ replay: thread, cutBytes: 0, damage: null }]));
-        expect(traces[1]).toEqual(traces[0]);
-      }),
-    );
-  });
-});
-
-/** The offset after each record, where a frame can end. */
-function recordEnds(bytes: Uint8Array): readonly number[] {
-  const reader = new RecordReader();
-  const ends: number[] = [];
-  for (let end = 1, start = 0; end <= bytes.length; end++) {
-    try {
-      reader.read(bytes.subarray(start, end), recordLog().records);
-    } catch {
-      continue;
-    }
-    ends.push(end);
-    start = end;
-  }
-  return ends;
-}

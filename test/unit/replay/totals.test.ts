@@ -9,6 +9,7 @@ import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import type { RowLimit } from '../../../src/replay/totals/settledRows.ts';
 import { replayTotals } from '../../../src/replay/totals/threadTotals.ts';
+import { TraceTexts } from '../../../src/replay/traceTexts.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { programFrames, randomProgram } from '../../support/randomProgram.ts';
 import { type RandomRecord, randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
@@ -136,7 +137,7 @@ describe('totalsOf', () => {
       records.asyncAfter(20_001, 500);
     });
     const frames = ends.map((start, frame) => ({ payload: bytes.subarray(start, ends[frame + 1]) }));
-    const { tasks } = replayTotals({ frames, cutBytes: 0 }, testManifest, () => 1000);
+    const { tasks } = replayTotals({ frames, cutBytes: 0 }, { manifest: testManifest, texts: new TraceTexts(), limitFor: () => 1000 });
     expect(tasks.length).toBeLessThan(2000);
     expectSame([{ frames, cutBytes: 0 }], 'full', { limitFor: () => 1000 });
   });

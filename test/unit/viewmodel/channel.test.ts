@@ -5,9 +5,9 @@ import { gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, it } from 'vitest';
 import { connect, type MessageTransport, type TimelineClient } from '../../../src/protocol/channel.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
-import { createTimelineSource } from '../../../src/viewmodel/createTimelineSource.ts';
 import { openBytes } from '../../../src/viewmodel/openBytes.ts';
 import { serve } from '../../../src/viewmodel/serve.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
 const trace = syntheticTrace({ events: 2_000 });
@@ -37,9 +37,9 @@ afterEach(() => {
 
 describe('connect and serve', () => {
   it('return the same results as the source', async () => {
-    const { client } = clientOf(async () => createTimelineSource(trace));
+    const { client } = clientOf(async () => sourceOfTrace(trace));
     await client.open(new ArrayBuffer(1));
-    const direct = createTimelineSource(trace);
+    const direct = sourceOfTrace(trace);
     const request = { fromNs: 0, toNs: trace.header.durationNs, firstRow: 0, endRow: 30, nsPerPixel: 1_000 };
     expect(await client.overview()).toEqual(await direct.overview());
     expect(await client.tile(request)).toEqual(await direct.tile(request));
@@ -47,14 +47,14 @@ describe('connect and serve', () => {
     expect(await client.statistics()).toEqual(await direct.statistics());
   });
   it('return the same result again, although its buffers were transferred', async () => {
-    const { client } = clientOf(async () => createTimelineSource(trace));
+    const { client } = clientOf(async () => sourceOfTrace(trace));
     await client.open(new ArrayBuffer(1));
     const first = await client.statistics();
     expect(await client.statistics()).toEqual(first);
     expect((await client.minimap(50)).series[0].values).toHaveLength(50);
   });
   it('delay calls until the trace is open', async () => {
-    const { client } = clientOf(async () => createTimelineSource(trace));
+    const { client } = clientOf(async () => sourceOfTrace(trace));
     const opened = client.open(new ArrayBuffer(1));
     expect((await client.overview()).counts.events).toBe(2_000);
     await opened;
@@ -71,7 +71,7 @@ describe('connect and serve', () => {
   });
   it('reject a call whose result cannot be cloned', async () => {
     const odd = {
-      ...createTimelineSource(trace),
+      ...sourceOfTrace(trace),
       overview: async () => ({ title: () => 'a function can not be cloned' }),
     } as unknown as TimelineSource;
     const { client } = clientOf(async () => odd);
@@ -79,7 +79,7 @@ describe('connect and serve', () => {
     await expect(client.overview()).rejects.toThrow('could not be cloned');
   });
   it('reject calls before a trace is opened', async () => {
-    await expect(clientOf(async () => createTimelineSource(trace)).client.overview()).rejects.toThrow('no trace has been opened');
+    await expect(clientOf(async () => sourceOfTrace(trace)).client.overview()).rejects.toThrow('no trace has been opened');
   });
   it('reject pending and later calls after the channel was closed', async () => {
     const { client } = clientOf(() => new Promise(() => undefined));
@@ -89,7 +89,7 @@ describe('connect and serve', () => {
     await expect(client.overview()).rejects.toThrow('the worker died');
   });
   it('answer invalid requests with an error', async () => {
-    const { port, end } = clientOf(async () => createTimelineSource(trace));
+    const { port, end } = clientOf(async () => sourceOfTrace(trace));
     const answers = new Promise<unknown[]>((resolve) => {
       const list: unknown[] = [];
       port.on('message', (message) => list.push(message) === 4 && resolve(list));

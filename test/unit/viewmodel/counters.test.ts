@@ -4,10 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
 import type { Detail, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { createTimelineSource } from '../../../src/viewmodel/createTimelineSource.ts';
-import { remapRefs } from '../../../src/viewmodel/live/remapRefs.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 
 const ms = 1e6;
 
@@ -32,7 +31,7 @@ const trace = replay(
     ]),
   ],
 );
-const source: TimelineSource = createTimelineSource(trace);
+const source: TimelineSource = sourceOfTrace(trace);
 
 function laneNamed(name: string): number {
   return trace.lanes.findIndex((lane) => lane.name === name);
@@ -92,15 +91,6 @@ describe('createTimelineSource, for a counter', () => {
     expect(matches.map(({ title, facts }) => [title, facts])).toEqual([['main thread · heap', 'counter']]);
   });
 
-  it('keeps it selected in a newer generation of the trace', () => {
-    const refs = {
-      generation: 1,
-      rowOptions: { toggled: [], oneTaskPerRow: [], hideIdle: false },
-      selections: [{ kind: 'counter' as const, index: laneNamed('CPU'), atNs: 5 }],
-    };
-    expect(remapRefs(trace.lanes, { lanes: [...trace.lanes], find: () => null }, refs).selections).toEqual(refs.selections);
-  });
-
   it('rejects a counter that is not in the trace', async () => {
     await expect(source.detail({ kind: 'counter', index: 99, atNs: 0 })).rejects.toThrow(/counter 99 is not in this trace/);
   });
@@ -131,7 +121,7 @@ describe('createTimelineSource, for a slice', () => {
         { kind: 'runnable', pid: 1, osThread: 1, values: all(9000) },
       ]),
     ]);
-    expect(factsOf(await createTimelineSource(starved).detail({ kind: 'slice', index: 0 }))).toContain(
+    expect(factsOf(await sourceOfTrace(starved).detail({ kind: 'slice', index: 0 }))).toContain(
       'CPU time: 10% on CPU, 90% waiting for CPU',
     );
   });

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../../src/model/trace.ts';
 import type { SourceMatches } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { createTimelineSource } from '../../../src/viewmodel/createTimelineSource.ts';
 import { findBySource } from '../../../src/viewmodel/findBySource.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 /** Function `f` is on line 1 of /app/app.ts and awaits on line 2; `g` is on line 11 and awaits on line 12. */
@@ -61,7 +61,7 @@ describe('findBySource', () => {
 
 describe('createTimelineSource, for a finding', () => {
   it('shows the finding as the first fact of its evidence, and of no other task', async () => {
-    const source = createTimelineSource(
+    const source = sourceOfTrace(
       traceFromText('A: enter(f) await(f) resume(f) exit(f) enter(f) await(f) exit', { atNs: 1e6, code: 0, signal: null }),
     );
     const [finding] = await source.findings();

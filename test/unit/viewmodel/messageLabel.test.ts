@@ -1,7 +1,7 @@
 // Descriptions of messages from the point of view of their sender and receiver.
 
 import { describe, expect, it } from 'vitest';
-import { buildTraceIndex } from '../../../src/layout/traceIndex.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { codeOf, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { messagePhrase } from '../../../src/viewmodel/detail/messageLabel.ts';
@@ -10,7 +10,7 @@ import { traceFromText } from '../../support/traceFromText.ts';
 
 describe('messagePhrase, for a message without a name', () => {
   it('names the thread on the other side', () => {
-    const index = buildTraceIndex(
+    const index = new TraceIndex(
       traceFromText(`
 A: spawn(B)  send(m)
 B:                    recv(m)
@@ -24,7 +24,7 @@ B:                    recv(m)
 
   it('names the process on the other side for a message between processes', () => {
     const ipc = codeOf(transports, 'ipc');
-    const index = buildTraceIndex(
+    const index = new TraceIndex(
       replay(testManifest, [
         segmentOf({ pid: 1, name: 'parent.ts' }, (records) => {
           records.endpoint(ipc, '2p');
@@ -46,7 +46,7 @@ B:                    recv(m)
 
   it('names the transport when the other side is unknown', () => {
     const port = codeOf(transports, 'messagePort');
-    const index = buildTraceIndex(
+    const index = new TraceIndex(
       replay(testManifest, [
         segmentOf({}, (records) => {
           records.endpoint(port, '0.1a');

@@ -1,11 +1,11 @@
 // Loading a large trace: the first part, then everything; of a long run, one excerpt at a time.
 
 import { describe, expect, it } from 'vitest';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import type { RecordedRun, RecordedThread } from '../../../src/model/recordedRun.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { recordedBytes, site, testManifest } from '../../support/recordStream.ts';
 
-const defaultRowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 /** A recording in which each frame contains a thousand calls of `f`, with two records per call. */

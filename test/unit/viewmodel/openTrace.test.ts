@@ -1,25 +1,25 @@
 // The data source of a view: rows, positions, details, search and statistics.
 
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { RowOptions } from '../../../src/layout/rows.ts';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
+import { slicesOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import type { Detail, Selection, TimelineSource } from '../../../src/protocol/timelineSource.ts';
-import { createTimelineSource } from '../../../src/viewmodel/createTimelineSource.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 
-const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 const trace = syntheticTrace({ events: 12_000 });
 let source: TimelineSource;
 
 beforeEach(() => {
-  source = createTimelineSource(trace);
+  source = sourceOfTrace(trace);
 });
 
 describe('overview', () => {
   it('reports how the program ended', async () => {
     const endedAs = async (ended: Trace['header']['ended']): Promise<unknown> => {
-      const { ended: words, failed } = await createTimelineSource({ ...trace, header: { ...trace.header, ended } }).overview();
+      const { ended: words, failed } = await sourceOfTrace({ ...trace, header: { ...trace.header, ended } }).overview();
       return { words, failed };
     };
     expect(await endedAs({ code: 0, signal: null })).toEqual({ words: 'ended normally', failed: false });
@@ -28,7 +28,7 @@ describe('overview', () => {
     expect(await endedAs(null)).toEqual({ words: null, failed: false });
   });
   it('reports damage of the file before other gaps', async () => {
-    expect((await createTimelineSource(trace, 'byte 12: expected a chunk').overview()).gaps).toEqual([
+    expect((await sourceOfTrace(trace, 'byte 12: expected a chunk').overview()).gaps).toEqual([
       'The file is damaged: byte 12: expected a chunk.',
     ]);
   });
@@ -59,17 +59,15 @@ describe('locate', () => {
 
 describe('neighbor', () => {
   it('visits the slices and waits of a task in both directions', async () => {
-    const task = Array.from({ length: trace.tasks.count }, (_, t) => t).find(
-      (t) => trace.tasks.firstSlice[t + 1] - trace.tasks.firstSlice[t] === 3,
-    ) as number;
+    const task = Array.from({ length: trace.tasks.count }, (_, t) => t).find((t) => slicesOf(trace, t).length === 3) as number;
     const walk = async (from: Selection, direction: 'next' | 'previous'): Promise<string[]> => {
       const kinds: string[] = [];
       for (let at: Selection | null = from; at !== null; at = await source.neighbor(at, direction)) kinds.push(at.kind);
       return kinds;
     };
     const expected = ['slice', 'wait', 'slice', 'wait', 'slice'];
-    expect(await walk({ kind: 'slice', index: trace.tasks.firstSlice[task] }, 'next')).toEqual(expected);
-    expect(await walk({ kind: 'slice', index: trace.tasks.firstSlice[task + 1] - 1 }, 'previous')).toEqual(expected);
+    expect(await walk({ kind: 'slice', index: slicesOf(trace, task)[0] }, 'next')).toEqual(expected);
+    expect(await walk({ kind: 'slice', index: trace.tasks.lastSlice[task] }, 'previous')).toEqual(expected);
   });
   it('returns the slices that sent and received a message', async () => {
     const message = trace.messages.receive.findIndex((event) => event >= 0);
@@ -92,12 +90,12 @@ describe('detail', () => {
     B:                      b1  send(m)
     C:                                 recv(m)   c1
   `);
-  const detailOf = (selection: Selection): Promise<Detail> => createTimelineSource(drawn).detail(selection);
+  const detailOf = (selection: Selection): Promise<Detail> => sourceOfTrace(drawn).detail(selection);
   const factsOf = (detail: Detail): Record<string, string> =>
     Object.fromEntries(detail.facts.map(({ name, value }) => [name, value.map(({ text }) => text).join('')]));
 
   it('names the line of the selected item: where the function starts, waits and continues', async () => {
-    const source = createTimelineSource(traceFromText('A: enter(f) await(f) resume(f) exit(f) exit'));
+    const source = sourceOfTrace(traceFromText('A: enter(f) await(f) resume(f) exit(f) exit'));
     const lines: string[] = [];
     for (const [kind, index] of [
       ['task', 1],

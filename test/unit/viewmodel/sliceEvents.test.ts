@@ -1,12 +1,13 @@
 // Messages that a task sent or received during a slice.
 
 import { describe, expect, it } from 'vitest';
-import { buildTraceIndex } from '../../../src/layout/traceIndex.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { slicesOf } from '../../../src/model/taskHistory.ts';
 import { eventsOfSlice, messagesOfTask } from '../../../src/viewmodel/detail/sliceEvents.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
 const trace = syntheticTrace({ events: 4_000 });
-const index = buildTraceIndex(trace);
+const index = new TraceIndex(trace);
 const { slices, tasks, events, messages } = trace;
 
 /** Finds the messages of a slice by checking every message. */
@@ -33,7 +34,7 @@ describe('eventsOfSlice and messagesOfTask', () => {
 
   it('return the same messages for a task as for its slices', () => {
     for (let task = 0; task < tasks.count; task++) {
-      const own = Array.from({ length: tasks.firstSlice[task + 1] - tasks.firstSlice[task] }, (_, at) => tasks.firstSlice[task] + at);
+      const own = slicesOf(index.trace, task);
       expect(messagesOfTask(index, task)).toEqual(own.flatMap((slice) => eventsOfSlice(index, slice).messages).slice(0, 200));
     }
   });

@@ -5,8 +5,8 @@ import type { Trace } from '../../../src/model/trace.ts';
 import { aggregateModes, codeOf, waitReasons } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { createTimelineSource } from '../../../src/viewmodel/createTimelineSource.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 
 const sites = [
   site('async function', 'reads', 1),
@@ -18,7 +18,7 @@ const sites = [
 /** The first line of the story of the first wait that `matches` accepts. */
 async function explainWait(trace: Trace, matches: (wait: number) => boolean): Promise<string> {
   const wait = Array.from({ length: trace.waits.count }, (_, index) => index).find(matches)!;
-  const { story } = await createTimelineSource(trace).detail({ kind: 'wait', index: wait });
+  const { story } = await sourceOfTrace(trace).detail({ kind: 'wait', index: wait });
   return story.lines[0].text.map(({ text }) => text).join('');
 }
 

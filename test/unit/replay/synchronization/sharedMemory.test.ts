@@ -1,6 +1,8 @@
 // Threads that sleep in Atomics.wait, the notifies that wake them, and the shared memory that both use.
 
 import { describe, expect, it } from 'vitest';
+import { slicesOf, waitsOf } from '../../../../src/model/taskHistory.ts';
+import { threadOfEvent } from '../../../../src/model/threadEvents.ts';
 import type { Trace } from '../../../../src/model/trace.ts';
 import { codeOf, eventKinds, transports, unmatchedReasons, waitReasons } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
@@ -19,8 +21,7 @@ function thread(threadId: number, write: (records: RecordWriter) => void): Segme
 
 /** `from to reason` of each wake-up, by thread. */
 function wakesOf(trace: Trace): readonly string[] {
-  const threadIn = (event: number): string =>
-    event < 0 ? '?' : String(trace.threads.findIndex(({ firstEvent, endEvent }) => event >= firstEvent && event < endEvent));
+  const threadIn = (event: number): string => (event < 0 ? '?' : String(threadOfEvent(trace, event)));
   return Array.from({ length: trace.messages.count }, (_, row) => row)
     .filter((row) => transports[trace.messages.transport[row]] === 'atomics')
     .map((row) => {
@@ -56,11 +57,10 @@ describe('replay, for a thread that sleeps in Atomics.wait', () => {
       }),
     ]);
     const spans = (task: number): string[] => {
-      const { tasks, slices, waits } = trace;
+      const { slices, waits } = trace;
       const found: string[] = [];
-      for (let at = tasks.firstSlice[task]; at < tasks.firstSlice[task + 1]; at++)
-        found.push(`ran ${slices.startNs.at(at)}-${slices.endNs.at(at)}`);
-      for (let at = tasks.firstWait[task]; at < tasks.firstWait[task + 1]; at++)
+      for (const at of slicesOf(trace, task)) found.push(`ran ${slices.startNs.at(at)}-${slices.endNs.at(at)}`);
+      for (const at of waitsOf(trace, task))
         found.push(
           `${waitReasons[waits.reason[at]]} ${waits.startNs.at(at)}-${waits.endNs.at(at)} line ${trace.sources.line[waits.source[at]]}`,
         );

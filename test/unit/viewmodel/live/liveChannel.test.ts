@@ -5,14 +5,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { connect } from '../../../../src/protocol/channel.ts';
 import type { TraceChange } from '../../../../src/protocol/liveSource.ts';
 import type { TimelineSource } from '../../../../src/protocol/timelineSource.ts';
-import { createTimelineSource } from '../../../../src/viewmodel/createTimelineSource.ts';
 import { LiveTrace } from '../../../../src/viewmodel/live/liveTrace.ts';
 import { serve } from '../../../../src/viewmodel/serve.ts';
 import { recordedBytes, testManifest } from '../../../support/recordStream.ts';
+import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../../../support/syntheticTrace.ts';
 
 const frames = [{ payload: recordedBytes({ pid: 1 }, (records) => records.mark(5, 0, 'hello')) }];
-const refs = { generation: 1, rowOptions: { toggled: [], oneTaskPerRow: [], hideIdle: false }, selections: [] };
 
 function channel(open: () => TimelineSource | Promise<TimelineSource>) {
   const { port1, port2 } = new MessageChannel();
@@ -53,25 +52,10 @@ it('a live trace notifies its client of new records, and returns them after adva
   expect(await client.advance()).toBe(1);
   expect(changes).toEqual([{ generation: 1, durationNs: 5, events: 2, live: true }]);
   expect((await client.overview()).counts.events).toBe(2);
-  expect(await client.remap({ ...refs, selections: [{ kind: 'event', index: 1 }] })).toMatchObject({
-    selections: [{ kind: 'event', index: 1 }],
-  });
-});
-
-it('a live trace rejects references to a generation that is no longer available', async () => {
-  const live = newTrace();
-  const { client } = channel(() => live.open());
-  await client.open(new ArrayBuffer(0));
-  for (let generation = 1; generation < 4; generation++) {
-    live.push(String(generation), frames);
-    await client.advance();
-  }
-  expect(await client.remap({ ...refs, generation: 2 })).toMatchObject({ selections: [] });
-  await expect(client.remap(refs)).rejects.toThrow('generation 1 of the trace is no longer available');
 });
 
 it('a finished trace rejects advance', async () => {
-  const { client } = channel(() => createTimelineSource(syntheticTrace({ events: 200 })));
+  const { client } = channel(() => sourceOfTrace(syntheticTrace({ events: 200 })));
   await client.open(new ArrayBuffer(0));
   await expect(client.advance()).rejects.toThrow('this trace is not live');
 });

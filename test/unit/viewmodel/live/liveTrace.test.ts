@@ -3,15 +3,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RowOptions } from '../../../../src/layout/rows.ts';
+import type { RecordedRun } from '../../../../src/model/recordedRun.ts';
 import type { TraceChange } from '../../../../src/protocol/liveSource.ts';
-import type { Selection, TimelineSource } from '../../../../src/protocol/timelineSource.ts';
-import { replay } from '../../../../src/replay/replay.ts';
-import { createTimelineSource } from '../../../../src/viewmodel/createTimelineSource.ts';
-import type { FullTrace } from '../../../../src/viewmodel/live/fullTrace.ts';
+import type { TimelineSource } from '../../../../src/protocol/timelineSource.ts';
 import { LiveTrace } from '../../../../src/viewmodel/live/liveTrace.ts';
-import { checkRemapping } from '../../../support/checkRemapping.ts';
 import { samplerSegment } from '../../../support/counters.ts';
-import { LiveRun, remapBetween } from '../../../support/liveRun.ts';
 import { framesOf, headers, randomRun } from '../../../support/randomRuns.ts';
 import { testManifest } from '../../../support/recordStream.ts';
 
@@ -40,72 +36,40 @@ class ManualClock {
   }
 }
 
-async function answers(source: TimelineSource): Promise<unknown> {
-  const { rows } = await source.rows(nothing);
-  return [await source.overview(), rows, await source.statistics(), await source.minimap(40), await source.search('f', 100)];
-}
-
-/** A worker with an event-loop delay, which is renamed when another worker with the same name starts. */
-const renamedThread = {
-  threads: [
-    [{ kind: 35, passed: 0, a: 0, b: 0 }],
-    [
-      { kind: 18, passed: 0, a: 5, b: 10 },
-      { kind: 0, passed: 1, a: 0, b: 0 },
-      { kind: 20, passed: 0, a: 5, b: 0 },
-    ],
-    [],
-    [],
-  ],
-  sizes: [1],
-  turns: [1, 1, 1, 0, 0, 0, 1, 3, 0, 0],
-};
-
 describe('LiveTrace', () => {
-  it('property: returns the same as a finished trace in the end, whatever views requested before', async () => {
+  it('takes the last records from the packed trace, unless that starts later', async () => {
+    const work = Array.from({ length: 9 }, () => ({ kind: 0, passed: 5, a: 1, b: 0 }));
+    const packed = (...threads: object[]): RecordedRun => ({
+      manifest: testManifest,
+      damage: null,
+      threads: threads.map((header) => ({ frames: framesOf(header, work, [9]).map((frame) => ({ ...frame, records: 1 })), cutBytes: 0 })),
+    });
+    const live = new LiveTrace(testManifest, new ManualClock());
+    live.push('one', framesOf({ pid: 1 }, work, [2]).slice(0, 3));
+    expect(live.endAs(packed({ pid: 2 }))).toBe(false);
+    expect(live.endAs(packed({ pid: 2 }, { pid: 1 }))).toBe(true);
+    expect((await live.open().overview()).counts).toMatchObject({ threads: 2, tasks: 20 });
+  });
+
+  it('property: answers a paused view while the trace grows and ends', async () => {
     await fc.assert(
       fc.asyncProperty(randomRun, async ({ threads, sizes, turns }) => {
-        const frames = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
-        const live = new LiveTrace(testManifest, new ManualClock());
-        const source = live.open();
-        const rest = frames.map((own) => [...own]);
-        for (const turn of turns) {
-          live.push(String(turn), rest[turn].splice(0, 1));
-          await source.advance();
-        }
-        for (const [thread, own] of rest.entries()) live.push(String(thread), own);
-        const manifest = { ...testManifest, ended: { atNs: 9000, code: 0, signal: null } };
-        live.end(manifest, new Map());
-        await source.advance();
-        const finished = replay(
-          manifest,
-          frames.map((own) => ({ frames: own, cutBytes: 0 })),
-        );
-        expect(await answers(source)).toEqual(await answers(createTimelineSource(finished)));
-      }),
-      { numRuns: 60 },
-    );
-  });
-
-  it('property: keeps selections and lanes through every update', () => {
-    fc.assert(
-      fc.property(randomRun, ({ threads, sizes, turns }) => {
-        const run = new LiveRun(testManifest, threads.length);
         const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
-        let before: FullTrace | null = null;
-        for (const [at, turn] of turns.entries()) {
-          run.push(turn, rest[turn].splice(0, 1));
-          if (at % 3 !== 0) continue;
-          const after = run.assemble(true);
-          if (before !== null) expect(checkRemapping(before.trace, after.trace, remapBetween(before, after)).join('\n')).toBe('');
-          before = after;
-        }
+        const live = new LiveTrace(testManifest, new ManualClock());
+        const paused = live.open();
+        for (const turn of turns) live.push(String(turn), rest[turn].splice(0, 1));
+        const { rows } = await paused.rows(nothing);
+        for (const [thread, own] of rest.entries()) live.push(String(thread), own);
+        live.end(testManifest, new Map());
+        const { arrows, marks, spans } = await paused.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 1000, nsPerPixel: 1 });
+        const located = await Promise.all((await paused.search('f', 100)).matches.map(({ selection }) => paused.locate(selection)));
+        const used = [...arrows.fromRow, ...arrows.toRow, ...marks.row, ...spans.row, ...located.map(({ row }) => row)];
+        expect(used.filter((row) => !(row < rows.length))).toEqual([]);
       }),
-      { numRuns: 300, examples: [[renamedThread]] },
     );
   });
 
-  it('returns data of one generation until the view advances', async () => {
+  it('replays new frames when a view advances', async () => {
     const live = new LiveTrace(testManifest, new ManualClock());
     const source = live.open();
     const frames = framesOf({ pid: 1 }, [{ kind: 0, passed: 5, a: 1, b: 0 }], [1]);
@@ -137,7 +101,7 @@ describe('LiveTrace', () => {
     expect(await shown(still)).toEqual([]);
   });
 
-  it('returns the details of selections with the ids of the view', async () => {
+  it('keeps the selections of a view when the run ends', async () => {
     const live = new LiveTrace(testManifest, new ManualClock());
     const source = live.open();
     const work = Array.from({ length: 30 }, (_, at) => ({ kind: at % 3 === 2 ? 2 : 1, passed: 10, a: at % 12, b: 0 }));
@@ -153,9 +117,8 @@ describe('LiveTrace', () => {
     }
     const selected = matches.map(({ selection }) => selection);
     live.end(testManifest, new Map());
-    const generation = await source.advance();
-    const remapped = await source.remap({ generation: generation - 1, rowOptions: nothing, selections: selected });
-    const titles = await Promise.all(remapped.selections.map(async (selection) => (await source.detail(selection!)).title));
+    await source.advance();
+    const titles = await Promise.all(selected.map(async (selection) => (await source.detail(selection)).title));
     expect(titles.every((title, at) => title.includes(matches[at].title))).toBe(true);
   });
 
@@ -177,34 +140,6 @@ describe('LiveTrace', () => {
     }
     clock.runFor(5000);
     expect(generations.at(-1)).toBeGreaterThan(taken);
-  });
-
-  it('shows details of an older generation while there is no time for an update, and notifies the view later', async () => {
-    const clock = new ManualClock();
-    let readings = 0;
-    // The clock advances less with each reading, so the time of the first update is not compensated by later ones.
-    const live = new LiveTrace(testManifest, { later: clock.later, nowMs: () => clock.nowMs() - 100 * 0.7 ** readings++ });
-    const source = live.open();
-    const [first, ...rest] = framesOf(
-      { pid: 1 },
-      Array.from({ length: 3 }, () => ({ kind: 23, passed: 1_000_000, a: 0, b: 0 })),
-      [1],
-    );
-    let selection: Selection | undefined;
-    const growWith = async (frame: { readonly payload: Uint8Array }): Promise<string> => {
-      live.push('one', [frame]);
-      await source.advance();
-      selection ??= (await source.search('top-level code', 9)).matches.find((match) => match.selection.kind === 'task')!.selection;
-      return (await source.detail(selection)).plain;
-    };
-    const before = await growWith(first);
-    expect(await growWith(rest[0])).toBe(before);
-    const generations: number[] = [];
-    source.onChange(({ generation }) => generations.push(generation));
-    clock.runFor(1000);
-    expect(generations).not.toEqual([]);
-    await source.advance();
-    expect((await source.detail(selection!)).plain).not.toBe(before);
   });
 
   it('gives every list of rows a different generation', async () => {

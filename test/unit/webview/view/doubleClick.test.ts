@@ -2,13 +2,14 @@
 
 import { expect, it } from 'vitest';
 import type { Tile } from '../../../../src/layout/geometry.ts';
-import { createTimelineSource } from '../../../../src/viewmodel/createTimelineSource.ts';
+import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { Scale } from '../../../../webview/draw/scale.ts';
 import type { SelectControl } from '../../../../webview/state/selecting.ts';
-import { createStore, defaultRowOptions, type ViewState } from '../../../../webview/state/viewState.ts';
+import { createStore, type ViewState } from '../../../../webview/state/viewState.ts';
 import { connectPointer, type PointerDependencies } from '../../../../webview/view/connectPointer.ts';
 import { createDoubleClick } from '../../../../webview/view/doubleClick.ts';
 import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
+import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
 /** The parts of an element that pointer gestures use. */
@@ -25,7 +26,7 @@ class Surface extends EventTarget {
   }
 }
 
-const source = createTimelineSource(traceFromText('A: enter(f)                     await(f) enter(g)                     exit(g) exit'));
+const source = sourceOfTrace(traceFromText('A: enter(f)                     await(f) enter(g)                     exit(g) exit'));
 const scale: Scale = { fromNs: 0, nsPerPixel: 1000, width: 100, height: 200, scrollTop: 0 };
 
 it('a double click opens the line of the item that its clicks selected, even if a new tile shows another item there', async () => {

@@ -1,7 +1,8 @@
 // Checks a trace's vector clocks against the rules that ShiViz requires.
 
-import type { Trace } from '../model/trace.ts';
-import { allClocks } from './allClocks.ts';
+import { allClocks } from '../../src/analysis/allClocks.ts';
+import { eventAt } from '../../src/model/threadEvents.ts';
+import type { Trace } from '../../src/model/trace.ts';
 
 /**
  * Returns one sentence for each violation; empty if ShiViz would accept all clocks.
@@ -11,17 +12,17 @@ import { allClocks } from './allClocks.ts';
 export function clockProblems(trace: Trace): readonly string[] {
   const clocks = allClocks(trace);
   const problems: string[] = [];
-  const sizes = trace.threads.map((thread) => thread.endEvent - thread.firstEvent);
+  const sizes = trace.threads.map((thread) => thread.eventCount);
   trace.threads.forEach((thread, t) => {
-    for (let event = thread.firstEvent; event < thread.endEvent; event++) {
+    for (let own = 1; own <= thread.eventCount; own++) {
+      const event = eventAt(thread, own);
       const clock = clocks[event];
-      const own = event - thread.firstEvent + 1;
       const position = `thread ${t}, event ${own}`;
       if (clock[t] !== own) problems.push(`${position}: own entry is ${clock[t]}`);
       clock.forEach((value, other) => {
         if (value > sizes[other]) problems.push(`${position}: entry of thread ${other} is ${value}; it has ${sizes[other]} events`);
       });
-      if (event > thread.firstEvent) requireAtLeast(clock, clocks[event - 1], `${position}: below the event before it`, problems);
+      if (own > 1) requireAtLeast(clock, clocks[eventAt(thread, own - 1)], `${position}: below the event before it`, problems);
       const cause = trace.events.cause[event];
       if (cause >= trace.events.count) problems.push(`${position}: its cause ${cause} does not exist`);
       else if (cause >= 0) requireAtLeast(clock, clocks[cause], `${position}: below its cause`, problems);

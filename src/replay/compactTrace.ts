@@ -1,0 +1,33 @@
+// Packs the columns of a trace that stays in memory, to about half their size.
+
+import { narrowIndexes } from '../model/indexColumn.ts';
+import { Times } from '../model/times.ts';
+import type { Trace } from '../model/trace.ts';
+import type { Column } from './rows/growColumn.ts';
+
+/** Keeps all indexes. The result stays valid when more records are replayed. O(rows). */
+export function compactTrace(trace: Trace): Trace {
+  const { tasks, slices, waits, events } = trace;
+  const ranges = events.ranges.map((range) => ({ ...range }));
+  const byThread = Map.groupBy(ranges, ({ thread }) => thread);
+  return {
+    ...trace,
+    strings: [...trace.strings],
+    threads: trace.threads.map((thread, at) => ({ ...thread, eventRanges: byThread.get(at) ?? [] })),
+    tasks: compactTable(tasks),
+    slices: compactTable(slices),
+    waits: compactTable(waits),
+    events: { ...compactTable(events), ranges },
+  };
+}
+
+function compactTable<Table extends object>(table: Table): Table {
+  return Object.fromEntries(Object.entries(table).map(([name, column]) => [name, compactColumn(column)])) as Table;
+}
+
+function compactColumn(column: unknown): unknown {
+  if (column instanceof Times) return column.packed();
+  if (column instanceof Uint32Array) return narrowIndexes(column);
+  // The copy has no room for further rows.
+  return ArrayBuffer.isView(column) ? (column as Column).slice() : column;
+}

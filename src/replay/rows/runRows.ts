@@ -1,0 +1,28 @@
+// The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
+
+import type { TaskGroup } from '../taskGroups.ts';
+import { TraceTexts } from '../traceTexts.ts';
+import { EventRows } from './eventRows.ts';
+import { SliceRows } from './sliceRows.ts';
+import { TaskRows } from './taskRows.ts';
+import { WaitRows } from './waitRows.ts';
+
+export interface RunRows {
+  readonly texts: TraceTexts;
+  readonly groups: TaskGroup[];
+  readonly events: EventRows;
+  readonly tasks: TaskRows;
+  readonly slices: SliceRows;
+  readonly waits: WaitRows;
+}
+
+export function createRows(): RunRows {
+  return {
+    texts: new TraceTexts(),
+    groups: [],
+    events: new EventRows(),
+    tasks: new TaskRows(),
+    slices: new SliceRows(),
+    waits: new WaitRows(),
+  };
+}

@@ -1,0 +1,41 @@
+// Presents the rows that replay has written as the tables of a trace, without copying them.
+
+import { Times } from '../../model/times.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { GroupColumns } from './groupColumns.ts';
+import type { GrowableColumns } from './growableColumns.ts';
+import type { Column } from './growColumn.ts';
+import type { RunRows } from './runRows.ts';
+
+export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events'>;
+
+/** O(1). */
+export function viewTables({ tasks, slices, waits, events }: RunRows, ofGroup: GroupColumns): RowTables {
+  return {
+    tasks: {
+      ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
+      ...viewColumns(ofGroup, 'thread', 'name', 'source'),
+      group: viewColumns(ofGroup, 'lane').lane,
+      revision: ofGroup.revision,
+    },
+    slices: viewColumns(slices, 'task', 'previous', 'startNs', 'endNs', 'depth'),
+    waits: viewColumns(waits, 'task', 'previous', 'startNs', 'readyNs', 'endNs', 'reason', 'source', 'wokenBy', 'awaited'),
+    events: { ...viewColumns(events, 'timeNs', 'kind', 'task', 'name', 'source', 'cause', 'detail'), ranges: events.ranges },
+  };
+}
+
+type View<Rows, Name extends keyof Rows> = { readonly count: number } & {
+  readonly [Each in Name]: Rows[Each] extends Float64Array ? Times : Rows[Each];
+};
+
+/** The used part of some columns. */
+export function viewColumns<Name extends string, Rows extends GrowableColumns & Record<Name, Column>>(
+  rows: Rows,
+  ...names: Name[]
+): View<Rows, Name> {
+  const columns = names.map((name) => {
+    const used = rows[name].subarray(0, rows.length);
+    return [name, used instanceof Float64Array ? Times.view(used) : used];
+  });
+  return { count: rows.length, ...Object.fromEntries(columns) };
+}

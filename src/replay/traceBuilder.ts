@@ -1,0 +1,135 @@
+// Builds a trace from segments, and takes snapshots of it while it grows.
+
+import type { RunManifest } from '../model/launch.ts';
+import { eventAt } from '../model/threadEvents.ts';
+import type { Trace } from '../model/trace.ts';
+import type { AssembledCounters } from './assembleCounters.ts';
+import { assembleCounters } from './assembleCounters.ts';
+import { assembleMessages } from './assembleMessages.ts';
+import type { RunMetadata, RunState, ThreadPart } from './assembleMetadata.ts';
+import { assembleMetadata } from './assembleMetadata.ts';
+import { assembleSpans } from './assembleSpans.ts';
+import { blameStalls } from './blameStalls.ts';
+import { eventCode } from './codes.ts';
+import { activityOf } from './derivedCounters.ts';
+import { LaneList } from './laneList.ts';
+import { pairMessages } from './pairMessages.ts';
+import type { EventRows } from './rows/eventRows.ts';
+import { GroupColumns } from './rows/groupColumns.ts';
+import { createRows } from './rows/runRows.ts';
+import type { RowTables } from './rows/viewTables.ts';
+import { viewTables } from './rows/viewTables.ts';
+import { SegmentReplay } from './segmentReplay.ts';
+import { assembleAggregates } from './synchronization/assembleAggregates.ts';
+
+/** The tables that depend on several threads, and are therefore built from all records each time. */
+interface DerivedTables extends Pick<Trace, 'aggregates' | 'messages' | 'spans'>, AssembledCounters {}
+
+/** Replay writes each row once, at its final index. A snapshot is a view of these rows, and is valid until more records are replayed. */
+export class TraceBuilder {
+  readonly #manifest: RunManifest;
+  readonly #rows = createRows();
+  readonly #segments: SegmentReplay[] = [];
+  readonly #laneList = new LaneList();
+  readonly #ofGroup = new GroupColumns();
+  readonly #spanIndexes = new Map<string, number>();
+  #derived: DerivedTables | undefined;
+  #last: Trace | undefined;
+  #openWaits: number[] = [];
+
+  constructor(manifest: RunManifest) {
+    this.#manifest = manifest;
+  }
+
+  /** The caller pushes all frames, including the first one. */
+  addSegment(firstFrame: Uint8Array | undefined): SegmentReplay {
+    const segment = new SegmentReplay(this.#manifest, this.#rows, firstFrame);
+    this.#segments.push(segment);
+    return segment;
+  }
+
+  /** Reserves memory for the typical number of rows from `records` records, to avoid repeated reallocation. */
+  reserve(records: number): void {
+    const { events, tasks, slices, waits } = this.#rows;
+    events.reserve(records);
+    for (const rows of [tasks, slices, waits]) rows.reserve(records >> 1);
+  }
+
+  /**
+   * O(rows + messages log messages). Unless `state` is `growing`, this must be the last call.
+   * @param mayReuse - whether messages, spans, aggregates and counters may be those of the last snapshot. It then takes O(new rows + open
+   * waits + lanes).
+   */
+  snapshot(state: RunState, manifest: RunManifest = this.#manifest, mayReuse = false): Trace {
+    const { texts } = this.#rows;
+    const { lanes } = this.#laneList;
+    const metadata = assembleMetadata(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
+    const { header, threads, parts } = metadata;
+    this.#ofGroup.update(this.#rows, lanes, numberThreads(parts));
+    this.#updateOpenRows(parts);
+    const tables = viewTables(this.#rows, this.#ofGroup);
+    if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
+    const { order, ...derived } = this.#derived!;
+    const laneOrder = metadata.lanes.order.concat(order);
+    this.#last = {
+      header,
+      strings: texts.strings,
+      sources: texts.sourceTable(),
+      lanes: [...lanes],
+      laneOrder,
+      threads,
+      ...tables,
+      ...derived,
+    };
+    return this.#last;
+  }
+
+  /** A running slice lasts until now. A waiting task can be ready, although it has not run yet. */
+  #updateOpenRows(parts: readonly ThreadPart[]): void {
+    const { tasks, waits } = this.#rows;
+    for (const { replay, endNs } of parts) replay.state.extendSlices(endNs);
+    const isOpen = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait;
+    this.#openWaits = this.#openWaits.filter(isOpen);
+    for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (isOpen(wait)) this.#openWaits.push(wait);
+    for (const wait of this.#openWaits) {
+      const task = waits.task[wait];
+      parts[this.#ofGroup.thread[task]].replay.state.fillReady(task, wait);
+    }
+  }
+
+  #derive(metadata: RunMetadata, tables: RowTables): DerivedTables {
+    const { events, texts } = this.#rows;
+    events.unlinkAll();
+    linkThreads(metadata, events);
+    const spans = assembleSpans(metadata.parts, this.#spanIndexes);
+    blameStalls(spans, tables.tasks, tables.slices);
+    return {
+      aggregates: assembleAggregates(metadata.parts),
+      messages: assembleMessages(pairMessages(metadata), this.#rows, this.#derived?.messages),
+      spans,
+      ...assembleCounters(metadata, activityOf(tables, texts.strings, metadata.header.durationNs)),
+    };
+  }
+}
+
+/** Writes the index of each thread into its ranges of events. Returns whether a thread had another index before. */
+function numberThreads(parts: readonly ThreadPart[]): boolean {
+  let haveMoved = false;
+  parts.forEach(({ replay: { eventRanges } }, thread) => {
+    if (eventRanges[0].thread === thread) return;
+    haveMoved ||= eventRanges[0].thread >= 0;
+    for (const range of eventRanges) range.thread = thread;
+  });
+  return haveMoved;
+}
+
+/** The cause of a thread's start is its spawn, and that of a join is the thread's exit. */
+function linkThreads({ threads, joins }: RunMetadata, events: EventRows): void {
+  joins.spawnedBy.forEach((spawn, thread) => {
+    if (spawn !== null) events.link(eventAt(threads[thread], 1), spawn.fromEvent);
+  });
+  for (const { event, exited } of joins.joins) {
+    const exit = eventAt(threads[exited], threads[exited].eventCount);
+    if (events.kind[exit] === eventCode.exit) events.link(event, exit);
+  }
+}

@@ -1,0 +1,76 @@
+// The segments of a run in progress. Holds their frames back until the next snapshot, because replaying them invalidates the last one.
+
+import type { RecordedRun } from '../../model/recordedRun.ts';
+import type { Frame } from '../../model/segment.ts';
+import type { SegmentReplay } from '../../replay/segmentReplay.ts';
+import type { ThreadReplay } from '../../replay/threadReplay.ts';
+import type { TraceBuilder } from '../../replay/traceBuilder.ts';
+
+/** Contains the header of a thread, and the checkpoint with which a later file of the thread starts. */
+const identityBytes = 4096;
+
+interface LiveSegment {
+  readonly segment: SegmentReplay;
+  readonly firstBytes: Uint8Array;
+  readonly queued: Uint8Array[];
+}
+
+export class LiveSegments {
+  readonly #builder: TraceBuilder;
+  readonly #byName = new Map<string, LiveSegment>();
+
+  constructor(builder: TraceBuilder) {
+    this.#builder = builder;
+  }
+
+  get replays(): readonly ThreadReplay[] {
+    return Array.from(this.#byName.values(), ({ segment }) => segment.replay);
+  }
+
+  /** `name`: any name that is unique to the thread. */
+  push(name: string, frames: readonly Pick<Frame, 'payload'>[]): SegmentReplay {
+    const first = frames[0]?.payload;
+    const live = this.#byName.get(name) ?? {
+      segment: this.#builder.addSegment(first),
+      firstBytes: Uint8Array.from(first?.subarray(0, identityBytes) ?? []),
+      queued: [],
+    };
+    if (first !== undefined) this.#byName.set(name, live);
+    for (const { payload } of frames) live.queued.push(payload);
+    return live.segment;
+  }
+
+  /** O(new records). */
+  replay(): void {
+    for (const { segment, queued } of this.#byName.values()) for (const payload of queued.splice(0)) segment.push(payload);
+  }
+
+  /** Adds the records that only the packed trace has. Returns false if it does not start with the known ones. Call {@link replay} first. */
+  continueWith({ threads }: RecordedRun): boolean {
+    const unmatched = new Map(this.#byName);
+    const names = threads.map(({ frames }, thread) => {
+      const packed = frames[0]?.payload ?? [];
+      const name =
+        [...unmatched].find(([, { firstBytes }]) => firstBytes.every((byte, at) => at >= packed.length || byte === packed[at]))?.[0] ??
+        `packed ${thread}`;
+      unmatched.delete(name);
+      return name;
+    });
+    if (unmatched.size > 0) return false;
+    threads.forEach(({ frames, cutBytes }, thread) => {
+      const knownBytes = this.#byName.get(names[thread])?.segment.replay.bytes ?? 0;
+      this.push(names[thread], skipBytes(frames, knownBytes)).cutBytes = cutBytes;
+    });
+    return true;
+  }
+}
+
+/** A frame of a mapped file can have been read in several parts. */
+function skipBytes(frames: readonly Frame[], bytes: number): readonly Pick<Frame, 'payload'>[] {
+  let left = bytes;
+  return frames.flatMap(({ payload }) => {
+    const rest = payload.subarray(left);
+    left -= payload.length - rest.length;
+    return rest.length === 0 ? [] : [{ payload: rest }];
+  });
+}
