@@ -1,5 +1,6 @@
 // Vector clocks of all events, computed in one pass for exports that print every clock.
 
+import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { findCrossThreadEdges } from './crossThreadEdges.ts';
@@ -10,7 +11,7 @@ import { findCrossThreadEdges } from './crossThreadEdges.ts';
  * Cyclic edges, which only a corrupt trace has, are broken at the earliest blocked event.
  * O(events × threads with cross-thread edges).
  */
-export function visitClocks(trace: Trace, visit: (event: number, clock: Uint32Array, thread: number) => void): void {
+export function visitClocks(trace: Trace, visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void): void {
   const walk = new ClockWalk(trace, visit);
   for (;;) {
     let advanced = false;
@@ -21,7 +22,7 @@ export function visitClocks(trace: Trace, visit: (event: number, clock: Uint32Ar
 
 class ClockWalk {
   readonly #trace: Trace;
-  readonly #visit: (event: number, clock: Uint32Array, thread: number) => void;
+  readonly #visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void;
   readonly #clocks: Uint32Array[];
   /** By thread: the event to visit next; −1 at its end. */
   readonly #next: number[];
@@ -31,7 +32,7 @@ class ClockWalk {
   readonly #pendingMerges = new Map<number, number>();
   readonly #ignoredCauses = new Set<number>();
 
-  constructor(trace: Trace, visit: (event: number, clock: Uint32Array, thread: number) => void) {
+  constructor(trace: Trace, visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void) {
     this.#trace = trace;
     this.#visit = visit;
     this.#clocks = trace.threads.map(() => new Uint32Array(trace.threads.length));
@@ -40,7 +41,7 @@ class ClockWalk {
   }
 
   /** Visits the thread's events up to the first whose cause was not visited yet. Returns false if it visited none. */
-  advance(thread: number): boolean {
+  advance(thread: ThreadIndex): boolean {
     const trace = this.#trace;
     const clock = this.#clocks[thread];
     let event = this.#next[thread];
@@ -57,7 +58,7 @@ class ClockWalk {
     return event !== start;
   }
 
-  #merge(clock: Uint32Array, cause: number, event: number): boolean {
+  #merge(clock: Uint32Array, cause: number, event: EventIndex): boolean {
     if (this.#ignoredCauses.has(event)) return true;
     const sent = this.#savedClocks.get(cause);
     if (sent === undefined) return false;

@@ -1,5 +1,6 @@
 // Vector clocks: the partial order of events across processes and threads.
 
+import type { EventIndex } from '../model/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { type CrossThreadEdges, edgesUpTo, findCrossThreadEdges } from './crossThreadEdges.ts';
@@ -24,7 +25,7 @@ export function indexClocks(trace: Trace): ClockIndex {
  * including the event itself. V(a) < V(b) if and only if a happened before b.
  * O(threads + log edges); without edge clocks, the cost of {@link walkClock}.
  */
-export function clockOf(index: ClockIndex, event: number): Uint32Array {
+export function clockOf(index: ClockIndex, event: EventIndex): Uint32Array {
   const { trace, edges } = index;
   if (index.edgeClocks === null) return walkClock(index, event);
   const threads = trace.threads.length;
@@ -40,7 +41,7 @@ export function clockOf(index: ClockIndex, event: number): Uint32Array {
  * the latest event known to be in the past; only events above it are expanded.
  * O(threads + edges in the event's past).
  */
-export function walkClock({ trace, edges }: Pick<ClockIndex, 'trace' | 'edges'>, event: number): Uint32Array {
+export function walkClock({ trace, edges }: Pick<ClockIndex, 'trace' | 'edges'>, event: EventIndex): Uint32Array {
   const frontier = new Uint32Array(trace.threads.length);
   const expanded = edges.first.slice(0, -1);
   const pending: number[] = [threadOfEvent(trace, event), event];

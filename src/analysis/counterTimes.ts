@@ -1,5 +1,6 @@
 // Resamples counters at regular times so that several series can be added and compared.
 
+import type { LaneIndex, ThreadIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type CounterKind, counterKinds } from '../model/vocabulary.ts';
@@ -59,7 +60,7 @@ export function findSeries(
   { counters }: Sampled,
   among: readonly number[],
   kind: CounterKind,
-  matches: (lane: number, thread: number) => boolean = () => true,
+  matches: (lane: LaneIndex, thread: ThreadIndex) => boolean = () => true,
 ): readonly number[] {
   return among.filter((index) => {
     const series = counters.series[index];

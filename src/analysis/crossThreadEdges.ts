@@ -1,5 +1,6 @@
 // Happens-before edges between threads, grouped by the thread of the effect.
 
+import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 
@@ -36,7 +37,7 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
 }
 
 /** End index, within `edges`, of the edges into `thread` that lead to `event` or an earlier event. O(log edges). */
-export function edgesUpTo(edges: CrossThreadEdges, thread: number, event: number): number {
+export function edgesUpTo(edges: CrossThreadEdges, thread: ThreadIndex, event: EventIndex): number {
   let low = edges.first[thread];
   let high = edges.first[thread + 1];
   while (low < high) {

@@ -1,5 +1,6 @@
 // Vector clocks at the targets of cross-thread edges. Between two such events, only the thread's own entry changes.
 
+import type { ThreadIndex } from '../model/indexes.ts';
 import { sequenceOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { type CrossThreadEdges, edgesUpTo } from './crossThreadEdges.ts';
@@ -17,7 +18,7 @@ export function edgeClocks(trace: Trace, edges: CrossThreadEdges): Uint32Array |
   if (edges.into.length * threads > maxEntries) return null;
   const rows = new Uint32Array(edges.into.length * threads);
   const next = edges.first.slice(0, -1);
-  const fill = (thread: number, edge: number, follow: boolean): void => {
+  const fill = (thread: ThreadIndex, edge: number, follow: boolean): void => {
     const row = rows.subarray(edge * threads, (edge + 1) * threads);
     if (edge > edges.first[thread]) row.set(rows.subarray((edge - 1) * threads, edge * threads));
     if (follow) mergeSource(trace, edges, rows, edge, row);
@@ -54,8 +55,8 @@ function earliestBlocked(
   trace: Trace,
   edges: CrossThreadEdges,
   next: Uint32Array,
-): { readonly thread: number; readonly edge: number } | null {
-  let earliest: { readonly thread: number; readonly edge: number } | null = null;
+): { readonly thread: ThreadIndex; readonly edge: number } | null {
+  let earliest: { readonly thread: ThreadIndex; readonly edge: number } | null = null;
   const timeOf = (edge: number): number => trace.events.timeNs.at(edges.into[edge]);
   next.forEach((edge, thread) => {
     if (edge === edges.first[thread + 1]) return;

@@ -1,5 +1,6 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
+import type { TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
@@ -9,7 +10,7 @@ export interface ErrorOrigin {
   readonly name: string;
   readonly location: SourceLocation | null;
   /** The task that created the error, or in which it surfaced if that is unknown; −1 if both are. */
-  readonly task: number;
+  readonly task: TaskIndex;
   /** Whether the task that ended with the error certainly got it from another function. */
   readonly isPassedOn: boolean;
 }
@@ -22,14 +23,14 @@ const functionCodes = taskCodesOf('function');
  * @param task - the task that ended with the error; −1 if unknown
  * @param place - where the error was created, as an index into the source table; 0 if unknown
  */
-export function findOrigin(trace: Trace, task: number, place: number): ErrorOrigin {
+export function findOrigin(trace: Trace, task: TaskIndex, place: number): ErrorOrigin {
   const location = sourceLocation(trace, place);
   if (task < 0) return { name: trace.strings[trace.sources.name[place]], location, task, isPassedOn: false };
   return location === null ? originByWaits(trace, task) : originByPlace(trace, task, place, location);
 }
 
 /** Of the tasks whose errors may have been passed on, only the one whose function contains the place has created this error. */
-function originByPlace(trace: Trace, task: number, place: number, location: SourceLocation): ErrorOrigin {
+function originByPlace(trace: Trace, task: TaskIndex, place: number, location: SourceLocation): ErrorOrigin {
   const { strings, sources, tasks } = trace;
   const creator = strings[sources.name[place]];
   const chain = rejectedChain(trace, task);
@@ -42,19 +43,19 @@ function originByPlace(trace: Trace, task: number, place: number, location: Sour
 }
 
 /** The task and those that it may have got its error from: each was rejected while the one before it waited for it last. */
-function rejectedChain(trace: Trace, task: number): readonly number[] {
+function rejectedChain(trace: Trace, task: TaskIndex): readonly number[] {
   const chain = [task];
   for (let next = lastRejected(trace, task); next >= 0; next = lastRejected(trace, next)) chain.push(next);
   return chain;
 }
 
-function lastRejected(trace: Trace, task: number): number {
+function lastRejected(trace: Trace, task: TaskIndex): TaskIndex {
   const last = trace.tasks.lastWait[task];
   return last >= 0 && isRejectedBefore(trace, last) ? trace.waits.awaited[last] : -1;
 }
 
 /** Whether the wait was for a task that was rejected before the waiting task settled. */
-function isRejectedBefore({ tasks, waits }: Trace, wait: number): boolean {
+function isRejectedBefore({ tasks, waits }: Trace, wait: WaitIndex): boolean {
   const awaited = waits.awaited[wait];
   return awaited >= 0 && tasks.outcome[awaited] === rejected && tasks.settleEvent[awaited] < tasks.settleEvent[waits.task[wait]];
 }
@@ -84,7 +85,7 @@ function simpleName(name: string): string {
 }
 
 /** An error without frames in user code comes out of an `await`: the last one that can have failed. */
-function originByWaits(trace: Trace, task: number): ErrorOrigin {
+function originByWaits(trace: Trace, task: TaskIndex): ErrorOrigin {
   const { strings, tasks, waits } = trace;
   let current = task;
   for (;;) {

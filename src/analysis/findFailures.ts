@@ -4,6 +4,7 @@
 // rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
 // rejected in the same turn and that no task has waited for since.
 
+import type { EventIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import { visitEvents } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
@@ -88,7 +89,7 @@ function findWorkerErrors({ events, threads }: Trace): ReadonlySet<string> {
   return errors;
 }
 
-function isThrownAgain({ events, tasks }: Trace, thread: number, event: number, workerErrors: ReadonlySet<string>): boolean {
+function isThrownAgain({ events, tasks }: Trace, thread: ThreadIndex, event: EventIndex, workerErrors: ReadonlySet<string>): boolean {
   const task = events.task[event];
   if (task >= 0 && (tasks.kind[task] === root || tasks.source[task] !== 0)) return false;
   const source = events.source[event];
@@ -108,7 +109,7 @@ function findHandledSince({ tasks, waits }: Trace): Float64Array {
 }
 
 /** @param task - the task with the unhandled error; −1 if unknown */
-function addFailure(trace: Trace, kind: Failure['kind'], event: number, task: number, found: Map<string, Failure>): void {
+function addFailure(trace: Trace, kind: Failure['kind'], event: EventIndex, task: TaskIndex, found: Map<string, Failure>): void {
   const { events, strings, tasks } = trace;
   const error = strings[events.name[event]];
   const { name, location, task: origin, isPassedOn } = findOrigin(trace, task, events.source[event]);

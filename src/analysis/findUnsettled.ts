@@ -1,5 +1,6 @@
 // Finds tasks that never settled, grouped by the source location where they wait. Tasks that wait only for them are listed as related.
 
+import type { SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import { type Evidence, findingId, type RelatedLocation, type UnsettledFinding } from './finding.ts';
@@ -65,14 +66,14 @@ function kindOf({ tasks, threads, waits, header }: Trace, { task, wait }: Pendin
   return header.ended?.signal != null && exitCode === null && waitsLong ? 'stillWaiting' : null;
 }
 
-function isPending(waitOf: Int32Array, task: number): boolean {
+function isPending(waitOf: Int32Array, task: TaskIndex): boolean {
   return task >= 0 && waitOf[task] !== notPending;
 }
 
 /** For each pending task, the last task in its chain of waits; in a cycle, the one with the lowest index. O(tasks). */
 function originsOf({ waits }: Trace, pending: readonly PendingTask[], waitOf: Int32Array): Int32Array {
   const origins = new Int32Array(waitOf.length).fill(-1);
-  const nextOf = (task: number): number => {
+  const nextOf = (task: TaskIndex): number => {
     const awaited = waitOf[task] < 0 ? -1 : waits.awaited[waitOf[task]];
     return isPending(waitOf, awaited) ? awaited : task;
   };
@@ -116,7 +117,7 @@ function addEvidence({ tasks, threads, waits }: Trace, { task, wait }: PendingTa
   finding.longestNs = Math.max(finding.longestNs, threads[tasks.thread[task]].endNs - since);
 }
 
-function addRelated(trace: Trace, task: number, wait: number, finding: Waiting | undefined): void {
+function addRelated(trace: Trace, task: TaskIndex, wait: WaitIndex, finding: Waiting | undefined): void {
   const location = sourceLocation(trace, sourceOfWait(trace, task, wait));
   if (finding === undefined || location === null) return;
   const name = trace.strings[trace.tasks.name[task]];
@@ -125,6 +126,6 @@ function addRelated(trace: Trace, task: number, wait: number, finding: Waiting |
 }
 
 /** Where the task waits; if that is unknown, where its function is defined. Index in the source table. */
-function sourceOfWait({ tasks, waits }: Trace, task: number, wait: number): number {
+function sourceOfWait({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex): SourceIndex {
   return (wait < 0 ? 0 : waits.source[wait]) || tasks.source[task];
 }

@@ -1,5 +1,6 @@
 // Finds out until when a thread made progress, apart from the functions that were still pending at its end.
 
+import type { TaskIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, outcomes, taskCodesOf } from '../model/vocabulary.ts';
@@ -26,7 +27,7 @@ export function lastProgress(trace: Trace): readonly Nanoseconds[] {
 }
 
 /** Amortized O(1). */
-function stateOf({ kind, outcome, parent }: Trace['tasks'], task: number, states: Uint8Array): number {
+function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, states: Uint8Array): number {
   const path: number[] = [];
   let at = task;
   while (at >= 0 && states[at] === 0 && !(outcome[at] === pendingOutcome && functionCodes.has(kind[at]))) {

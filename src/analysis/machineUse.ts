@@ -1,6 +1,7 @@
 // How a run used its machine: CPU time and memory by process, and thread pools of unsuitable size.
 
 import { poolLaneName } from '../model/counters.ts';
+import type { LaneIndex, ThreadIndex } from '../model/indexes.ts';
 import type { RunTotals } from '../model/runTotals.ts';
 import type { Lane } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -79,7 +80,7 @@ function processorsOf({ header }: Run): number {
 
 function usageOfProcess(trace: Run, process: number, own: readonly number[]): ProcessUse | null {
   const { name, pid } = trace.lanes[process];
-  const isWhole = (lane: number): boolean => trace.lanes[lane].parent === process;
+  const isWhole = (lane: LaneIndex): boolean => trace.lanes[lane].parent === process;
   const sum = (kind: 'running' | 'runnable'): number =>
     findSeries(trace, own, kind, isWhole).reduce((total, series) => total + integralOf(trace, series), 0);
   const memory = findSeries(trace, own, 'memory');
@@ -94,7 +95,7 @@ function maxOf({ counters }: Run, series: number): number {
 }
 
 /** The process that contains a system lane; −1 for lanes of the machine. */
-function processOf(lanes: readonly Lane[], lane: number): number {
+function processOf(lanes: readonly Lane[], lane: LaneIndex): number {
   let at = lane;
   while (at >= 0 && lanes[at].kind === 'system') at = lanes[at].parent;
   return at >= 0 && lanes[at].kind === 'process' ? at : -1;
@@ -105,8 +106,8 @@ function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus:
   const times = timeGridFor(header.durationNs);
   const minSteps = Math.max(minDurationNs, header.durationNs * minFraction) / times.stepNs;
   const all = [...counters.series.keys()];
-  const parentOf = (lane: number): Lane | undefined => lanes[lanes[lane].parent];
-  const demandOf = (among: readonly number[], matches: (lane: number, thread: number) => boolean): Float64Array =>
+  const parentOf = (lane: LaneIndex): Lane | undefined => lanes[lanes[lane].parent];
+  const demandOf = (among: readonly number[], matches: (lane: LaneIndex, thread: ThreadIndex) => boolean): Float64Array =>
     sumSeries(trace, [...findSeries(trace, among, 'running', matches), ...findSeries(trace, among, 'runnable', matches)], times);
   const runningBelow = (kind: 'machine' | 'process'): Float64Array =>
     sumSeries(
@@ -118,7 +119,7 @@ function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus:
   const poolSizes = new Map(header.processes.toReversed().map(({ pid, threadPoolSize }) => [pid, threadPoolSize]));
   const warnings = processes.flatMap(([process, own]): PoolWarning[] => {
     const queuedSeries = findSeries(trace, own, 'poolQueued');
-    const isPool = (lane: number): boolean => parentOf(lane)?.name === poolLaneName;
+    const isPool = (lane: LaneIndex): boolean => parentOf(lane)?.name === poolLaneName;
     if (queuedSeries.length === 0 && !own.some((series) => isPool(counters.series[series].lane))) return [];
     const { name, pid } = lanes[process];
     const threads = poolSizes.get(pid) ?? 0;

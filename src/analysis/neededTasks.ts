@@ -1,5 +1,6 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
+import type { TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { waitsOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, taskKinds } from '../model/vocabulary.ts';
@@ -54,12 +55,12 @@ function lastPassed(trace: Trace, pending: readonly PendingTask[]): ReadonlyMap<
   return passed;
 }
 
-function keyOf({ sources, tasks, waits }: Trace, wait: number): number {
+function keyOf({ sources, tasks, waits }: Trace, wait: WaitIndex): number {
   return tasks.thread[waits.task[wait]] * sources.count + waits.source[wait];
 }
 
 /** Whether the task has waited at the same await before, that is, in a loop. */
-function isRepeated(trace: Trace, task: number, wait: number): boolean {
+function isRepeated(trace: Trace, task: TaskIndex, wait: WaitIndex): boolean {
   const { source } = trace.waits;
   return waitsOf(trace, task).some((other) => other !== wait && source[other] === source[wait]);
 }
@@ -75,7 +76,7 @@ function dispensableMembers({ aggregates, waits }: Trace): ReadonlySet<number> {
 }
 
 /** Whether the wait may be for an event that need not happen: its promise comes from Node.js or a library, for example from `events.once`. */
-function mayBeEvent({ header, tasks, waits }: Trace, wait: number): boolean {
+function mayBeEvent({ header, tasks, waits }: Trace, wait: WaitIndex): boolean {
   const awaited = waits.awaited[wait];
   return header.level === 'light' || (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0);
 }

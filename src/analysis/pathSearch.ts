@@ -3,6 +3,7 @@
 // Code runs because a wait has ended, because it was called, because a message has arrived, or because its thread has started. In each case,
 // the search continues in the task that caused it. A wait with an unknown cause is one step.
 
+import type { EventIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { lastSliceBy, lastWaitEndedBy } from '../model/taskHistory.ts';
 import { adjacentEvent, countEventsBefore, eventAt } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
@@ -13,10 +14,10 @@ import { actorOf } from './waits.ts';
 
 /** A task at a time at which it ran. */
 export interface Position {
-  readonly task: number;
+  readonly task: TaskIndex;
   readonly atNs: Nanoseconds;
   /** What the task did at that time; −1 if unknown. */
-  readonly event: number;
+  readonly event: EventIndex;
   readonly ended: EndedWait | null;
 }
 
@@ -93,7 +94,7 @@ export class PathSearch {
   }
 
   /** The task that ended a wait. If it is unknown or came before the wait, the task itself before the wait. */
-  #wakerOf(wait: number, ended: EndedWait | null): Position {
+  #wakerOf(wait: WaitIndex, ended: EndedWait | null): Position {
     const { waits } = this.#trace;
     const task = waits.task[wait];
     const source = waits.source[wait];
@@ -114,7 +115,7 @@ export class PathSearch {
   }
 
   /** The caller of a function, the task that created a callback, or the one that started the thread. */
-  #callerOf(task: number, startNs: Nanoseconds, ended: EndedWait | null): Position | null {
+  #callerOf(task: TaskIndex, startNs: Nanoseconds, ended: EndedWait | null): Position | null {
     const { tasks, threads, events } = this.#trace;
     if (tasks.parent[task] >= 0)
       return { task: tasks.parent[task], atNs: Math.min(startNs, tasks.createdNs.at(task)), event: tasks.createEvent[task], ended };
@@ -135,7 +136,7 @@ export class PathSearch {
   }
 
   /** The last message or exit of a thread that `task` received before `event` in the same slice; −1 if there is none. */
-  #arrivalBefore(event: number, task: number): number {
+  #arrivalBefore(event: EventIndex, task: TaskIndex): number {
     const { events } = this.#trace;
     for (let at = event; at >= 0; at = adjacentEvent(this.#trace, at, -1), this.#searchedEvents++) {
       if (events.task[at] !== task) continue;
@@ -146,7 +147,7 @@ export class PathSearch {
   }
 
   /** The task that caused an event. For the exit of a thread, that is the last one that ran there. */
-  #positionOf(event: number, latestNs: Nanoseconds, ended: EndedWait | null): Position | null {
+  #positionOf(event: EventIndex, latestNs: Nanoseconds, ended: EndedWait | null): Position | null {
     const { events, slices } = this.#trace;
     for (let at = event; at >= 0; at = adjacentEvent(this.#trace, at, -1), this.#searchedEvents++) {
       const task = events.kind[at] === exitKind ? -1 : actorOf(this.#trace, at);

@@ -1,5 +1,6 @@
 // The steps of a critical path, named after the code that users know.
 
+import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -17,7 +18,7 @@ export interface PathStep {
 
 /** A wait in user code that the steps after a position ended, and the one that its task ended in turn. */
 export interface EndedWait {
-  readonly wait: number;
+  readonly wait: WaitIndex;
   readonly outer: EndedWait | null;
 }
 
@@ -34,7 +35,7 @@ export class PathSteps {
   }
 
   /** Callbacks without a source location are named after the wait in user code that they ended. Other code without one is named after its thread. */
-  add(what: PathStep['what'], task: number, source: number, ended: EndedWait | null, ns: Nanoseconds): void {
+  add(what: PathStep['what'], task: TaskIndex, source: SourceIndex, ended: EndedWait | null, ns: Nanoseconds): void {
     const { tasks, waits, strings } = this.#trace;
     const isFunction = functionCodes.has(tasks.kind[task]);
     const userWait = source !== 0 || isFunction ? -1 : (ended?.wait ?? -1);
@@ -45,13 +46,13 @@ export class PathSteps {
     else this.addNamed(what, strings[tasks.name[task]], source, ns);
   }
 
-  addNamed(what: PathStep['what'], name: string, source: number, ns: Nanoseconds): void {
+  addNamed(what: PathStep['what'], name: string, source: SourceIndex, ns: Nanoseconds): void {
     if (ns > 0) this.list.push({ what, name, location: sourceLocation(this.#trace, source), ns });
   }
 }
 
 /** A main thread is named after its process. */
-export function threadTitle(trace: Trace, thread: number): string {
+export function threadTitle(trace: Trace, thread: ThreadIndex): string {
   const { lane, threadId } = trace.threads[thread];
   const process = trace.lanes[trace.lanes[lane].parent];
   return threadId === 0 && process !== undefined ? process.name : threadName(trace, thread);

@@ -1,14 +1,15 @@
 // Finds functions that were still pending at the end of their thread's records, and where they wait.
 
 import { isBackgroundTask, maxWaitsPerRound } from '../model/backgroundTask.ts';
+import type { TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { openWaitOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 
 export interface PendingTask {
-  readonly task: number;
+  readonly task: TaskIndex;
   /** The wait that has not ended; −1 if unknown. */
-  readonly wait: number;
+  readonly wait: WaitIndex;
   /** Whether it is meant to wait until the program ends. */
   readonly isBackground: boolean;
   /** Whether a timer that it started is pending. */
@@ -22,7 +23,7 @@ const timerCodes = new Set([codeOf(taskKinds, 'timer'), codeOf(taskKinds, 'inter
 /** Includes only functions and top-level code, because a pending socket or server is not a mistake. In task order. O(tasks). */
 export function pendingTasks(trace: Trace): readonly PendingTask[] {
   const { tasks, waits } = trace;
-  const pending: { readonly task: number; readonly wait: number }[] = [];
+  const pending: { readonly task: TaskIndex; readonly wait: WaitIndex }[] = [];
   const withTimers = new Set<number>();
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.outcome[task] !== pendingOutcome) continue;
@@ -39,7 +40,7 @@ export function pendingTasks(trace: Trace): readonly PendingTask[] {
   }));
 }
 
-function isBackground({ tasks, waits }: Trace, task: number, wait: number, isAwaited: boolean, hasTimer: boolean): boolean {
+function isBackground({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex, isAwaited: boolean, hasTimer: boolean): boolean {
   const kind = tasks.kind[task];
   if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
   const earlier: number[] = [];

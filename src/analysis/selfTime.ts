@@ -1,5 +1,6 @@
 // Self time: the time that a task runs, without the tasks nested in it.
 
+import type { WaitIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -20,13 +21,13 @@ export function selfTimes({ threads, tasks, slices }: Trace): Float64Array {
 }
 
 /** Length of a wait; an open wait lasts until the end of the trace. */
-export function waitLength(trace: Trace, wait: number): Nanoseconds {
+export function waitLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   const end = trace.waits.endNs.at(wait);
   return (Number.isNaN(end) ? trace.header.durationNs : end) - trace.waits.startNs.at(wait);
 }
 
 /** How long a task was ready before it ran; 0 if unknown. */
-export function readyLength(trace: Trace, wait: number): Nanoseconds {
+export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   const ready = trace.waits.readyNs.at(wait);
   if (Number.isNaN(ready)) return 0;
   const end = trace.waits.endNs.at(wait);

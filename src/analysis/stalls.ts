@@ -1,5 +1,6 @@
 // Finds stalls, that is callbacks that blocked the event loop, grouped by function.
 
+import type { SpanIndex, TaskIndex } from '../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -7,12 +8,12 @@ import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { findingId, type StallFinding } from './finding.ts';
 
 interface Stall {
-  readonly span: number;
+  readonly span: SpanIndex;
   readonly durationNs: Nanoseconds;
   /** The part in which the thread waited for a CPU. */
   readonly waitedNs: Nanoseconds;
   /** −1 if no task is known to have run. */
-  readonly task: number;
+  readonly task: TaskIndex;
   /** Whether something else is known to have waited. */
   readonly delays: boolean;
 }

@@ -1,5 +1,6 @@
 // Finds out why a task waited: the chain of events and tasks that made it ready, from the latest to the earliest.
 
+import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { lastWaitEndedBy } from '../model/taskHistory.ts';
 import { adjacentEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
@@ -13,18 +14,18 @@ export type CauseHop =
    */
   | {
       readonly kind: 'event';
-      readonly event: number;
-      readonly task: number;
-      readonly source: number;
+      readonly event: EventIndex;
+      readonly task: TaskIndex;
+      readonly source: SourceIndex;
       readonly timeNs: Nanoseconds;
       readonly otherThread: boolean;
     }
   /** A wait of the task that performed the previous hop's event. It explains this part of the time. */
   | {
       readonly kind: 'wait';
-      readonly wait: number;
-      readonly task: number;
-      readonly source: number;
+      readonly wait: WaitIndex;
+      readonly task: TaskIndex;
+      readonly source: SourceIndex;
       readonly timeNs: Nanoseconds;
       readonly durationNs: Nanoseconds;
     };
@@ -47,7 +48,7 @@ const promiseKind = codeOf(taskKinds, 'promise');
  * The causes of a wait, latest first. The chain ends at the first cause that precedes the wait or is unknown. Empty if the
  * waker is unknown. O(hops × log waits of a task).
  */
-export function findWaitCauses(trace: Trace, wait: number): readonly CauseHop[] {
+export function findWaitCauses(trace: Trace, wait: WaitIndex): readonly CauseHop[] {
   const { waits, events } = trace;
   const startNs = waits.startNs.at(wait);
   const hops: CauseHop[] = [];
@@ -82,7 +83,7 @@ export function findWaitCauses(trace: Trace, wait: number): readonly CauseHop[] 
 }
 
 /** The task that performed an event. For the creation of a task, that is its parent. */
-export function actorOf(trace: Trace, event: number): number {
+export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
   const task = trace.events.task[event];
   return task >= 0 && trace.events.kind[event] === createKind ? trace.tasks.parent[task] : task;
 }
@@ -91,7 +92,7 @@ export function actorOf(trace: Trace, event: number): number {
  * The last message that `actor` received in the slice in which `event` occurred, because that message made the task run. −1 if
  * there is none. O(events of the slice), up to {@link maxSearchedEvents}.
  */
-function receivedBefore(trace: Trace, event: number, actor: number): number {
+function receivedBefore(trace: Trace, event: EventIndex, actor: number): EventIndex {
   const { events } = trace;
   if (actor < 0) return -1;
   for (
@@ -110,7 +111,7 @@ function receivedBefore(trace: Trace, event: number, actor: number): number {
  * The event that users recognize as the waker: the nearest event in the chain that belongs to a function, a timer or an I/O
  * callback, or the abort that caused it. Skips internal promises in between. −1 if unknown. O(hops).
  */
-export function wakerOf(trace: Trace, wait: number): number {
+export function wakerOf(trace: Trace, wait: WaitIndex): EventIndex {
   let event = trace.waits.wokenBy[wait];
   for (let hops = 0; event >= 0 && hops < maxHops; hops++) {
     const task = trace.events.task[event];
@@ -124,7 +125,7 @@ export function wakerOf(trace: Trace, wait: number): number {
 }
 
 /** Whether the event is the end of an `Atomics.wait`. It belongs to the task that slept; the waker is its cause. */
-function isAtomicsWake({ events }: Trace, event: number): boolean {
+function isAtomicsWake({ events }: Trace, event: EventIndex): boolean {
   return events.kind[event] === receiveKind && events.detail[event] === atomics;
 }
 
@@ -132,7 +133,7 @@ function isAtomicsWake({ events }: Trace, event: number): boolean {
  * Whether the event only passes on a result: the settle of a reaction's own promise, the start of its wait for a promise that it
  * returned, or any event of a reaction without a location in user code.
  */
-function isInternalStep(trace: Trace, event: number, task: number): boolean {
+function isInternalStep(trace: Trace, event: EventIndex, task: TaskIndex): boolean {
   const { kind, source, settleEvent } = trace.tasks;
   if (kind[task] !== promiseKind) return false;
   return source[task] === 0 || settleEvent[task] === event || trace.events.kind[event] === blockKind;

@@ -2,11 +2,12 @@
 
 import { visitClocks } from '../analysis/allClocks.ts';
 import { findCrossThreadEdges } from '../analysis/crossThreadEdges.ts';
+import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 
 export interface TimedEvent {
-  readonly event: number;
+  readonly event: EventIndex;
   /** `"<thread lane id>":<count>` for every count above 0, separated by commas; null if the clocks of the trace are too large. */
   readonly clock: string | null;
 }
@@ -104,7 +105,7 @@ class ThreadQueue {
     return thread;
   }
 
-  #insert(thread: number): void {
+  #insert(thread: ThreadIndex): void {
     if (this.#next[thread] < 0) return;
     const heap = this.#heap;
     let at = heap.length;

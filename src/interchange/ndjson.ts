@@ -1,6 +1,7 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
 import { formatVersion } from '../model/container.ts';
+import type { EventIndex } from '../model/indexes.ts';
 import type { Trace, TraceHeader } from '../model/trace.ts';
 import {
   aggregateModes,
@@ -106,7 +107,7 @@ function* eventLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   }
 }
 
-function detail(trace: Trace, event: number): string {
+function detail(trace: Trace, event: EventIndex): string {
   const code = trace.events.detail[event];
   switch (eventKinds[trace.events.kind[event]]) {
     case 'mark':

@@ -1,5 +1,6 @@
 // Formats a trace's ids, names, locations and times as JSON. Caches strings and locations.
 
+import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 
@@ -43,20 +44,20 @@ export class NdjsonText {
     return index < 0 ? 'null' : `"t${index}"`;
   }
 
-  threadLane(thread: number): string {
+  threadLane(thread: ThreadIndex): string {
     return this.#lanes[thread];
   }
 
-  laneOfEvent(event: number): string {
+  laneOfEvent(event: EventIndex): string {
     return this.#lanes[threadOfEvent(this.#trace, event)];
   }
 
-  sequence(event: number): number {
+  sequence(event: EventIndex): number {
     return sequenceOfEvent(this.#trace, event);
   }
 
   /** `<thread lane id>:<sequence number in the thread>`. */
-  event(event: number): string {
+  event(event: EventIndex): string {
     if (event < 0) return 'null';
     const thread = threadOfEvent(this.#trace, event);
     return `${this.#lanes[thread].slice(0, -1)}:${sequenceOfEvent(this.#trace, event)}"`;

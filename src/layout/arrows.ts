@@ -1,8 +1,9 @@
 // Message arrows of a tile: individual arrows if there are few, otherwise bundles of arrows with similar endpoints.
 
+import type { MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import type { Times } from '../model/times.ts';
 import type { Tile } from './geometry.ts';
-import type { MessagePair } from './messageIndex.ts';
+import type { MessagePair } from './messageLookup.ts';
 import { type RowLayout, rowOfTask, rowOfThread } from './rows.ts';
 import { firstAtOrAfter } from './threadMarks.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
@@ -21,7 +22,7 @@ const minDistancePixels = 4;
 interface Arrow {
   readonly fromRow: number;
   readonly toRow: number;
-  readonly message: number;
+  readonly message: MessageIndex;
   count: number;
 }
 
@@ -58,7 +59,7 @@ function rangeIn(times: Times, items: Uint32Array, window: TileWindow): [number,
 function exactArrows(index: TraceIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
   const { sentNs, endpoints } = index.messages;
   const arrows: Arrow[] = [];
-  const add = (message: number): void => {
+  const add = (message: MessageIndex): void => {
     const fromRow = rowOfEndpoint(index, layout, endpoints.from[message], endpoints.sendTask[message]);
     const toRow = rowOfEndpoint(index, layout, endpoints.to[message], endpoints.receiveTask[message]);
     if (touchesRows(window, fromRow, toRow)) arrows.push({ fromRow, toRow, message, count: 1 });
@@ -75,7 +76,7 @@ function exactArrows(index: TraceIndex, layout: RowLayout, window: TileWindow, r
 }
 
 /** The row of the task; without a task, the row of the thread; −1 if both are unknown. */
-function rowOfEndpoint(index: TraceIndex, layout: RowLayout, thread: number, task: number): number {
+function rowOfEndpoint(index: TraceIndex, layout: RowLayout, thread: ThreadIndex, task: TaskIndex): number {
   if (task >= 0) return rowOfTask(index, layout, task);
   return thread < 0 ? -1 : rowOfThread(index, layout, thread);
 }

@@ -1,5 +1,6 @@
 // The counters of each lane as stacked layers, with the scale of the row.
 
+import type { LaneIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import { type CounterKind, counterKinds } from '../model/vocabulary.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent } from '../text/format.ts';
@@ -41,12 +42,12 @@ export class CounterTracks {
     }
   }
 
-  has(lane: number): boolean {
+  has(lane: LaneIndex): boolean {
     return this.#series.has(lane);
   }
 
   /** Returns the lane's counters; undefined if it has none. Builds them on the first call: O(samples of the lane). */
-  of(lane: number): CounterTrack | undefined {
+  of(lane: LaneIndex): CounterTrack | undefined {
     const known = this.#tracks.get(lane);
     if (known !== undefined) return known;
     const series = this.#series.get(lane);
@@ -56,7 +57,7 @@ export class CounterTracks {
     return track;
   }
 
-  #build(lane: number, series: readonly number[]): CounterTrack {
+  #build(lane: LaneIndex, series: readonly number[]): CounterTrack {
     const { counters, lanes, header } = this.#trace;
     const layers = series.map((index): CounterLayer => {
       const { kind, firstSample, endSample, endNs } = counters.series[index];

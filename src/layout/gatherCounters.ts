@@ -1,5 +1,6 @@
 // Collects the counters of a tile as areas: one per step, or one per pixel with the mean and maximum if steps are narrower than pixels.
 
+import type { LaneIndex } from '../model/indexes.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import type { CounterLayer, CounterTrack } from './counterTracks.ts';
 import type { Tile } from './geometry.ts';
@@ -47,7 +48,7 @@ export function gatherCounters(index: TraceIndex, layout: RowLayout, window: Til
   };
 }
 
-function gatherTrack({ layers, top }: CounterTrack, window: TileWindow, row: number, lane: number, columns: CounterColumns): void {
+function gatherTrack({ layers, top }: CounterTrack, window: TileWindow, row: number, lane: LaneIndex, columns: CounterColumns): void {
   const edges = edgesOf(layers, window);
   for (let cell = 0; cell + 1 < edges.length; cell++) {
     let base = 0;

@@ -1,5 +1,6 @@
 // Collects the slices and waits of one row of a tile.
 
+import type { LaneIndex, SliceIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, outcomes } from '../model/vocabulary.ts';
 import type { Row } from './geometry.ts';
@@ -38,7 +39,7 @@ export function gatherRow(target: RowTarget): void {
   if (waits) gatherWaits(target, waits);
 }
 
-function threadsBelow(index: TraceIndex, lane: number): readonly number[] {
+function threadsBelow(index: TraceIndex, lane: LaneIndex): readonly number[] {
   const { kind, thread } = index.trace.lanes[lane];
   return kind === 'thread' ? [thread] : index.children[lane].flatMap((child) => threadsBelow(index, child));
 }
@@ -47,7 +48,7 @@ function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): vo
   const { index, row, window, slices, strips, names } = target;
   const { tasks, strings } = index.trace;
   const taskOf = index.trace.slices.task;
-  const hueOf = huePerSlice ? (slice: number): number => index.hueOfLane[tasks.group[taskOf[slice]]] : (): number => target.hue;
+  const hueOf = huePerSlice ? (slice: SliceIndex): number => index.hueOfLane[tasks.group[taskOf[slice]]] : (): number => target.hue;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
       const task = taskOf[slice];

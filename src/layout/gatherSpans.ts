@@ -1,5 +1,6 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps, drawn over the row of their thread.
 
+import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import { fairLimit } from './fairLimit.ts';
@@ -83,7 +84,7 @@ function keepLongest(index: TraceIndex, spans: readonly number[], limit: number)
 function rowsOfSpans(
   index: TraceIndex,
   layout: RowLayout,
-  thread: number,
+  thread: ThreadIndex,
   gcRows: Map<number, number>,
 ): { readonly own: number; readonly gc: number } {
   const { lanes, threads } = index.trace;
@@ -103,7 +104,7 @@ function isVisible(window: TileWindow, row: number): boolean {
   return row >= window.firstRow && row < window.endRow;
 }
 
-export function endOfSpan(index: TraceIndex, span: number): number {
+export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
   const end = index.trace.spans.endNs.at(span);
   return Number.isNaN(end) ? index.trace.header.durationNs : end;
 }
@@ -124,6 +125,6 @@ function longestPerPixel(index: TraceIndex, window: TileWindow, items: Uint32Arr
   return kept;
 }
 
-function lengthOf(index: TraceIndex, span: number): number {
+function lengthOf(index: TraceIndex, span: SpanIndex): number {
   return endOfSpan(index, span) - index.trace.spans.startNs.at(span);
 }

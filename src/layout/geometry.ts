@@ -1,5 +1,6 @@
 // Rows and tiles, the output of layout and the input of drawing. Horizontal units are trace time, vertical units are rows.
 
+import type { LaneIndex, TaskIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 /**
@@ -9,7 +10,7 @@ import type { Nanoseconds } from '../model/units.ts';
 export interface Row {
   /** `thread` rows show the thread's slices at depth 0. `tasks` rows show the tasks of one function. */
   readonly kind: 'machine' | 'process' | 'thread' | 'tasks' | 'system';
-  readonly lane: number;
+  readonly lane: LaneIndex;
   /** Index of the row within its task group; 0 has the label. */
   readonly rowInGroup: number;
   /** Indentation level of the label: 0 for the outermost lanes. */
@@ -25,7 +26,7 @@ export interface Row {
   /** The value at the upper edge of a counter row, as text. */
   readonly top?: string;
   /** The task, if the row shows exactly one; −1 otherwise. */
-  readonly task: number;
+  readonly task: TaskIndex;
 }
 
 /** A window of time and rows, and the resolution at which to lay it out. */

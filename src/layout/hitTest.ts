@@ -1,5 +1,6 @@
 // Finds the item of a tile at a given point.
 
+import type { LaneIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Tile } from './geometry.ts';
 
@@ -14,7 +15,7 @@ export type Hit =
   /** `index` refers to the trace's table of that kind. A strip stands for its longest slice. */
   | { readonly kind: ItemKind; readonly index: number }
   /** `index` is the counter's lane. `atNs` is the middle of the sample, so that all points of a sample give the same hit. */
-  | { readonly kind: 'counter'; readonly index: number; readonly atNs: Nanoseconds };
+  | { readonly kind: 'counter'; readonly index: LaneIndex; readonly atNs: Nanoseconds };
 
 type ItemKind = 'event' | 'slice' | 'span' | 'wait';
 

@@ -1,5 +1,6 @@
 // Growable tables of a tile's rectangles, returned in the order of hue, then row, so that the drawing color changes rarely.
 
+import type { SliceIndex, WaitIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { FloatColumn, IntegerColumn, orderByKey } from './columns.ts';
 import type { Tile } from './geometry.ts';
@@ -44,7 +45,7 @@ export class SliceColumns extends Rectangles {
   readonly #name = new IntegerColumn();
   readonly #flags = new IntegerColumn();
 
-  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: number, name: number, flags: number): void {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex, name: number, flags: number): void {
     this.addRectangle(row, hue, from, to);
     this.#slice.push(slice);
     this.#name.push(name);
@@ -68,7 +69,7 @@ export class StripColumns extends Rectangles {
   readonly #count = new IntegerColumn();
 
   /** @param part - fraction of the strip's time in which something ran, 0–1 */
-  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, part: number, slice: number, count: number): void {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, part: number, slice: SliceIndex, count: number): void {
     this.addRectangle(row, hue, from, to);
     this.#busy.push(Math.max(1, Math.min(255, Math.round(part * 255))));
     this.#slice.push(slice);
@@ -90,7 +91,7 @@ export class WaitColumns extends Rectangles {
   readonly #ready = new IntegerColumn();
   readonly #wait = new IntegerColumn();
 
-  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, ready: boolean, wait: number): void {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, ready: boolean, wait: WaitIndex): void {
     this.addRectangle(row, hue, from, to);
     this.#ready.push(ready ? 1 : 0);
     this.#wait.push(wait);

@@ -1,5 +1,6 @@
 // Builds the row list, depending on the lanes that are collapsed or hidden, and finds the rows of tasks and threads.
 
+import type { LaneIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import type { Lane } from '../model/trace.ts';
 import { formatCount } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
@@ -40,7 +41,7 @@ export function layoutRows(index: TraceIndex, options: RowOptions): RowLayout {
 }
 
 /** The row of a task; if it is hidden, the row of the nearest visible ancestor lane. */
-export function rowOfTask(index: TraceIndex, layout: RowLayout, task: number): number {
+export function rowOfTask(index: TraceIndex, layout: RowLayout, task: TaskIndex): number {
   const lane = index.trace.tasks.group[task];
   const first = rowOfLane(layout, lane);
   if (layout.rows[first]?.lane !== lane) return first;
@@ -49,12 +50,12 @@ export function rowOfTask(index: TraceIndex, layout: RowLayout, task: number): n
 }
 
 /** See {@link RowLayout.rowOfLane}. */
-export function rowOfLane(layout: RowLayout, lane: number): number {
+export function rowOfLane(layout: RowLayout, lane: LaneIndex): number {
   return layout.rowOfLane[lane] ?? -1;
 }
 
 /** The row of a thread, which also shows its marks and spans. */
-export function rowOfThread(index: TraceIndex, layout: RowLayout, thread: number): number {
+export function rowOfThread(index: TraceIndex, layout: RowLayout, thread: ThreadIndex): number {
   return rowOfLane(layout, index.trace.threads[thread].lane);
 }
 
@@ -139,7 +140,7 @@ class RowBuilder {
     }
   }
 
-  #groupingOf(lane: number): Grouping {
+  #groupingOf(lane: LaneIndex): Grouping {
     if (this.#oneTaskPerRow.has(lane)) return 'oneTaskPerRow';
     return this.#collapsed.has(lane) ? 'collapsed' : 'packed';
   }
@@ -171,7 +172,7 @@ class RowBuilder {
   /** User functions first, then tasks of the runtime, then machine metrics. */
   #childrenOf(at: number): readonly number[] {
     const { lanes } = this.#index.trace;
-    const rank = (lane: number): number =>
+    const rank = (lane: LaneIndex): number =>
       lanes[lane].kind === 'taskGroup' && lanes[lane].source === 0 ? 1 : lanes[lane].kind === 'system' ? 2 : 0;
     return this.#index.children[at].toSorted((a, b) => rank(a) - rank(b));
   }

@@ -1,6 +1,7 @@
 // The tasks of one function on one thread, arranged in rows. Rows are built when they are first needed, and grow with the trace.
 
 import { countBefore } from '../model/binarySearch.ts';
+import type { TaskIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import { GrowingTrack } from './growingTrack.ts';
 import { countConcurrent, TaskPacking } from './taskPacking.ts';
@@ -30,7 +31,7 @@ export interface TaskIntervals extends Readonly<Record<TrackKind, Intervals>> {
 /** Rows are numbered from 0 within the group. */
 export class TaskGroup {
   /** Ascending. */
-  readonly tasks: number[];
+  readonly tasks: TaskIndex[];
   #source: TaskIntervals;
   #packing: TaskPacking | null = null;
   /** Number of tasks when the group was last packed as a whole. */
@@ -57,7 +58,7 @@ export class TaskGroup {
   }
 
   /** O(log tasks). */
-  positionOf(task: number): number {
+  positionOf(task: TaskIndex): number {
     return countBefore(this.tasks.length, (at) => this.tasks[at] < task);
   }
 
@@ -77,7 +78,7 @@ export class TaskGroup {
     return grouping === 'packed' ? this.#packed().rowCount : Math.min(maxTaskRows, this.tasks.length);
   }
 
-  rowInGroup(task: number, grouping: Grouping): number {
+  rowInGroup(task: TaskIndex, grouping: Grouping): number {
     return this.#rowAt(this.positionOf(task), grouping);
   }
 
@@ -120,7 +121,8 @@ export class TaskGroup {
     for (const [grouping, rows] of Object.entries(this.#tracks) as [Grouping, RowTracks[] | undefined][]) {
       if (rows === undefined) continue;
       for (const kind of trackKinds)
-        for (const item of added[kind]) tracksAt(rows, this.rowInGroup(this.#source.trace[kind].task[item], grouping))[kind].add(item);
+        for (const item of added[kind])
+          tracksAt(rows, this.rowInGroup(taskOfItem(this.#source.trace, kind, item), grouping))[kind].add(item);
     }
   }
 
@@ -129,8 +131,8 @@ export class TaskGroup {
     const packing = this.#packing;
     if (packing === null) return false;
     if (this.tasks.length < minIncrementalTasks || this.tasks.length > this.#packedAtOnce * repackGrowth) return true;
-    const canGrow = (task: number): boolean => packing.canGrow(task, this.positionOf(task));
-    return trackKinds.some((kind) => added[kind].some((item) => !canGrow(this.#source.trace[kind].task[item])));
+    const canGrow = (task: TaskIndex): boolean => packing.canGrow(task, this.positionOf(task));
+    return trackKinds.some((kind) => added[kind].some((item) => !canGrow(taskOfItem(this.#source.trace, kind, item))));
   }
 
   /** Keeps the tracks unless a task moves to another row. */
@@ -140,6 +142,10 @@ export class TaskGroup {
     this.#maxConcurrent = null;
     if (!this.#packed().continues(before)) this.#tracks.packed = undefined;
   }
+}
+
+export function taskOfItem({ slices, waits }: Trace, kind: TrackKind, item: number): TaskIndex {
+  return kind === 'slices' ? slices.task[item] : waits.task[item];
 }
 
 function tracksAt(rows: RowTracks[], row: number): RowTracks {

@@ -1,6 +1,7 @@
 // Packs the tasks of a group into few rows, so that only those on the last possible row overlap.
 
 import { indexes, orderByTime } from '../analysis/orderByTime.ts';
+import type { TaskIndex } from '../model/indexes.ts';
 import { taskEnd } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { resizeColumn } from './trackBuilder.ts';
@@ -26,11 +27,11 @@ export class TaskPacking {
   }
 
   /** Packs the tasks that were appended to `tasks` since the last call. O(new tasks). */
-  add(trace: Trace, tasks: readonly number[]): void {
+  add(trace: Trace, tasks: readonly TaskIndex[]): void {
     if (tasks.length === this.#count) return;
     if (tasks.length > this.#rows.length) this.#rows = resizeColumn(this.#rows, tasks.length + this.#count);
     const { createdNs, settledNs } = trace.tasks;
-    const endOf = (task: number): number => (Number.isNaN(settledNs.at(task)) ? Infinity : taskEnd(trace, task));
+    const endOf = (task: TaskIndex): number => (Number.isNaN(settledNs.at(task)) ? Infinity : taskEnd(trace, task));
     const freeFromNs = this.#lastTask.map(endOf);
     const order = orderByTime({ at: (position) => createdNs.at(tasks[position]) }, indexes(this.#count, tasks.length));
     for (let at = 0; at < order.length; at++) {
@@ -52,13 +53,13 @@ export class TaskPacking {
   }
 
   /** Whether a task can become longer without overlapping the next one on its row. */
-  canGrow(task: number, position: number): boolean {
+  canGrow(task: TaskIndex, position: number): boolean {
     return position >= this.#count || this.#rows[position] === sharedRow || this.#lastTask[this.#rows[position]] === task;
   }
 }
 
 /** The maximum number of tasks that were alive at the same time. O(tasks log tasks). */
-export function countConcurrent(trace: Trace, tasks: readonly number[]): number {
+export function countConcurrent(trace: Trace, tasks: readonly TaskIndex[]): number {
   const starts = new Float64Array(tasks.length);
   const ends = new Float64Array(tasks.length);
   for (let at = 0; at < tasks.length; at++) {

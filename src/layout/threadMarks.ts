@@ -1,5 +1,6 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
+import type { EventIndex } from '../model/indexes.ts';
 import type { Times } from '../model/times.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, eventKinds, isAlarm } from '../model/vocabulary.ts';
@@ -15,7 +16,7 @@ export function isPointEvent(kind: number): boolean {
 /** Marks in order of time. */
 export class MarkList {
   /** Event index of each mark. */
-  readonly events: number[] = [];
+  readonly events: EventIndex[] = [];
   readonly timeNs: Nanoseconds[] = [];
   /** Code in markKinds. */
   readonly kind: number[] = [];
@@ -38,7 +39,7 @@ export class ThreadMarks {
   readonly others: MarkList = new MarkList();
 
   /** Marks must be added in order of time. `kind` is a code in markKinds. */
-  add(event: number, timeNs: Nanoseconds, kind: number, name: string): void {
+  add(event: EventIndex, timeNs: Nanoseconds, kind: number, name: string): void {
     const list = isAlarm(kind) ? this.alarms : this.others;
     list.events.push(event);
     list.timeNs.push(timeNs);

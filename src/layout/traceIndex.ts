@@ -1,13 +1,14 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
+import type { ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { CounterTracks } from './counterTracks.ts';
 import { GrowingTrack } from './growingTrack.ts';
 import { huesOf } from './hue.ts';
-import { endpointsOf, MessageIndex } from './messageIndex.ts';
+import { endpointsOf, MessageLookup } from './messageLookup.ts';
 import type { TaskIntervals } from './taskGroup.ts';
-import { TaskGroup, trackKinds } from './taskGroup.ts';
+import { TaskGroup, taskOfItem, trackKinds } from './taskGroup.ts';
 import { isPointEvent, ThreadMarks } from './threadMarks.ts';
 import { spansByThread, type ThreadSpans } from './threadSpans.ts';
 import type { Intervals, Track } from './track.ts';
@@ -32,7 +33,7 @@ export class TraceIndex implements TaskIntervals {
   /** By thread. */
   readonly threads: readonly ThreadItems[];
   readonly spans: readonly ThreadSpans[];
-  readonly messages: MessageIndex;
+  readonly messages: MessageLookup;
   readonly counters: CounterTracks;
 
   /**
@@ -52,7 +53,7 @@ export class TraceIndex implements TaskIntervals {
       ({ lane }) => base?.threads[base.trace.lanes[lane]?.thread] ?? { outermost: new GrowingTrack(), marks: new ThreadMarks() },
     );
     this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
-    this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageIndex(endpointsOf(trace), trace.threads.length);
+    this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(endpointsOf(trace), trace.threads.length);
     this.counters = base?.trace.counters === trace.counters ? base.counters : new CounterTracks(trace);
     this.#addTasks(base?.trace.tasks.count ?? 0);
     this.#addOutermost(base?.trace.slices.count ?? 0);
@@ -61,7 +62,7 @@ export class TraceIndex implements TaskIntervals {
   }
 
   /** The slices at depth 0. */
-  trackOfThread(thread: number): Track {
+  trackOfThread(thread: ThreadIndex): Track {
     return this.threads[thread].outermost.build(this.slices);
   }
 
@@ -95,9 +96,10 @@ export class TraceIndex implements TaskIntervals {
 
   #updateGroups(earlier: Trace): void {
     for (const group of this.groups.values()) group.advance(this);
-    for (const table of trackKinds) {
-      const { count, task } = this.trace[table];
-      for (let row = earlier[table].count; row < count; row++) this.groups.get(this.trace.tasks.group[task[row]])!.add(table, row);
+    const { trace } = this;
+    for (const kind of trackKinds) {
+      for (let item = earlier[kind].count; item < trace[kind].count; item++)
+        this.groups.get(trace.tasks.group[taskOfItem(trace, kind, item)])!.add(kind, item);
     }
   }
 }

@@ -1,5 +1,6 @@
 // Source locations: file, line and column.
 
+import type { SourceIndex } from './indexes.ts';
 import type { Trace } from './trace.ts';
 
 export interface SourceLocation {
@@ -21,7 +22,7 @@ export function shortLocation({ file, line }: SourceLocation): string {
 }
 
 /** Returns the location in a row of the source table; null for row 0, which means "unknown". */
-export function sourceLocation(trace: Pick<Trace, 'sources' | 'strings'>, source: number): SourceLocation | null {
+export function sourceLocation(trace: Pick<Trace, 'sources' | 'strings'>, source: SourceIndex): SourceLocation | null {
   if (source === 0) return null;
   const { file, line, column } = trace.sources;
   return { file: trace.strings[file[source]!]!, line: line[source]!, column: column[source]! };

@@ -1,7 +1,8 @@
 // The slices and waits of a task.
 
 import { countBefore } from './binarySearch.ts';
-import type { SliceTable, Trace, WaitTable } from './trace.ts';
+import type { Column, SliceIndex, TaskIndex, WaitIndex } from './indexes.ts';
+import type { Trace } from './trace.ts';
 import type { Nanoseconds } from './units.ts';
 
 /** Shorter lists are faster to build than to look up. */
@@ -10,19 +11,19 @@ const minCachedRows = 16;
 const cachedLists = new WeakMap<object, Map<number, readonly number[]>>();
 
 /** In order of time. O(slices of the task) for the first call. */
-export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: number): readonly number[] {
+export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: TaskIndex): readonly SliceIndex[] {
   return listUpTo(slices, tasks.lastSlice[task]!);
 }
 
 /** In order of time. O(waits of the task) for the first call. */
-export function waitsOf({ tasks, waits }: Trace, task: number): readonly number[] {
+export function waitsOf({ tasks, waits }: Trace, task: TaskIndex): readonly WaitIndex[] {
   return listUpTo(waits, tasks.lastWait[task]!);
 }
 
-export type TaskStep = { readonly kind: 'slice'; readonly index: number } | { readonly kind: 'wait'; readonly index: number };
+export type TaskStep = { readonly kind: 'slice'; readonly index: SliceIndex } | { readonly kind: 'wait'; readonly index: WaitIndex };
 
 /** The task's slices and waits in order of time. O(slices and waits of the task). */
-export function historyOf({ tasks, slices, waits }: Trace, task: number): readonly TaskStep[] {
+export function historyOf({ tasks, slices, waits }: Trace, task: TaskIndex): readonly TaskStep[] {
   const steps: TaskStep[] = [];
   let slice = tasks.lastSlice[task]!;
   let wait = tasks.lastWait[task]!;
@@ -36,26 +37,26 @@ export function historyOf({ tasks, slices, waits }: Trace, task: number): readon
 }
 
 /** The wait that has not ended; −1 if there is none. */
-export function openWaitOf({ tasks, waits }: Trace, task: number): number {
+export function openWaitOf({ tasks, waits }: Trace, task: TaskIndex): WaitIndex {
   const wait = tasks.lastWait[task]!;
   return wait >= 0 && Number.isNaN(waits.endNs.at(wait)) ? wait : -1;
 }
 
 /** The task's last slice that started at or before `atNs`; −1 if there is none. */
-export function lastSliceBy(trace: Trace, task: number, atNs: Nanoseconds): number {
+export function lastSliceBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
   const own = slicesOf(trace, task);
   return own[countBefore(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
 
 /** The task's last wait that ended at or before `atNs`; −1 if there is none. */
-export function lastWaitEndedBy(trace: Trace, task: number, atNs: Nanoseconds): number {
+export function lastWaitEndedBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
   const own = waitsOf(trace, task);
   // The end of an open wait is NaN, which compares false.
   return own[countBefore(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
 
 /** The latest known time of a task; the end of the trace while it still waits. */
-export function taskEnd({ header, tasks, slices, waits }: Trace, task: number): Nanoseconds {
+export function taskEnd({ header, tasks, slices, waits }: Trace, task: TaskIndex): Nanoseconds {
   const slice = tasks.lastSlice[task]!;
   const wait = tasks.lastWait[task]!;
   const waitEndNs = wait < 0 ? 0 : waits.endNs.at(wait);
@@ -68,12 +69,12 @@ export function taskEnd({ header, tasks, slices, waits }: Trace, task: number): 
 }
 
 /** The row of a wait in {@link Trace.aggregates}; −1 if it is not a wait for several promises. O(log rows). */
-export function aggregateOfWait({ aggregates }: Trace, wait: number): number {
+export function aggregateOfWait({ aggregates }: Trace, wait: WaitIndex): number {
   const row = countBefore(aggregates.count, (at) => aggregates.wait[at]! < wait);
   return aggregates.wait[row] === wait ? row : -1;
 }
 
-function listUpTo(table: SliceTable | WaitTable, last: number): readonly number[] {
+function listUpTo(table: { readonly previous: Column<number> }, last: number): readonly number[] {
   const cached = cachedLists.get(table);
   const known = cached?.get(last);
   if (known !== undefined) return known;

@@ -10,7 +10,7 @@ const blockRows = 1 << blockBits;
 const unknown = 0xffff_ffff;
 
 /** Read-only column of times. NaN means that a time is unknown. */
-export class Times {
+export class Times<Row extends number = number> {
   readonly length: number;
   /**
    * By block. NaN if the block can't be packed, because its times are too far apart or are not integers. Its times are then in `#plain`,
@@ -66,7 +66,7 @@ export class Times {
     return this.#offset.length === 0 ? Times.of(this.#plain) : this;
   }
 
-  at(row: number): Nanoseconds {
+  at(row: Row): Nanoseconds {
     if (this.#offset.length === 0) return this.#plain[row]!;
     const base = this.#base[row >> blockBits]!;
     const offset = this.#offset[row]!;
@@ -76,7 +76,7 @@ export class Times {
 
   toArray(): Float64Array {
     const values = new Float64Array(this.length);
-    for (let row = 0; row < this.length; row++) values[row] = this.at(row);
+    for (let row = 0; row < this.length; row++) values[row] = this.at(row as Row);
     return values;
   }
 }

@@ -5,7 +5,19 @@
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
 import type { CounterTable } from './counters.ts';
-import type { IndexColumn } from './indexColumn.ts';
+import type {
+  Column,
+  EventIndex,
+  LaneIndex,
+  MessageIndex,
+  SliceIndex,
+  SourceIndex,
+  SpanIndex,
+  StringIndex,
+  TaskIndex,
+  ThreadIndex,
+  WaitIndex,
+} from './indexes.ts';
 import type { RunExcerpt, WriteMode } from './launch.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
 import type { Times } from './times.ts';
@@ -20,7 +32,7 @@ export interface Trace {
   /** Parents come before their children. */
   readonly lanes: readonly Lane[];
   /** The lanes in the order of the timeline, without those that only an earlier snapshot of the trace had. */
-  readonly laneOrder: readonly number[];
+  readonly laneOrder: readonly LaneIndex[];
   /** By process, then start. Unlike that of its lane, the index of a thread can change while the trace grows. */
   readonly threads: readonly Thread[];
   readonly tasks: TaskTable;
@@ -69,16 +81,15 @@ export interface TraceHeader {
 /** Locations in user code. Index 0 is "none". */
 export interface SourceTable {
   readonly count: number;
-  /** Index into strings: absolute path or URL. */
-  readonly file: Uint32Array;
+  /** Absolute path or URL. */
+  readonly file: Column<SourceIndex, StringIndex>;
   /** Starts at 1. */
-  readonly line: Uint32Array;
+  readonly line: Column<SourceIndex>;
   /** Starts at 1, in UTF-16 code units. */
-  readonly column: Uint32Array;
+  readonly column: Column<SourceIndex>;
   /** Code in siteKinds. */
-  readonly kind: Uint8Array;
-  /** Index into strings. */
-  readonly name: Uint32Array;
+  readonly kind: Column<SourceIndex>;
+  readonly name: Column<SourceIndex, StringIndex>;
 }
 
 /**
@@ -87,23 +98,23 @@ export interface SourceTable {
  */
 export interface Lane {
   readonly kind: LaneKind;
-  readonly parent: number;
+  readonly parent: LaneIndex;
   readonly name: string;
   /** 0 for a machine. */
   readonly pid: number;
   readonly threadId: number;
   /** Index of the thread; −1 for machines, processes and system lanes. */
-  readonly thread: number;
+  readonly thread: ThreadIndex;
   /** Index into sources for a task group, otherwise 0. */
-  readonly source: number;
+  readonly source: SourceIndex;
 }
 
 export interface Thread {
-  readonly lane: number;
+  readonly lane: LaneIndex;
   readonly pid: number;
   readonly threadId: number;
   /** Index of the thread that created this one; −1 for the first thread of the run. */
-  readonly creator: number;
+  readonly creator: ThreadIndex;
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
   readonly eventCount: number;
@@ -122,76 +133,75 @@ export interface TaskTable {
   readonly count: number;
   /** Increases when a task of an earlier snapshot changes its group: the function of a task that started in a gap is found out later. */
   readonly revision: number;
-  readonly thread: Uint16Array;
+  readonly thread: Column<TaskIndex, ThreadIndex>;
   /** Index of a lane of kind `taskGroup`. */
-  readonly group: IndexColumn;
+  readonly group: Column<TaskIndex, LaneIndex>;
   /** Code in taskKinds. */
-  readonly kind: Uint8Array;
-  /** Index into strings. */
-  readonly name: IndexColumn;
-  /** Index into sources: the function's definition, or the call that created the task. */
-  readonly source: IndexColumn;
+  readonly kind: Column<TaskIndex>;
+  readonly name: Column<TaskIndex, StringIndex>;
+  /** The function's definition, or the call that created the task. */
+  readonly source: Column<TaskIndex, SourceIndex>;
   /** The task that was running when this one was created. */
-  readonly parent: Int32Array;
-  readonly createdNs: Times;
-  readonly settledNs: Times;
+  readonly parent: Column<TaskIndex, TaskIndex>;
+  readonly createdNs: Times<TaskIndex>;
+  readonly settledNs: Times<TaskIndex>;
   /** Code in outcomes. */
-  readonly outcome: Uint8Array;
-  readonly createEvent: Int32Array;
-  readonly settleEvent: Int32Array;
+  readonly outcome: Column<TaskIndex>;
+  readonly createEvent: Column<TaskIndex, EventIndex>;
+  readonly settleEvent: Column<TaskIndex, EventIndex>;
   /** Leads to the earlier ones through the column `previous`. See `taskHistory.ts`. */
-  readonly lastSlice: Int32Array;
-  readonly lastWait: Int32Array;
+  readonly lastSlice: Column<TaskIndex, SliceIndex>;
+  readonly lastWait: Column<TaskIndex, WaitIndex>;
 }
 
 export interface SliceTable {
   readonly count: number;
-  readonly task: Int32Array;
+  readonly task: Column<SliceIndex, TaskIndex>;
   /** The task's row before this one. */
-  readonly previous: Int32Array;
-  readonly startNs: Times;
+  readonly previous: Column<SliceIndex, SliceIndex>;
+  readonly startNs: Times<SliceIndex>;
   /** The end of the trace if the slice was still running. */
-  readonly endNs: Times;
+  readonly endNs: Times<SliceIndex>;
   /** Position on the thread's stack, 0 at the bottom. A slice is nested in the one with the next smaller depth. */
-  readonly depth: Uint16Array;
+  readonly depth: Column<SliceIndex>;
 }
 
 export interface WaitTable {
   readonly count: number;
-  readonly task: Int32Array;
+  readonly task: Column<WaitIndex, TaskIndex>;
   /** The task's row before this one. */
-  readonly previous: Int32Array;
-  readonly startNs: Times;
-  readonly readyNs: Times;
-  readonly endNs: Times;
+  readonly previous: Column<WaitIndex, WaitIndex>;
+  readonly startNs: Times<WaitIndex>;
+  readonly readyNs: Times<WaitIndex>;
+  readonly endNs: Times<WaitIndex>;
   /** Code in waitReasons. */
-  readonly reason: Uint8Array;
-  readonly source: IndexColumn;
+  readonly reason: Column<WaitIndex>;
+  readonly source: Column<WaitIndex, SourceIndex>;
   /** The waker: the event that made the task ready. */
-  readonly wokenBy: Int32Array;
+  readonly wokenBy: Column<WaitIndex, EventIndex>;
   /** The task whose promise was awaited, if known. */
-  readonly awaited: Int32Array;
+  readonly awaited: Column<WaitIndex, TaskIndex>;
 }
 
 /** Waits for several promises at once, such as `await Promise.all(…)`. Ordered by wait. */
 export interface AggregateTable {
   readonly count: number;
-  readonly wait: Uint32Array;
+  readonly wait: Column<number, WaitIndex>;
   /** Code in aggregateModes. */
-  readonly mode: Uint8Array;
+  readonly mode: Column<number>;
   /** The members of row `r` are [firstMember[r], firstMember[r + 1]). Length: count + 1. */
-  readonly firstMember: Uint32Array;
+  readonly firstMember: Column<number>;
   /** The task that the member promise belongs to; −1 if it belongs to none. */
-  readonly memberTask: Int32Array;
+  readonly memberTask: Column<number, TaskIndex>;
   /** The event that settled the member. */
-  readonly memberSettle: Int32Array;
+  readonly memberSettle: Column<number, EventIndex>;
 }
 
 /** Consecutive rows [first, end) of the event table that belong to one thread. */
 export interface EventRange {
   readonly first: number;
   readonly end: number;
-  readonly thread: number;
+  readonly thread: ThreadIndex;
   /** Number of earlier events of the thread. */
   readonly before: number;
 }
@@ -200,49 +210,49 @@ export interface EventTable {
   readonly count: number;
   /** Cover all rows, in order. */
   readonly ranges: readonly EventRange[];
-  readonly timeNs: Times;
+  readonly timeNs: Times<EventIndex>;
   /** Code in eventKinds. */
-  readonly kind: Uint8Array;
-  readonly task: Int32Array;
-  /** Index into strings: the text of a mark, or the name of a message or child. */
-  readonly name: IndexColumn;
-  readonly source: IndexColumn;
+  readonly kind: Column<EventIndex>;
+  readonly task: Column<EventIndex, TaskIndex>;
+  /** The text of a mark, or the name of a message or child. */
+  readonly name: Column<EventIndex, StringIndex>;
+  readonly source: Column<EventIndex, SourceIndex>;
   /**
    * The event that directly caused this one: the send of a receive, the spawn of a start, the exit of a join, the settle or create of a
    * wake.
    */
-  readonly cause: Int32Array;
+  readonly cause: Column<EventIndex, EventIndex>;
   /** For a mark, code in markKinds; for a send or receive, code in transports; otherwise 0. */
-  readonly detail: Uint8Array;
+  readonly detail: Column<EventIndex>;
 }
 
 export interface MessageTable {
   readonly count: number;
   /** Code in transports. */
-  readonly transport: Uint8Array;
-  readonly send: Int32Array;
-  readonly receive: Int32Array;
+  readonly transport: Column<MessageIndex>;
+  readonly send: Column<MessageIndex, EventIndex>;
+  readonly receive: Column<MessageIndex, EventIndex>;
   /** −1 if unknown. */
-  readonly bytes: Float64Array;
-  /** Index into strings: for example `GET /item/17`, or the name of a channel. */
-  readonly name: Uint32Array;
+  readonly bytes: Column<MessageIndex>;
+  /** For example `GET /item/17`, or the name of a channel. */
+  readonly name: Column<MessageIndex, StringIndex>;
   /** Code in unmatchedReasons: why the send or the receive is missing. */
-  readonly reason: Uint8Array;
-  /** Index into strings: address of the peer, which identifies a missing endpoint. */
-  readonly peer: Uint32Array;
+  readonly reason: Column<MessageIndex>;
+  /** Address of the peer, which identifies a missing endpoint. */
+  readonly peer: Column<MessageIndex, StringIndex>;
 }
 
 export interface SpanTable {
   readonly count: number;
-  readonly thread: Uint16Array;
+  readonly thread: Column<SpanIndex, ThreadIndex>;
   /** Code in spanKinds. */
-  readonly kind: Uint8Array;
-  readonly startNs: Times;
-  readonly endNs: Times;
-  readonly name: Uint32Array;
-  readonly task: Int32Array;
+  readonly kind: Column<SpanIndex>;
+  readonly startNs: Times<SpanIndex>;
+  readonly endNs: Times<SpanIndex>;
+  readonly name: Column<SpanIndex, StringIndex>;
+  readonly task: Column<SpanIndex, TaskIndex>;
   /** For a stall: a task that had to wait; −1 if none is known. For a server that is listening, its task. */
-  readonly delayed: Int32Array;
+  readonly delayed: Column<SpanIndex, TaskIndex>;
   /** For a stall: the part of its duration in which its thread waited for a CPU, because the machine was busy. */
-  readonly waitedNs: Float64Array;
+  readonly waitedNs: Column<SpanIndex>;
 }

@@ -6,6 +6,7 @@
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import type { RowOptions } from '../layout/rows.ts';
+import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -84,7 +85,7 @@ type ItemKind = (typeof itemKinds)[number];
 export type Selection =
   | { [Kind in ItemKind]: { readonly kind: Kind; readonly index: number } }[ItemKind]
   /** A counter at a point in time. `index` is its lane. */
-  | { readonly kind: 'counter'; readonly index: number; readonly atNs: Nanoseconds };
+  | { readonly kind: 'counter'; readonly index: LaneIndex; readonly atNs: Nanoseconds };
 
 export interface Overview {
   readonly title: string;
@@ -169,7 +170,7 @@ export interface Detail {
   /** Vector clock of the selected event or of the first event of a slice: an entry for each thread, the event's own thread first. */
   readonly vectorClock: readonly { readonly thread: string; readonly value: number; readonly own: boolean }[];
   /** Messages whose arrows are highlighted. */
-  readonly messages: readonly number[];
+  readonly messages: readonly MessageIndex[];
   /** All of the above as plain text, for the clipboard. */
   readonly plain: string;
 }
@@ -179,7 +180,7 @@ export interface TimelinePosition {
   readonly toNs: Nanoseconds;
   /** −1 if a collapsed lane hides the row. `lanes` then lists the lanes to expand, outermost first. */
   readonly row: number;
-  readonly lanes: readonly number[];
+  readonly lanes: readonly LaneIndex[];
 }
 
 export interface SearchResult {

@@ -1,9 +1,8 @@
 // Packs the columns of a trace that stays in memory, to about half their size.
 
-import { narrowIndexes } from '../model/indexColumn.ts';
 import { Times } from '../model/times.ts';
 import type { Trace } from '../model/trace.ts';
-import type { Column } from './rows/growColumn.ts';
+import type { TypedArray } from './rows/growColumn.ts';
 
 /** Keeps all indexes. The result stays valid when more records are replayed. O(rows). */
 export function compactTrace(trace: Trace): Trace {
@@ -27,7 +26,13 @@ function compactTable<Table extends object>(table: Table): Table {
 
 function compactColumn(column: unknown): unknown {
   if (column instanceof Times) return column.packed();
-  if (column instanceof Uint32Array) return narrowIndexes(column);
+  if (column instanceof Uint32Array) return narrow(column);
   // The copy has no room for further rows.
-  return ArrayBuffer.isView(column) ? (column as Column).slice() : column;
+  return ArrayBuffer.isView(column) ? (column as TypedArray).slice() : column;
+}
+
+/** Returns a copy, with 16 bits per value if all of them fit. */
+function narrow(values: Uint32Array): Uint16Array | Uint32Array {
+  for (let row = 0; row < values.length; row++) if (values[row] > 0xffff) return values.slice();
+  return new Uint16Array(values);
 }

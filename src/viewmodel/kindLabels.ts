@@ -1,5 +1,6 @@
 // Readable, translated names for the kinds of tasks, events and spans, whose own names belong to the trace format.
 
+import type { EventIndex } from '../model/indexes.ts';
 import { markTraits } from '../model/kinds/markKinds.ts';
 import { spanTraits } from '../model/kinds/spanKinds.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
@@ -27,7 +28,7 @@ export function taskKindLabel(code: number): string {
 }
 
 /** The kind of an event; of a mark, the kind of mark. */
-export function eventKindLabel({ events }: Trace, event: number): string {
+export function eventKindLabel({ events }: Trace, event: EventIndex): string {
   const kind = eventKinds[events.kind[event]];
   if (kind !== 'mark') return t(eventLabels[kind]);
   const mark = nameOf(markKinds, events.detail[event]);

@@ -1,6 +1,7 @@
 // Display names of tasks, threads and messages, and links to them.
 
 import type { TraceIndex } from '../layout/traceIndex.ts';
+import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
 import { shortLocation, sourceLocation } from '../model/sourceLocation.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
@@ -13,7 +14,7 @@ import { taskKindLabel } from './kindLabels.ts';
 import { translatePhrases } from './translatePhrases.ts';
 
 /** A link to a source location: `crawler.ts:52`. Empty if the location is unknown. */
-export function sourcePhrases(trace: Trace, source: number, before: string = ' '): Phrase[] {
+export function sourcePhrases(trace: Trace, source: SourceIndex, before: string = ' '): Phrase[] {
   const place = sourceLocation(trace, source);
   if (place === null) return [];
   const link = { text: shortLocation(place), source: place };
@@ -23,29 +24,29 @@ export function sourcePhrases(trace: Trace, source: number, before: string = ' '
 /**
  * `fetchPage #12`: the task's name and its number among the tasks of the function on its thread. Without the number if it is the only one.
  */
-export function taskTitle(index: TraceIndex, task: number): string {
+export function taskTitle(index: TraceIndex, task: TaskIndex): string {
   const name = index.trace.strings[index.trace.tasks.name[task]] || taskKindLabel(index.trace.tasks.kind[task]);
   const group = index.groups.get(index.trace.tasks.group[task]);
   return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.positionOf(task) + 1)}`;
 }
 
-export function taskPhrase(index: TraceIndex, task: number): Phrase {
+export function taskPhrase(index: TraceIndex, task: TaskIndex): Phrase {
   return { text: taskTitle(index, task), select: { kind: 'task', index: task } };
 }
 
 /** The thread's name after that of its process: `crawler ▸ main`. */
-export function threadTitle(trace: Trace, thread: number): string {
+export function threadTitle(trace: Trace, thread: ThreadIndex): string {
   const lane = trace.lanes[trace.threads[thread].lane];
   const process = lane.parent < 0 ? undefined : trace.lanes[lane.parent];
   return process === undefined ? lane.name : `${process.name} ▸ ${lane.name}`;
 }
 
-export function threadPhrase(trace: Trace, thread: number): Phrase {
+export function threadPhrase(trace: Trace, thread: ThreadIndex): Phrase {
   return { text: threadTitle(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };
 }
 
 /** The message's name, such as `GET /item/17`; without a name, its transport. */
-export function messageTitle(trace: Trace, message: number): string {
+export function messageTitle(trace: Trace, message: MessageIndex): string {
   const { messages, strings } = trace;
   return strings[messages.name[message]] || t('{0} message', transportLabel(messages.transport[message]));
 }
@@ -56,7 +57,7 @@ export function transportLabel(code: number): string {
 }
 
 /** Names the thread of an event if it differs from `thread`. */
-export function otherThread(trace: Trace, event: number, thread: number): Phrase[] {
+export function otherThread(trace: Trace, event: EventIndex, thread: ThreadIndex): Phrase[] {
   const own = threadOfEvent(trace, event);
   return own === thread ? [] : [{ text: ' ' }, ...translatePhrases('in {0}', threadPhrase(trace, own))];
 }

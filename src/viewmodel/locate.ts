@@ -4,6 +4,7 @@ import { type RowLayout, rowOfLane, rowOfTask } from '../layout/rows.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { endOf } from '../layout/track.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
+import type { EventIndex, LaneIndex, MessageIndex, TaskIndex } from '../model/indexes.ts';
 import { taskEnd } from '../model/taskHistory.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -11,9 +12,9 @@ import type { Selection, TimelinePosition } from '../protocol/timelineSource.ts'
 
 /** Identifies the row of an item: the row of its task; without a task, the row of its lane. */
 interface RowAnchor {
-  readonly lane: number;
+  readonly lane: LaneIndex;
   /** −1 if the item belongs to no task. */
-  readonly task: number;
+  readonly task: TaskIndex;
 }
 
 export function locateSelection(index: TraceIndex, layout: RowLayout, selection: Selection): TimelinePosition {
@@ -27,7 +28,7 @@ export function locateSelection(index: TraceIndex, layout: RowLayout, selection:
 /** The time range of an item; empty for an event. */
 export function timeOf(index: TraceIndex, selection: Selection): [Nanoseconds, Nanoseconds] {
   const { trace } = index;
-  const at = selection.index;
+  const at: number = selection.index;
   switch (selection.kind) {
     case 'task':
       return [trace.tasks.createdNs.at(at), taskEnd(trace, at)];
@@ -50,7 +51,7 @@ export function timeOf(index: TraceIndex, selection: Selection): [Nanoseconds, N
   }
 }
 
-function timeOfLane(index: TraceIndex, lane: number): [Nanoseconds, Nanoseconds] {
+function timeOfLane(index: TraceIndex, lane: LaneIndex): [Nanoseconds, Nanoseconds] {
   const { trace } = index;
   const group = index.groups.get(lane);
   if (group === undefined) {
@@ -69,7 +70,7 @@ function timeOfLane(index: TraceIndex, lane: number): [Nanoseconds, Nanoseconds]
 }
 
 /** The time in which the counter's lowest layer kept its value. */
-function timeOfSample(index: TraceIndex, lane: number, atNs: Nanoseconds): [Nanoseconds, Nanoseconds] {
+function timeOfSample(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): [Nanoseconds, Nanoseconds] {
   const steps = index.counters.of(lane)?.layers[0]?.steps;
   if (steps === undefined) return [atNs, atNs];
   const step = Math.max(0, steps.stepAt(atNs));
@@ -77,7 +78,7 @@ function timeOfSample(index: TraceIndex, lane: number, atNs: Nanoseconds): [Nano
 }
 
 /** The task of an item; −1 if it has none. */
-export function taskOf(index: TraceIndex, selection: Selection): number {
+export function taskOf(index: TraceIndex, selection: Selection): TaskIndex {
   const { trace } = index;
   switch (selection.kind) {
     case 'task':
@@ -101,7 +102,7 @@ export function taskOf(index: TraceIndex, selection: Selection): number {
 }
 
 /** The message's send event; if unknown, its receive event. */
-function eventOfMessage(index: TraceIndex, message: number): number {
+function eventOfMessage(index: TraceIndex, message: MessageIndex): EventIndex {
   const { send, receive } = index.trace.messages;
   return send[message] >= 0 ? send[message] : receive[message];
 }
@@ -120,7 +121,7 @@ function threadOf(index: TraceIndex, selection: Selection): number {
 }
 
 /** The collapsed ancestors of `lane`, outermost first; empty if its own row is visible. */
-function collapsedAncestors(index: TraceIndex, layout: RowLayout, lane: number): number[] {
+function collapsedAncestors(index: TraceIndex, layout: RowLayout, lane: LaneIndex): number[] {
   const row = rowOfLane(layout, lane);
   if (row >= 0 && layout.rows[row].lane === lane) return [];
   const { lanes } = index.trace;

@@ -2,6 +2,7 @@
 
 import { indexes, orderByTime } from '../analysis/orderByTime.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
+import type { EventIndex, LaneIndex } from '../model/indexes.ts';
 import { historyOf, lastSliceBy } from '../model/taskHistory.ts';
 import { adjacentEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
@@ -16,7 +17,7 @@ export function neighborOf(index: TraceIndex, selection: Selection, direction: '
 /** Slices and waits alternate within their task. Other items step within their table or thread. */
 function adjacentOf(index: TraceIndex, selection: Selection, step: 1 | -1): Selection | null {
   const { trace } = index;
-  const at = selection.index;
+  const at: number = selection.index;
   switch (selection.kind) {
     case 'slice':
     case 'wait':
@@ -45,7 +46,7 @@ function adjacentIn(list: readonly number[] | Uint32Array, selection: Selection,
   return index === undefined ? null : { ...selection, index };
 }
 
-function adjacentSample(index: TraceIndex, lane: number, atNs: number, step: 1 | -1): Selection | null {
+function adjacentSample(index: TraceIndex, lane: LaneIndex, atNs: number, step: 1 | -1): Selection | null {
   const steps = index.counters.of(lane)?.layers[0]?.steps;
   const next = steps?.fromNs[steps.stepAt(atNs) + step];
   return next === undefined ? null : { kind: 'counter', index: lane, atNs: next };
@@ -56,7 +57,7 @@ function adjacentInTask(index: TraceIndex, selection: Selection, step: 1 | -1): 
   return steps[steps.findIndex(({ kind, index: at }) => kind === selection.kind && at === selection.index) + step] ?? null;
 }
 
-function adjacentOfKind(trace: Trace, event: number, step: 1 | -1): Selection | null {
+function adjacentOfKind(trace: Trace, event: EventIndex, step: 1 | -1): Selection | null {
   for (let at = adjacentEvent(trace, event, step); at >= 0; at = adjacentEvent(trace, at, step)) {
     if (trace.events.kind[at] === trace.events.kind[event]) return { kind: 'event', index: at };
   }
@@ -123,7 +124,7 @@ function messageFrom(index: TraceIndex, selection: Selection): Selection | null 
 }
 
 /** The slice in which an event occurred; without one, the event itself. */
-export function sliceAt(index: TraceIndex, event: number): Selection | null {
+export function sliceAt(index: TraceIndex, event: EventIndex): Selection | null {
   if (event < 0) return null;
   const { events, slices } = index.trace;
   const task = events.task[event];

@@ -3,6 +3,7 @@
 import type { RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions } from '../layout/rows.ts';
 import type { TimeRange } from '../model/excerpt.ts';
+import type { LaneIndex } from '../model/indexes.ts';
 import type { Lane } from '../model/trace.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
@@ -62,7 +63,7 @@ function convertRowOptions(options: RowOptions, from: readonly Lane[], to: reado
   const keyOf = ({ kind, pid, threadId, name }: Lane): string =>
     `${kind} ${pid} ${threadId} ${kind === 'process' || kind === 'thread' ? '' : name}`;
   const indexOf = new Map(to.map((lane, index) => [keyOf(lane), index]));
-  const convert = (lanes: readonly number[]): number[] => [
+  const convert = (lanes: readonly LaneIndex[]): number[] => [
     ...new Set(lanes.flatMap((lane) => (lane in from ? (indexOf.get(keyOf(from[lane])) ?? []) : []))),
   ];
   return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow) };

@@ -168,7 +168,7 @@ export class MessageOperationsBuilder {
 
   #grow(): void {
     const capacity = Math.max(firstCapacity, this.#kind.length * 2);
-    const wider = <Column extends { set(from: Column): void }>(column: Column, into: Column): Column => {
+    const wider = <TypedArray extends { set(from: TypedArray): void }>(column: TypedArray, into: TypedArray): TypedArray => {
       into.set(column);
       return into;
     };

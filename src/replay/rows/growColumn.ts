@@ -1,15 +1,15 @@
 // Resizes typed arrays that are used as columns.
 
-export type Column = Float64Array | Uint32Array | Int32Array | Uint16Array | Uint8Array;
+export type TypedArray = Float64Array | Uint32Array | Int32Array | Uint16Array | Uint8Array;
 
 /** Copies `column` to the start of `into` and returns `into`. O(length). */
-export function growColumn<Type extends Column>(column: Type, into: Type): Type {
+export function growColumn<Type extends TypedArray>(column: Type, into: Type): Type {
   into.set(column as never);
   return into;
 }
 
 /** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length). */
-export function keepRowsOf(column: Column, rows: Uint32Array): void {
+export function keepRowsOf(column: TypedArray, rows: Uint32Array): void {
   for (let at = 0; at < rows.length; at++) column[at] = column[rows[at]];
   column.fill(0, rows.length);
 }

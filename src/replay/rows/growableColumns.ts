@@ -1,6 +1,6 @@
 // The base class of tables whose columns are typed arrays that grow together.
 
-import { type Column, firstCapacity, keepRowsOf } from './growColumn.ts';
+import { firstCapacity, keepRowsOf, type TypedArray } from './growColumn.ts';
 
 export abstract class GrowableColumns {
   length = 0;
@@ -18,7 +18,7 @@ export abstract class GrowableColumns {
 
   /** Removes all other rows. `rows`: ascending. O(capacity). */
   keepRows(rows: Uint32Array): void {
-    for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) keepRowsOf(column as Column, rows);
+    for (const column of Object.values(this)) if (ArrayBuffer.isView(column)) keepRowsOf(column as TypedArray, rows);
     this.length = rows.length;
   }
 

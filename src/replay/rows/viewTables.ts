@@ -4,7 +4,7 @@ import { Times } from '../../model/times.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { GroupColumns } from './groupColumns.ts';
 import type { GrowableColumns } from './growableColumns.ts';
-import type { Column } from './growColumn.ts';
+import type { TypedArray } from './growColumn.ts';
 import type { RunRows } from './runRows.ts';
 
 export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events'>;
@@ -29,7 +29,7 @@ type View<Rows, Name extends keyof Rows> = { readonly count: number } & {
 };
 
 /** The used part of some columns. */
-export function viewColumns<Name extends string, Rows extends GrowableColumns & Record<Name, Column>>(
+export function viewColumns<Name extends string, Rows extends GrowableColumns & Record<Name, TypedArray>>(
   rows: Rows,
   ...names: Name[]
 ): View<Rows, Name> {

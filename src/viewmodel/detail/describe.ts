@@ -3,6 +3,7 @@
 import { clockOf } from '../../analysis/clocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import type { EventIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
@@ -49,7 +50,7 @@ function descriptionOf(index: TraceIndex, selection: Selection): Description {
 }
 
 /** The event's own thread first, then the others by name. As in ShiViz, omits threads without events in the past of the event. */
-function clockRows({ index, clocks }: OpenTrace, event: number): Detail['vectorClock'] {
+function clockRows({ index, clocks }: OpenTrace, event: EventIndex): Detail['vectorClock'] {
   const own = threadOfEvent(index.trace, event);
   const rows = Array.from(clockOf(clocks, event), (value, thread) => ({
     thread: threadTitle(index.trace, thread),

@@ -2,6 +2,7 @@
 
 import { wakerOf } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { WaitIndex } from '../../model/indexes.ts';
 import { type AggregateMode, aggregateModes } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount } from '../../text/format.ts';
@@ -42,7 +43,7 @@ function memberPhrases(index: TraceIndex, row: number): Phrase[] {
 }
 
 /** Names the task that ended the wait, unless it is the waiting task itself. */
-function deciderPhrases(index: TraceIndex, row: number, wait: number): Phrase[] {
+function deciderPhrases(index: TraceIndex, row: number, wait: WaitIndex): Phrase[] {
   const { waits, events, aggregates } = index.trace;
   const waker = wakerOf(index.trace, wait);
   const task = waker < 0 ? -1 : events.task[waker];

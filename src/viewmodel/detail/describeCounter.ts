@@ -3,6 +3,7 @@
 import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
 import type { Range } from '../../layout/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
 import { slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
@@ -23,7 +24,7 @@ const layerLabels: Readonly<Record<CounterKind, string>> = {
   poolQueued: translatable('queued'),
 };
 
-export function describeCounter(index: TraceIndex, lane: number, atNs: Nanoseconds): Description {
+export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): Description {
   const { lanes } = index.trace;
   const track = index.counters.of(lane);
   return {
@@ -38,14 +39,14 @@ export function describeCounter(index: TraceIndex, lane: number, atNs: Nanosecon
 }
 
 /** The name of the process or machine to which the counter belongs. */
-function ownerOf(index: TraceIndex, lane: number): string {
+function ownerOf(index: TraceIndex, lane: LaneIndex): string {
   const { lanes } = index.trace;
   let at = lane;
   while (lanes[at].kind === 'system' && lanes[at].parent >= 0) at = lanes[at].parent;
   return lanes[at].name;
 }
 
-function factsOf(index: TraceIndex, lane: number, track: CounterTrack, atNs: Nanoseconds): Detail['facts'] {
+function factsOf(index: TraceIndex, lane: LaneIndex, track: CounterTrack, atNs: Nanoseconds): Detail['facts'] {
   const fact = (name: string, text: string): Detail['facts'][number] => ({ name, value: [{ text }] });
   const { layers, unit } = track;
   const { steps } = layers[0];
@@ -93,7 +94,7 @@ function wholeRun({ layers, unit }: CounterTrack, pick: (range: Range) => number
 }
 
 /** The requests in the libuv thread pool at that time, most frequent first: `crypto pbkdf2 × 8`. O(I/O tasks of the process). */
-function requestFacts(index: TraceIndex, lane: number, atNs: Nanoseconds): readonly (readonly [string, string])[] {
+function requestFacts(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): readonly (readonly [string, string])[] {
   const { lanes } = index.trace;
   const counts = new Map<string, number>();
   for (const [group, { tasks }] of index.groups) {
@@ -108,7 +109,7 @@ function requestFacts(index: TraceIndex, lane: number, atNs: Nanoseconds): reado
 }
 
 /** The start of the request's callback; without a callback, the end of the task. */
-function requestEnd(index: TraceIndex, task: number): Nanoseconds {
+function requestEnd(index: TraceIndex, task: TaskIndex): Nanoseconds {
   const [first] = slicesOf(index.trace, task);
   return first === undefined ? taskEnd(index.trace, task) : index.trace.slices.startNs.at(first);
 }

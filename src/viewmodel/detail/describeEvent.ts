@@ -1,6 +1,7 @@
 // Describes an event, such as a mark, a send or a spawn.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { EventIndex } from '../../model/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
@@ -10,7 +11,7 @@ import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { type Description, noStory, sourceOfEvent } from './description.ts';
 import { eventPhrases, storyOfTask } from './story.ts';
 
-export function describeEvent(index: TraceIndex, event: number): Description {
+export function describeEvent(index: TraceIndex, event: EventIndex): Description {
   const { events, strings } = index.trace;
   const word = eventKindLabel(index.trace, event);
   return {
@@ -24,7 +25,7 @@ export function describeEvent(index: TraceIndex, event: number): Description {
   };
 }
 
-function factsOf(index: TraceIndex, event: number): Detail['facts'] {
+function factsOf(index: TraceIndex, event: EventIndex): Detail['facts'] {
   const { trace } = index;
   const task = trace.events.task[event];
   const cause = trace.events.cause[event];

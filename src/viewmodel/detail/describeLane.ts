@@ -3,6 +3,7 @@
 import { countConcurrent } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
@@ -11,7 +12,7 @@ import { sourcePhrases, threadPhrase } from '../labels.ts';
 import { type Description, noStory } from './description.ts';
 import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';
 
-export function describeLane(index: TraceIndex, lane: number): Description {
+export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
   const { lanes } = index.trace;
   const kind = t(lanes[lane].kind === 'taskGroup' ? translatable('function') : lanes[lane].kind);
   return {
@@ -53,7 +54,7 @@ function groupFacts(index: TraceIndex, at: number, tasks: number, maxConcurrent:
   ];
 }
 
-function threadFacts(index: TraceIndex, thread: number): Detail['facts'] {
+function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
   const { trace } = index;
   const { startNs, endNs, pid, threadId, exitCode, lost, complete, eventCount } = trace.threads[thread];
   const alive = (Number.isNaN(endNs) ? trace.header.durationNs : endNs) - startNs;

@@ -1,6 +1,7 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { EventIndex, MessageIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
@@ -20,7 +21,7 @@ const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
   lost: translatable('the records of the peer were lost'),
 };
 
-export function describeMessage(index: TraceIndex, message: number): Description {
+export function describeMessage(index: TraceIndex, message: MessageIndex): Description {
   const { messages } = index.trace;
   const receive = messages.receive[message];
   return {
@@ -34,7 +35,7 @@ export function describeMessage(index: TraceIndex, message: number): Description
   };
 }
 
-function factsOf(index: TraceIndex, message: number): Detail['facts'] {
+function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const { messages, strings } = index.trace;
   const { sentNs, receivedNs } = index.messages;
   const latency = receivedNs.at(message) - sentNs.at(message);
@@ -50,7 +51,7 @@ function factsOf(index: TraceIndex, message: number): Detail['facts'] {
   ];
 }
 
-function endpointPhrases(index: TraceIndex, event: number): Phrase[] {
+function endpointPhrases(index: TraceIndex, event: EventIndex): Phrase[] {
   if (event < 0) return [{ text: t('unknown') }];
   const { trace } = index;
   const at = formatInstant(trace.events.timeNs.at(event));

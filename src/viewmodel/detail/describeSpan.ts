@@ -2,6 +2,7 @@
 
 import { endOfSpan } from '../../layout/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { SpanIndex } from '../../model/indexes.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
@@ -10,7 +11,7 @@ import { type Description, noStory, sourceOrTask } from './description.ts';
 import { cpuFacts } from './machineFacts.ts';
 import { storyOfTask } from './story.ts';
 
-export function describeSpan(index: TraceIndex, span: number): Description {
+export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   const { spans, strings } = index.trace;
   const word = spanKindLabel(spans.kind[span]);
   const task = spans.task[span];

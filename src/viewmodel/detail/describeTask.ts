@@ -2,6 +2,7 @@
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
+import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
 import { lastWaitEndedBy, openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
@@ -18,7 +19,7 @@ import { describeWaitTarget } from './waitTarget.ts';
 
 type Facts = Detail['facts'][number][];
 
-export function describeTask(index: TraceIndex, task: number): Description {
+export function describeTask(index: TraceIndex, task: TaskIndex): Description {
   const { tasks } = index.trace;
   return {
     title: taskTitle(index, task),
@@ -31,7 +32,7 @@ export function describeTask(index: TraceIndex, task: number): Description {
   };
 }
 
-export function describeSlice(index: TraceIndex, slice: number): Description {
+export function describeSlice(index: TraceIndex, slice: SliceIndex): Description {
   const { slices, tasks, waits } = index.trace;
   const task = slices.task[slice];
   const sliceEvents = eventsOfSlice(index, slice);
@@ -63,7 +64,7 @@ export function describeSlice(index: TraceIndex, slice: number): Description {
   };
 }
 
-export function describeWait(index: TraceIndex, wait: number): Description {
+export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
   const { waits, events } = index.trace;
   const task = waits.task[wait];
   const open = Number.isNaN(waits.endNs.at(wait));
@@ -89,13 +90,13 @@ export function describeWait(index: TraceIndex, wait: number): Description {
 }
 
 /** The wait that ended at the start of the slice; −1 for the task's first slice. */
-function waitBefore(index: TraceIndex, slice: number): number {
+function waitBefore(index: TraceIndex, slice: SliceIndex): WaitIndex {
   const { slices, waits } = index.trace;
   const wait = lastWaitEndedBy(index.trace, slices.task[slice], slices.startNs.at(slice));
   return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
 }
 
-function taskFacts(index: TraceIndex, task: number): Facts {
+function taskFacts(index: TraceIndex, task: TaskIndex): Facts {
   const { trace } = index;
   const { tasks } = trace;
   const facts: Facts = [{ name: t('task'), value: [taskPhrase(index, task), { text: ` · ${taskKindLabel(tasks.kind[task])}` }] }];
@@ -116,13 +117,13 @@ function taskFacts(index: TraceIndex, task: number): Facts {
   return facts;
 }
 
-function ranText(index: TraceIndex, task: number): string {
+function ranText(index: TraceIndex, task: TaskIndex): string {
   const own = slicesOf(index.trace, task);
   const ran = own.reduce((sum: number, slice) => sum + durationOf(index.slices, slice), 0);
   return t('{0} in {1}', formatDuration(ran), translateCount(own.length, 'slice', 'slices'));
 }
 
-function waitedText(index: TraceIndex, task: number): string {
+function waitedText(index: TraceIndex, task: TaskIndex): string {
   let waited = 0;
   let ready = 0;
   for (const wait of waitsOf(index.trace, task)) {
@@ -132,7 +133,7 @@ function waitedText(index: TraceIndex, task: number): string {
   return ready > 0 ? t('{0}, including {1} ready', formatDuration(waited), formatDuration(ready)) : formatDuration(waited);
 }
 
-function livedText(index: TraceIndex, task: number): string {
+function livedText(index: TraceIndex, task: TaskIndex): string {
   const start = index.trace.tasks.createdNs.at(task);
   const end = index.trace.tasks.outcome[task] === pending ? endOfPending(index) : taskEnd(index.trace, task);
   return t('{0}, starting at {1}', formatDuration(end - start), formatInstant(start));
@@ -145,10 +146,10 @@ function endOfPending(index: TraceIndex): number {
 }
 
 function messageFacts(index: TraceIndex, sliceEvents: SliceEvents): Facts {
-  const list = (name: string, messages: readonly number[], phrases: (message: number) => Phrase[]): Facts =>
+  const list = (name: string, messages: readonly MessageIndex[], phrases: (message: MessageIndex) => Phrase[]): Facts =>
     messages.slice(0, maxListed).map((message) => ({ name, value: phrases(message) }));
   const { trace } = index;
-  const end = (message: number, event: number, sentence: string): Phrase[] => {
+  const end = (message: MessageIndex, event: EventIndex, sentence: string): Phrase[] => {
     const text = trace.strings[trace.messages.name[message]] || t('message');
     const link: Phrase = { text, select: { kind: 'message', index: message } };
     if (event < 0) return translatePhrases(sentence, link, trace.strings[trace.messages.peer[message]] || t('an untraced peer'));

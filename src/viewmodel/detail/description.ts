@@ -1,5 +1,6 @@
 // The details of a selected item without its vector clock.
 
+import type { EventIndex, MessageIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
@@ -12,17 +13,17 @@ export interface Description {
   readonly facts: Detail['facts'];
   readonly story: Detail['story'];
   readonly clockEvent: number;
-  readonly messages: readonly number[];
+  readonly messages: readonly MessageIndex[];
 }
 
 export const noStory: Detail['story'] = { title: '', lines: [] };
 
 /** The given row of the source table; if it is unknown, the location of the task. `task`: −1 if there is none. */
-export function sourceOrTask(trace: Trace, source: number, task: number): SourceLocation | null {
+export function sourceOrTask(trace: Trace, source: SourceIndex, task: TaskIndex): SourceLocation | null {
   return sourceLocation(trace, source) ?? (task < 0 ? null : sourceLocation(trace, trace.tasks.source[task]));
 }
 
 /** The location of an event; if it is unknown, that of its task. `event`: −1 if there is none. */
-export function sourceOfEvent(trace: Trace, event: number): SourceLocation | null {
+export function sourceOfEvent(trace: Trace, event: EventIndex): SourceLocation | null {
   return event < 0 ? null : sourceOrTask(trace, trace.events.source[event], trace.events.task[event]);
 }

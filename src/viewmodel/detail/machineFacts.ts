@@ -2,6 +2,7 @@
 
 import { type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
@@ -35,7 +36,7 @@ export function machineFacts({ trace }: TraceIndex): Facts {
 }
 
 /** Versions and thread pool size of a process. */
-export function processFacts({ trace }: TraceIndex, lane: number): Facts {
+export function processFacts({ trace }: TraceIndex, lane: LaneIndex): Facts {
   const found = trace.header.processes.find(({ pid }) => pid === trace.lanes[lane].pid);
   if (found === undefined || found.node === '') return [];
   const versions = [`node ${found.node}`, ...(found.v8 === '' ? [] : [`v8 ${found.v8}`]), ...(found.uv === '' ? [] : [`uv ${found.uv}`])];
@@ -46,7 +47,7 @@ export function processFacts({ trace }: TraceIndex, lane: number): Facts {
 }
 
 /** Scheduling of the OS thread over its whole life: `42% on CPU, 10% waited for CPU, 48% asleep`. */
-export function osThreadFacts(index: TraceIndex, thread: number): Facts {
+export function osThreadFacts(index: TraceIndex, thread: ThreadIndex): Facts {
   const track = cpuTrack(index, thread);
   if (track === undefined) return [];
   const { steps } = track.layers[0];
@@ -59,14 +60,14 @@ export function osThreadFacts(index: TraceIndex, thread: number): Facts {
 const minSampledNs = 150e6;
 
 /** How much of a time range the thread spent on a CPU. Empty if the range is too short for the sampling interval. */
-export function cpuFacts(index: TraceIndex, thread: number, fromNs: Nanoseconds, toNs: Nanoseconds): Facts {
+export function cpuFacts(index: TraceIndex, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Facts {
   const track = toNs - fromNs < minSampledNs ? undefined : cpuTrack(index, thread);
   if (track === undefined || track.layers[0].steps.range(fromNs, toNs) === null) return [];
   const { running, runnable } = cpuSharesIn(track, fromNs, toNs);
   return [fact(t('CPU time'), cpuSharesText(running, runnable))];
 }
 
-function cpuTrack(index: TraceIndex, thread: number): CounterTrack | undefined {
+function cpuTrack(index: TraceIndex, thread: ThreadIndex): CounterTrack | undefined {
   const own = index.trace.counters.series.find((one) => one.thread === thread && counterKinds[one.kind] === 'running');
   return own === undefined ? undefined : index.counters.of(own.lane);
 }

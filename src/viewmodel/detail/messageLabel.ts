@@ -1,6 +1,7 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { EventIndex, MessageIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
@@ -11,12 +12,12 @@ import { threadTitle, transportLabel } from '../labels.ts';
 const atomics = codeOf(transports, 'atomics');
 
 /** `end` is the point of view. */
-export function messagePhrase(index: TraceIndex, message: number, end: 'sender' | 'receiver'): Phrase {
+export function messagePhrase(index: TraceIndex, message: MessageIndex, end: 'sender' | 'receiver'): Phrase {
   return { text: messageText(index, message, end), select: { kind: 'message', index: message } };
 }
 
 /** HTTP responses are named after their status code. */
-function messageText({ trace }: TraceIndex, message: number, end: 'sender' | 'receiver'): string {
+function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender' | 'receiver'): string {
   const { messages, strings } = trace;
   if (messages.transport[message] === atomics) return t('the Atomics notification');
   const name = strings[messages.name[message]];
@@ -30,7 +31,7 @@ function messageText({ trace }: TraceIndex, message: number, end: 'sender' | 're
 }
 
 /** Names the thread of an event for another thread: within a process by its own name, otherwise a main thread by its process. */
-function nameFrom(trace: Trace, event: number, from: number): string {
+function nameFrom(trace: Trace, event: EventIndex, from: number): string {
   const { lanes, threads } = trace;
   const thread = threadOfEvent(trace, event);
   const lane = lanes[threads[thread].lane];

@@ -1,6 +1,7 @@
 // Finds the events and messages of a slice or a task with a binary search in its thread.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { MessageIndex, SliceIndex, TaskIndex } from '../../model/indexes.ts';
 import { slicesOf } from '../../model/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import { codeOf, eventKinds } from '../../model/vocabulary.ts';
@@ -12,7 +13,7 @@ export interface SliceEvents {
   readonly passed: number;
   readonly sent: readonly number[];
   readonly received: readonly number[];
-  readonly messages: readonly number[];
+  readonly messages: readonly MessageIndex[];
 }
 
 const send = codeOf(eventKinds, 'send');
@@ -21,7 +22,7 @@ const receive = codeOf(eventKinds, 'receive');
 const maxMessages = 200;
 
 /** O(log events + events of the slice). `skipped`: the number of the thread's first events to ignore. */
-export function eventsOfSlice(index: TraceIndex, slice: number, skipped = 0): SliceEvents {
+export function eventsOfSlice(index: TraceIndex, slice: SliceIndex, skipped = 0): SliceEvents {
   const { events, tasks, slices, threads } = index.trace;
   const task = slices.task[slice];
   const thread = threads[tasks.thread[task]];
@@ -41,7 +42,7 @@ export function eventsOfSlice(index: TraceIndex, slice: number, skipped = 0): Sl
   return { firstEvent, passed, sent, received, messages: [...received, ...sent].slice(0, maxMessages) };
 }
 
-export function messagesOfTask(index: TraceIndex, task: number): readonly number[] {
+export function messagesOfTask(index: TraceIndex, task: TaskIndex): readonly number[] {
   const found: number[] = [];
   let from = 0;
   for (const slice of slicesOf(index.trace, task)) {

@@ -3,6 +3,7 @@
 import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { historyOf } from '../../model/taskHistory.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -22,7 +23,7 @@ type Line = Story['lines'][number];
 const maxStoryLines = 120;
 
 /** Lists the slices and waits of a task. Times are relative to its creation. */
-export function storyOfTask(index: TraceIndex, task: number): Story {
+export function storyOfTask(index: TraceIndex, task: TaskIndex): Story {
   const { slices, waits, tasks } = index.trace;
   const createdNs = index.trace.tasks.createdNs.at(task);
   const line = (at: number, text: readonly Phrase[]): Line => ({ time: `+${formatDuration(at - createdNs)}`, indent: 0, text });
@@ -40,11 +41,11 @@ export function storyOfTask(index: TraceIndex, task: number): Story {
   return { title: t('History of {0}', taskTitle(index, task)), lines };
 }
 
-function ranPhrases(index: TraceIndex, slice: number): Phrase[] {
+function ranPhrases(index: TraceIndex, slice: SliceIndex): Phrase[] {
   return [{ text: t('ran {0}', formatDuration(durationOf(index.slices, slice))), select: { kind: 'slice', index: slice } }];
 }
 
-function waitPhrases(index: TraceIndex, wait: number): Phrase[] {
+function waitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { waits } = index.trace;
   const duration = formatDuration(durationOf(index.waits, wait));
   const text = Number.isNaN(waits.endNs.at(wait)) ? t('waiting {0}', duration) : t('waited {0}', duration);
@@ -56,7 +57,7 @@ function waitPhrases(index: TraceIndex, wait: number): Phrase[] {
  * Lists the causes of a wait, latest first. Lines of waits show their duration; lines of events in another thread show how long before the
  * end of the wait they occurred.
  */
-export function storyOfWait(index: TraceIndex, wait: number): Story {
+export function storyOfWait(index: TraceIndex, wait: WaitIndex): Story {
   const { waits, tasks } = index.trace;
   const duration = formatDuration(durationOf(index.waits, wait));
   const open = Number.isNaN(waits.endNs.at(wait));
@@ -106,7 +107,7 @@ const messageEvents: ReadonlySet<EventKind> = new Set(['send', 'receive']);
 /** Maximum indentation that fits in the panel. */
 const maxIndent = 8;
 
-function hopPhrases(index: TraceIndex, hop: CauseHop, thread: number): Phrase[] {
+function hopPhrases(index: TraceIndex, hop: CauseHop, thread: ThreadIndex): Phrase[] {
   const { trace } = index;
   if (hop.kind === 'wait') {
     return [
@@ -123,7 +124,7 @@ function hopPhrases(index: TraceIndex, hop: CauseHop, thread: number): Phrase[] 
 }
 
 /** Describes an event as a clause: `fetchPage #3 fulfilled`, `the response 200 arrived`. */
-export function eventPhrases(index: TraceIndex, event: number): Phrase[] {
+export function eventPhrases(index: TraceIndex, event: EventIndex): Phrase[] {
   const { events, strings, tasks } = index.trace;
   const task = events.task[event];
   const subject: Phrase = task >= 0 ? taskPhrase(index, task) : { text: t('the runtime') };

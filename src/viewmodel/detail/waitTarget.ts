@@ -3,6 +3,7 @@
 import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
+import type { WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { aggregateOfWait } from '../../model/taskHistory.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -19,7 +20,7 @@ const abort = codeOf(eventKinds, 'abort');
 const receive = codeOf(eventKinds, 'receive');
 
 /** `38.4 ms for the response 200 crawler.ts:52` */
-export function describeWaitTarget(index: TraceIndex, wait: number): Phrase[] {
+export function describeWaitTarget(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { waits } = index.trace;
   return [
     ...translatePhrases('{0} {1}', formatDuration(durationOf(index.waits, wait)), waitTargetPhrases(index, wait)),
@@ -28,7 +29,7 @@ export function describeWaitTarget(index: TraceIndex, wait: number): Phrase[] {
 }
 
 /** Names the message, task or timer that ended the wait; if it is unknown, the kind of wait. */
-export function waitTargetPhrases(index: TraceIndex, wait: number): Phrase[] {
+export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { trace } = index;
   const { reason, awaited, task } = trace.waits;
   if (waitReasons[reason[wait]] === 'Atomics.wait') return atomicsWaitPhrases(index, wait);
@@ -47,7 +48,7 @@ export function waitTargetPhrases(index: TraceIndex, wait: number): Phrase[] {
 }
 
 /** Describes an `Atomics.wait`: `in Atomics.wait, until release #4 notified it`. */
-function atomicsWaitPhrases(index: TraceIndex, wait: number): Phrase[] {
+function atomicsWaitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { waits, events } = index.trace;
   const own = { text: t('in Atomics.wait') };
   if (Number.isNaN(waits.endNs.at(wait))) return [own];
@@ -62,7 +63,7 @@ function atomicsWaitPhrases(index: TraceIndex, wait: number): Phrase[] {
 }
 
 /** The latest message in the chain of causes that arrived during the wait; −1 if there is none. */
-function messageThatWoke(index: TraceIndex, wait: number): number {
+function messageThatWoke(index: TraceIndex, wait: WaitIndex): number {
   const { trace } = index;
   for (const hop of findWaitCauses(trace, wait)) {
     if (hop.kind === 'wait') continue;

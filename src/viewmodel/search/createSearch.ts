@@ -144,7 +144,7 @@ function toMatch(index: TraceIndex, selection: Selection): Match {
 function describeMatch(index: TraceIndex, selection: Selection, duration: string): { readonly title: string; readonly facts: string } {
   const { trace } = index;
   const { strings, slices, waits, messages, events, spans, lanes } = trace;
-  const at = selection.index;
+  const at: number = selection.index;
   switch (selection.kind) {
     case 'task':
       return { title: taskTitle(index, at), facts: `${t('task')} · ${duration}` };

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allClocks, visitClocks } from '../../../src/analysis/allClocks.ts';
 import { areConcurrent, clockOf, happensBefore, indexClocks, walkClock } from '../../../src/analysis/clocks.ts';
+import { adjacentEvent } from '../../../src/model/threadEvents.ts';
 import { clockProblems } from '../../support/clockProblems.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 import { execute, executions } from './randomExecution.ts';
@@ -80,12 +81,12 @@ describe('visitClocks', () => {
       ],
     });
     const [first, second] = trace.threads.map((thread) => thread.eventRanges[0].first);
-    trace.events.cause[first] = second + 1;
-    trace.events.cause[second] = first + 1;
+    trace.events.cause[first] = adjacentEvent(trace, second, 1);
+    trace.events.cause[second] = adjacentEvent(trace, first, 1);
     const visited: number[] = [];
     visitClocks(trace, (event) => visited.push(event));
     expect(visited.toSorted((a, b) => a - b)).toEqual([0, 1, 2, 3]);
     expect(clockProblems(trace)).not.toEqual([]);
-    expect([...clockOf(indexClocks(trace), second + 1)]).toEqual([2, 2]);
+    expect([...clockOf(indexClocks(trace), adjacentEvent(trace, second, 1))]).toEqual([2, 2]);
   });
 });

@@ -19,7 +19,7 @@ function hopToText(trace: Trace, hop: CauseHop): string {
 }
 
 function waitOf(trace: Trace, name: string): number {
-  const task = trace.tasks.name.findIndex((text) => trace.strings[text] === name);
+  const task = [...trace.tasks.name].findIndex((text) => trace.strings[text] === name);
   return waitsOf(trace, task)[0];
 }
 

@@ -35,7 +35,7 @@ describe('layoutRows', () => {
     for (const [lane, group] of index.groups) {
       const rows = layout.rows.filter((row) => row.lane === lane);
       expect(rows).toHaveLength(Math.min(maxGroupRows, group.maxConcurrent));
-      expect(rows[0].facts).toContain(`×${group.tasks}`);
+      expect(rows[0].facts).toContain(`×${group.tasks.length}`);
       expect(rows.slice(1).every(({ label }) => label === '')).toBe(true);
     }
   });
@@ -102,7 +102,11 @@ describe('layoutRows', () => {
   });
 
   it('hides idle lanes with hideIdle', () => {
-    const idle: Trace = { ...small, lanes: [...small.lanes, { ...small.lanes[1], name: 'sleeper' }] };
+    const idle: Trace = {
+      ...small,
+      lanes: [...small.lanes, { ...small.lanes[1], name: 'sleeper' }],
+      laneOrder: [...small.laneOrder, small.lanes.length],
+    };
     expect(rowsOf(idle).map(({ label }) => label)).toContain('sleeper');
     expect(rowsOf(idle, { hideIdle: true }).map(({ label }) => label)).not.toContain('sleeper');
   });

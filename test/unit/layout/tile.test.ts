@@ -177,7 +177,7 @@ describe('layoutTile', () => {
     const crowdedIndex = new TraceIndex({ ...trace, spans: crowded });
     const tile = layoutTile(crowdedIndex, expandedLayout, { ...requestOf(0, duration), nsPerPixel: duration / (2 * added) });
     const [first, ...others] = threadLanes.map((lane) => tile.spans.row.filter((row) => row === expandedLayout.rowOfLane[lane]).length);
-    expect(others).toEqual(trace.threads.slice(1).map((_, i) => spans.thread.filter((thread) => thread === i + 1).length));
+    expect(others).toEqual(trace.threads.slice(1).map((_, i) => [...spans.thread].filter((thread) => thread === i + 1).length));
     expect(first + others.reduce((sum, count) => sum + count, 0)).toBe(2_000);
     const lastShown = tile.spans.from.reduce((last, from) => Math.max(last, from), 0);
     expect(lastShown).toBeGreaterThan(duration * 0.9);
@@ -219,7 +219,7 @@ describe('layoutTile', () => {
 
   it('counts every mark that falls on the same pixel', () => {
     const { marks } = layoutTile(index, expandedLayout, requestOf(0, duration + 1));
-    const mark = trace.events.kind.filter((kind) => kind === 10).length;
+    const mark = [...trace.events.kind].filter((kind) => kind === 10).length;
     expect(marks.count.reduce((sum, count) => sum + count, 0)).toBe(mark);
   });
 

@@ -18,7 +18,7 @@ function blamedTask(write: (records: RecordWriter) => void, waitedNs = 0): strin
   const trace = replay(testManifest, [segment]);
   const spans = { ...trace.spans, waitedNs: new Float64Array(trace.spans.count).fill(waitedNs) };
   blameStalls(spans, trace.tasks, trace.slices);
-  const task = spans.task[spans.kind.indexOf(stall)];
+  const task = spans.task[[...spans.kind].indexOf(stall)];
   return task < 0 ? null : trace.strings[trace.tasks.name[task]];
 }
 

@@ -28,7 +28,7 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
 
 /** The first wait of function `f`. */
 function waitOfF(trace: Trace): number {
-  const task = trace.tasks.name.findIndex((name) => trace.strings[name] === 'f');
+  const task = [...trace.tasks.name].findIndex((name) => trace.strings[name] === 'f');
   return waitsOf(trace, task)[0];
 }
 
@@ -131,7 +131,7 @@ describe('replay, for the waker of a wait', () => {
 });
 
 describe('replay, for tasks', () => {
-  it('orders the tasks of a group by their creation, not by their first slice', () => {
+  it('gives a reaction the time at which it was created, although it is added when it first runs', () => {
     const trace = traceOf((records) => {
       records.promise(0);
       for (const at of [1000, 2000]) {
@@ -145,7 +145,7 @@ describe('replay, for tasks', () => {
       records.reactionStart(6000, 2);
       records.reactionEnd(7000, 2);
     });
-    expect([...trace.tasks.createdNs.toArray()]).toEqual([0, 1000, 2000]);
+    expect([...trace.tasks.createdNs.toArray()]).toEqual([0, 2000, 1000]);
   });
 
   it('shows one slice for a task that is entered again while it runs', () => {

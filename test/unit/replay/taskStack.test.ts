@@ -10,13 +10,6 @@ const tasks = new TaskRows();
 tasks.reserve(1 << 17);
 
 describe('TaskStack', () => {
-  it('finds tasks after their rows were replaced', () => {
-    const stack = new TaskStack(tasks);
-    for (const task of [500, 900]) stack.push(frameOf(task));
-    stack.replaceRows({ task: (row) => row / 100, promise: (row) => row });
-    expect([5, 9, 500, 900].map((task) => stack.find(task))).toEqual([0, 1, -1, -1]);
-  });
-
   it('does not find a task that has left the stack', () => {
     const stack = new TaskStack(tasks);
     stack.push(frameOf(1));

@@ -84,7 +84,7 @@ function readTrace(folder: string): Trace {
 }
 
 function marksIn({ events }: Trace): number {
-  return events.kind.filter((kind) => kind === codeOf(eventKinds, 'mark')).length;
+  return [...events.kind].filter((kind) => kind === codeOf(eventKinds, 'mark')).length;
 }
 
 /** Records on a disk with `size` free bytes, and reads the trace. After each phase, `freed` bytes are freed. */

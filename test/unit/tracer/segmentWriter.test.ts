@@ -83,7 +83,7 @@ function traceOf({ manifest, threads }: RecordedRun): Trace {
 }
 
 function callsIn({ tasks, strings }: Trace): number {
-  return Array.from(tasks.name.subarray(0, tasks.count), (name) => strings[name]).filter((name) => name === 'work').length;
+  return Array.from(tasks.name, (name) => strings[name]).filter((name) => name === 'work').length;
 }
 
 function gapsIn({ spans }: Trace): number {

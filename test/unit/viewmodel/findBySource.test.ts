@@ -18,8 +18,8 @@ describe('findBySource', () => {
   it('returns the tasks of the function that starts on the line, in order of time', () => {
     const { scope, total, selections } = findBySource(trace, { files, line: 1, body: null }, 10);
     expect([scope, total]).toEqual(['line', 2]);
-    expect(selections.map(({ index }) => trace.strings[trace.tasks.name[index]])).toEqual(['f', 'f']);
-    const starts = selections.map(({ index }) => trace.tasks.createdNs.at(index));
+    expect(selections.map(({ index }: { index: number }) => trace.strings[trace.tasks.name[index]])).toEqual(['f', 'f']);
+    const starts = selections.map(({ index }: { index: number }) => trace.tasks.createdNs.at(index));
     expect(starts).toEqual(starts.toSorted((a, b) => a - b));
   });
 

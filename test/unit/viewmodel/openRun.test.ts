@@ -44,7 +44,7 @@ describe('openRun', () => {
     const firstPart = await source.overview();
     expect(firstPart.isPartial).toBe(true);
     expect(firstPart.counts.tasks).toBeLessThan(40_000);
-    expect(await source.whenComplete()).toEqual(defaultRowOptions);
+    expect(await source.whenComplete()).toBe(true);
     expect(await source.overview()).toMatchObject({ isPartial: false, counts: { tasks: 120_001 } });
   });
 
@@ -57,7 +57,7 @@ describe('openRun', () => {
 
   it('opens a small recording in one step', async () => {
     const source = openRun(longRun(3), pause)();
-    expect(await source.whenComplete()).toBeNull();
+    expect(await source.whenComplete()).toBe(false);
     expect(await source.overview()).toMatchObject({ isPartial: false, counts: { tasks: 3_001 } });
   });
 

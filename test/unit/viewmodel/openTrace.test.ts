@@ -38,7 +38,7 @@ describe('locate', () => {
   it('returns the row of a visible item, and the lanes to expand for a hidden one', async () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     await source.rows({ ...defaultRowOptions, toggled: [process] });
-    const task = trace.tasks.group.findIndex((lane) => trace.threads[trace.lanes[lane].thread].lane === trace.threads[0].lane);
+    const task = [...trace.tasks.group].findIndex((lane) => trace.threads[trace.lanes[lane].thread].lane === trace.threads[0].lane);
     const hidden = await source.locate({ kind: 'task', index: task });
     expect(hidden).toMatchObject({ row: -1, lanes: [process] });
     const { rows } = await source.rows(defaultRowOptions);
@@ -70,7 +70,7 @@ describe('neighbor', () => {
     expect(await walk({ kind: 'slice', index: trace.tasks.lastSlice[task] }, 'previous')).toEqual(expected);
   });
   it('returns the slices that sent and received a message', async () => {
-    const message = trace.messages.receive.findIndex((event) => event >= 0);
+    const message = [...trace.messages.receive].findIndex((event) => event >= 0);
     const ends = await Promise.all(
       (['cause', 'effect'] as const).map((direction) => source.neighbor({ kind: 'message', index: message }, direction)),
     );
@@ -156,7 +156,7 @@ describe('search', () => {
   const total = async (query: string): Promise<number> => (await source.search(query, 5)).total;
 
   it('finds lanes and tasks by part of their name, ignoring case', async () => {
-    const tasks = trace.tasks.name.filter((name) => trace.strings[name].toLowerCase().includes('fetchpage')).length;
+    const tasks = [...trace.tasks.name].filter((name) => trace.strings[name].toLowerCase().includes('fetchpage')).length;
     const lanes = trace.lanes.filter((lane) => lane.name.toLowerCase().includes('fetchpage')).length;
     expect(await total('FETCHpage')).toBe(tasks + lanes);
   });
@@ -170,14 +170,14 @@ describe('search', () => {
     expect(matches.map(({ startNs }) => startNs)).toEqual(starts.slice(0, 20));
   });
   it('restricts the search to a lane and its children', async () => {
-    const tasks = trace.tasks.thread.filter(
+    const tasks = [...trace.tasks.thread].filter(
       (thread) => trace.lanes[trace.lanes[trace.threads[thread].lane].parent].name === 'crawler',
     ).length;
     expect(await total('lane:crawler kind:task')).toBe(tasks);
   });
   it('finds messages and marks by their text', async () => {
     expect(await total('kind:message "get /item"')).toBe(trace.messages.count);
-    expect(await total('kind:mark tick')).toBe(trace.events.kind.filter((kind) => kind === 10).length);
+    expect(await total('kind:mark tick')).toBe([...trace.events.kind].filter((kind) => kind === 10).length);
   });
   it('reports an invalid query, and finds nothing for an empty one', async () => {
     expect(await source.search('kind:x', 5)).toMatchObject({ total: 0, problem: expect.stringContaining('Unknown kind “x”') });
@@ -195,9 +195,9 @@ describe('statistics', () => {
   });
   it('counts each matched message in one latency bucket, with an example from that bucket', async () => {
     const { messageLatency: latency } = await source.statistics();
-    expect(latency.counts.reduce((sum, count) => sum + count, 0)).toBe(trace.messages.receive.filter((event) => event >= 0).length);
+    expect(latency.counts.reduce((sum, count) => sum + count, 0)).toBe([...trace.messages.receive].filter((event) => event >= 0).length);
     for (const [bucket, example] of latency.examples.entries()) {
-      if (example === null) continue;
+      if (example?.kind !== 'message') continue;
       const ns = trace.events.timeNs.at(trace.messages.receive[example.index]) - trace.events.timeNs.at(trace.messages.send[example.index]);
       expect(ns).toBeLessThanOrEqual(latency.boundsNs[bucket]);
       expect(ns).toBeGreaterThan(latency.boundsNs[bucket] / 2);

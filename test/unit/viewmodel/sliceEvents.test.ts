@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import type { Column, MessageIndex } from '../../../src/model/indexes.ts';
 import { slicesOf } from '../../../src/model/taskHistory.ts';
 import { eventsOfSlice, messagesOfTask } from '../../../src/viewmodel/detail/sliceEvents.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
@@ -11,7 +12,7 @@ const index = new TraceIndex(trace);
 const { slices, tasks, events, messages } = trace;
 
 /** Finds the messages of a slice by checking every message. */
-function naive(end: Int32Array, slice: number): readonly number[] {
+function naive(end: Column<MessageIndex>, slice: number): readonly number[] {
   const isWithin = (event: number): boolean =>
     event >= 0 &&
     events.task[event] === slices.task[slice] &&

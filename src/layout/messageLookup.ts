@@ -1,6 +1,7 @@
 // Indexes messages by sender and receiver thread, in the order of sending and of receipt.
 
 import { orderByTime } from '../analysis/orderByTime.ts';
+import type { Column, EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import { Times } from '../model/times.ts';
 import type { Trace } from '../model/trace.ts';
@@ -19,15 +20,13 @@ export interface MessagePair {
 /** Both endpoints of each message; −1 for an endpoint that was not traced. */
 export interface MessageEndpoints {
   readonly count: number;
-  /** Event indexes. */
-  readonly send: Int32Array;
-  readonly receive: Int32Array;
-  /** Thread indexes. */
-  readonly from: Int32Array;
-  readonly to: Int32Array;
+  readonly send: Column<MessageIndex, EventIndex>;
+  readonly receive: Column<MessageIndex, EventIndex>;
+  readonly from: Column<MessageIndex, ThreadIndex>;
+  readonly to: Column<MessageIndex, ThreadIndex>;
   /** The tasks that sent and received the message. */
-  readonly sendTask: Int32Array;
-  readonly receiveTask: Int32Array;
+  readonly sendTask: Column<MessageIndex, TaskIndex>;
+  readonly receiveTask: Column<MessageIndex, TaskIndex>;
   /** NaN if unknown. */
   readonly sentNs: Times;
   readonly receivedNs: Times;
@@ -37,9 +36,9 @@ export interface MessageEndpoints {
 export function endpointsOf(trace: Trace): MessageEndpoints {
   const { events, messages } = trace;
   const { count, send, receive } = messages;
-  const threadOf = (event: number): number => (event < 0 ? -1 : threadOfEvent(trace, event));
-  const taskOf = (event: number): number => (event < 0 ? -1 : events.task[event]);
-  const timesOf = (endpoints: Int32Array): Times => {
+  const threadOf = (event: EventIndex): number => (event < 0 ? -1 : threadOfEvent(trace, event));
+  const taskOf = (event: EventIndex): number => (event < 0 ? -1 : events.task[event]);
+  const timesOf = (endpoints: Column<MessageIndex, EventIndex>): Times => {
     const times = new Float64Array(count);
     for (let message = 0; message < count; message++)
       times[message] = endpoints[message] < 0 ? Number.NaN : events.timeNs.at(endpoints[message]);
@@ -49,16 +48,16 @@ export function endpointsOf(trace: Trace): MessageEndpoints {
     count,
     send,
     receive,
-    from: send.map(threadOf),
-    to: receive.map(threadOf),
-    sendTask: send.map(taskOf),
-    receiveTask: receive.map(taskOf),
+    from: new Int32Array(send).map(threadOf),
+    to: new Int32Array(receive).map(threadOf),
+    sendTask: new Int32Array(send).map(taskOf),
+    receiveTask: new Int32Array(receive).map(taskOf),
     sentNs: timesOf(send),
     receivedNs: timesOf(receive),
   };
 }
 
-export class MessageIndex {
+export class MessageLookup {
   readonly endpoints: MessageEndpoints;
   readonly pairs: readonly MessagePair[];
   #bySend: Map<number, number[]> | undefined;
@@ -93,36 +92,35 @@ export class MessageIndex {
   }
 
   /** Messages that an event sent; a broadcast sends several. */
-  sentBy(event: number): readonly number[] {
+  sentBy(event: EventIndex): readonly number[] {
     this.#bySend ??= messagesByEvent(this.endpoints.send);
     return this.#bySend.get(event) ?? [];
   }
 
-  receivedBy(event: number): readonly number[] {
+  receivedBy(event: EventIndex): readonly number[] {
     this.#byReceive ??= messagesByEvent(this.endpoints.receive);
     return this.#byReceive.get(event) ?? [];
   }
 
   /** The send time; if unknown, the receive time. */
-  startOf(message: number): Nanoseconds {
+  startOf(message: MessageIndex): Nanoseconds {
     const sent = this.sentNs.at(message);
     return Number.isNaN(sent) ? this.receivedNs.at(message) : sent;
   }
 
-  endOf(message: number): Nanoseconds {
+  endOf(message: MessageIndex): Nanoseconds {
     const received = this.receivedNs.at(message);
     return Number.isNaN(received) ? this.sentNs.at(message) : received;
   }
 }
 
 /** O(messages). */
-function messagesByEvent(events: Int32Array): Map<number, number[]> {
+function messagesByEvent(events: Column<MessageIndex, EventIndex>): Map<number, number[]> {
   const byEvent = new Map<number, number[]>();
-  for (let message = 0; message < events.length; message++) {
-    if (events[message] < 0) continue;
-    const list = byEvent.get(events[message]);
-    if (list === undefined) byEvent.set(events[message], [message]);
-    else list.push(message);
-  }
+  [...events].forEach((event, message) => {
+    const list = byEvent.get(event);
+    if (list !== undefined) list.push(message);
+    else if (event >= 0) byEvent.set(event, [message]);
+  });
   return byEvent;
 }
