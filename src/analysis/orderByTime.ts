@@ -12,14 +12,9 @@ const minRadixItems = 512;
  * O(n) per 11 bits of the range of times in whole nanoseconds.
  */
 export function orderByTime(times: Pick<Times, 'at'>, items: Uint32Array): Uint32Array {
+  if (isOrdered(times, items)) return items;
   const keys = new Float64Array(items.length);
   for (let i = 0; i < items.length; i++) keys[i] = times.at(items[i]);
-  return orderByKeys(keys, items);
-}
-
-/** Like {@link orderByTime}, with the time of `items[i]` in `keys[i]`. Overwrites `keys`. */
-export function orderByKeys(keys: Float64Array, items: Uint32Array): Uint32Array {
-  if (isOrdered(keys)) return items;
   if (items.length < minRadixItems) return sortByComparison(keys, items);
   let earliest = Infinity;
   let latest = -Infinity;
@@ -44,8 +39,12 @@ export function indexes(first: number, end: number): Uint32Array {
   return result;
 }
 
-function isOrdered(keys: Float64Array): boolean {
-  for (let i = 1; i < keys.length; i++) if (keys[i - 1] > keys[i]) return false;
+function isOrdered(times: Pick<Times, 'at'>, items: Uint32Array): boolean {
+  for (let i = 0, before = -Infinity; i < items.length; i++) {
+    const time = times.at(items[i]);
+    if (before > time) return false;
+    before = time;
+  }
   return true;
 }
 

@@ -21,14 +21,15 @@ export class GrowingTrack {
     this.#builder ??= new TrackBuilder(this.#pending.length);
     const builder = this.#builder;
     if (builder.count > 0) this.#takeBackLater(builder, intervals);
-    const items = orderByTime(intervals.start, new Uint32Array(this.#pending).sort());
+    const items = inOrder(intervals, this.#pending);
     // An open interval lasts at least until the last one starts.
-    const lastStartNs = intervals.start.at(items[items.length - 1]);
+    const lastStartNs = items.length === 0 ? 0 : intervals.start.at(items[items.length - 1]);
     this.#pending = [];
     for (let at = 0; at < items.length; at++) {
       if (at > 0 && items[at] === items[at - 1]) continue;
-      builder.push(intervals, items[at]);
-      if (endOf(intervals, items[at]) >= lastStartNs) this.#pending.push(items[at]);
+      const endNs = endOf(intervals, items[at]);
+      builder.push(intervals, items[at], endNs);
+      if (endNs >= lastStartNs) this.#pending.push(items[at]);
     }
     this.#track = builder.build(intervals);
     return this.#track;
@@ -36,9 +37,20 @@ export class GrowingTrack {
 
   /** Makes the intervals pending again that don't start before all pending ones. */
   #takeBackLater(builder: TrackBuilder, intervals: Intervals): void {
-    const fromNs = this.#pending.reduce((first, item) => Math.min(first, intervals.start.at(item)), Infinity);
+    let fromNs = Infinity;
+    for (const item of this.#pending) fromNs = Math.min(fromNs, intervals.start.at(item));
+    const later: number[] = [];
     let kept = builder.count;
-    while (kept > 0 && intervals.start.at(builder.itemAt(kept - 1)) >= fromNs) this.#pending.push(builder.itemAt(--kept));
+    while (kept > 0 && intervals.start.at(builder.itemAt(kept - 1)) >= fromNs) later.push(builder.itemAt(--kept));
+    this.#pending = later.reverse().concat(this.#pending);
     builder.truncate(intervals, kept);
   }
+}
+
+/** By start, then index. Most lists already are. */
+function inOrder({ start }: Intervals, items: readonly number[]): Uint32Array {
+  const byIndex = new Uint32Array(items);
+  let at = 1;
+  while (at < byIndex.length && byIndex[at - 1] <= byIndex[at]) at++;
+  return orderByTime(start, at < byIndex.length ? byIndex.sort() : byIndex);
 }

@@ -8,7 +8,7 @@ export const hueCount = 6;
  * The hue of a function, 0–5: an FNV-1a hash of its file and name.
  * @param cwd - the working directory of the run. Files below it are hashed relative to it, so that another checkout has the same colors.
  */
-export function hueOf(file: string, name: string, cwd: string): number {
+function hueOf(file: string, name: string, cwd: string): number {
   const relative = cwd !== '' && file.startsWith(cwd) ? file.slice(cwd.length) : file;
   return hash(`${relative.replaceAll('\\', '/')}\n${name}`) % hueCount;
 }

@@ -1,6 +1,5 @@
 // The tasks of one function on one thread, arranged in rows. Rows are built when they are first needed, and grow with the trace.
 
-import { countBefore } from '../model/binarySearch.ts';
 import type { TaskIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import { GrowingTrack } from './growingTrack.ts';
@@ -8,7 +7,7 @@ import { countConcurrent, TaskPacking } from './taskPacking.ts';
 import type { Intervals, Track } from './track.ts';
 
 /** Maximum number of rows of a group with one row per task. The last row shows all remaining tasks. */
-export const maxTaskRows = 2_000;
+const maxTaskRows = 2_000;
 /**
  * Some tasks are recorded long after their creation, so packing them as they come can need more rows. A group is therefore packed again
  * whenever it has grown by this factor, which takes amortized constant time per task.
@@ -26,6 +25,7 @@ type RowTracks = Readonly<Record<TrackKind, GrowingTrack>>;
 
 export interface TaskIntervals extends Readonly<Record<TrackKind, Intervals>> {
   readonly trace: Trace;
+  readonly positionInGroup: Uint32Array;
 }
 
 /** Rows are numbered from 0 within the group. */
@@ -54,12 +54,12 @@ export class TaskGroup {
 
   add(kind: TrackKind, item: number): void {
     this.#added ??= { slices: [], waits: [] };
-    this.#added[kind].push(item);
+    (kind === 'slices' ? this.#added.slices : this.#added.waits).push(item);
   }
 
-  /** O(log tasks). */
+  /** The position of a task in {@link tasks}. */
   positionOf(task: TaskIndex): number {
-    return countBefore(this.tasks.length, (at) => this.tasks[at] < task);
+    return this.#source.positionInGroup[task];
   }
 
   get hasRun(): boolean {
@@ -79,7 +79,7 @@ export class TaskGroup {
   }
 
   rowInGroup(task: TaskIndex, grouping: Grouping): number {
-    return this.#rowAt(this.positionOf(task), grouping);
+    return this.#rowsByPosition(grouping)(this.positionOf(task));
   }
 
   /** The first call for a grouping takes O(slices and waits of the group). Null if there is no such row. */
@@ -89,9 +89,11 @@ export class TaskGroup {
     return this.#tracks[grouping][row]?.[kind].build(this.#source[kind]) ?? null;
   }
 
-  #rowAt(position: number, grouping: Grouping): number {
-    if (grouping === 'collapsed') return 0;
-    return grouping === 'packed' ? this.#packed().rowAt(position) : Math.min(position, maxTaskRows - 1);
+  #rowsByPosition(grouping: Grouping): (position: number) => number {
+    if (grouping === 'collapsed') return () => 0;
+    if (grouping === 'oneTaskPerRow') return (position) => Math.min(position, maxTaskRows - 1);
+    const packing = this.#packed();
+    return (position) => packing.rowAt(position);
   }
 
   #packed(): TaskPacking {
@@ -105,10 +107,14 @@ export class TaskGroup {
   #distribute(grouping: Grouping): RowTracks[] {
     const { tasks, slices, waits } = this.#source.trace;
     const rows: RowTracks[] = [];
+    const rowAt = this.#rowsByPosition(grouping);
+    const stack: number[] = [];
     this.tasks.forEach((task, position) => {
-      const row = tracksAt(rows, this.#rowAt(position, grouping));
-      for (let slice = tasks.lastSlice[task]; slice >= 0; slice = slices.previous[slice]) row.slices.add(slice);
-      for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait]) row.waits.add(wait);
+      const row = tracksAt(rows, rowAt(position));
+      for (let slice = tasks.lastSlice[task]; slice >= 0; slice = slices.previous[slice]) stack.push(slice);
+      while (stack.length > 0) row.slices.add(stack.pop()!);
+      for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait]) stack.push(wait);
+      while (stack.length > 0) row.waits.add(stack.pop()!);
     });
     return rows;
   }
@@ -118,11 +124,12 @@ export class TaskGroup {
     if (added === null) return;
     this.#added = null;
     if (this.#needsRepacking(added)) this.#repack();
+    const { slices, waits } = this.#source.trace;
     for (const [grouping, rows] of Object.entries(this.#tracks) as [Grouping, RowTracks[] | undefined][]) {
       if (rows === undefined) continue;
-      for (const kind of trackKinds)
-        for (const item of added[kind])
-          tracksAt(rows, this.rowInGroup(taskOfItem(this.#source.trace, kind, item), grouping))[kind].add(item);
+      const rowAt = this.#rowsByPosition(grouping);
+      for (const slice of added.slices) tracksAt(rows, rowAt(this.positionOf(slices.task[slice]))).slices.add(slice);
+      for (const wait of added.waits) tracksAt(rows, rowAt(this.positionOf(waits.task[wait]))).waits.add(wait);
     }
   }
 
@@ -132,7 +139,8 @@ export class TaskGroup {
     if (packing === null) return false;
     if (this.tasks.length < minIncrementalTasks || this.tasks.length > this.#packedAtOnce * repackGrowth) return true;
     const canGrow = (task: TaskIndex): boolean => packing.canGrow(task, this.positionOf(task));
-    return trackKinds.some((kind) => added[kind].some((item) => !canGrow(taskOfItem(this.#source.trace, kind, item))));
+    const { slices, waits } = this.#source.trace;
+    return added.slices.some((slice) => !canGrow(slices.task[slice])) || added.waits.some((wait) => !canGrow(waits.task[wait]));
   }
 
   /** Keeps the tracks unless a task moves to another row. */
@@ -142,10 +150,6 @@ export class TaskGroup {
     this.#maxConcurrent = null;
     if (!this.#packed().continues(before)) this.#tracks.packed = undefined;
   }
-}
-
-export function taskOfItem({ slices, waits }: Trace, kind: TrackKind, item: number): TaskIndex {
-  return kind === 'slices' ? slices.task[item] : waits.task[item];
 }
 
 function tracksAt(rows: RowTracks[], row: number): RowTracks {

@@ -1,6 +1,6 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
-import type { ThreadIndex } from '../model/indexes.ts';
+import type { TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { CounterTracks } from './counterTracks.ts';
@@ -8,10 +8,11 @@ import { GrowingTrack } from './growingTrack.ts';
 import { huesOf } from './hue.ts';
 import { endpointsOf, MessageLookup } from './messageLookup.ts';
 import type { TaskIntervals } from './taskGroup.ts';
-import { TaskGroup, taskOfItem, trackKinds } from './taskGroup.ts';
+import { TaskGroup } from './taskGroup.ts';
 import { isPointEvent, ThreadMarks } from './threadMarks.ts';
 import { spansByThread, type ThreadSpans } from './threadSpans.ts';
 import type { Intervals, Track } from './track.ts';
+import { resizeColumn } from './trackBuilder.ts';
 
 interface ThreadItems {
   /** The slices at depth 0. */
@@ -30,6 +31,8 @@ export class TraceIndex implements TaskIntervals {
   readonly hueOfLane: Uint8Array;
   /** By lane; only lanes with tasks have a group. */
   readonly groups: Map<number, TaskGroup>;
+  /** By task. */
+  readonly positionInGroup: Uint32Array;
   /** By thread. */
   readonly threads: readonly ThreadItems[];
   readonly spans: readonly ThreadSpans[];
@@ -42,13 +45,15 @@ export class TraceIndex implements TaskIntervals {
    */
   constructor(trace: Trace, earlier?: TraceIndex) {
     const base = earlier?.trace.tasks.revision === trace.tasks.revision ? earlier : undefined;
-    const { slices, waits, header } = trace;
+    const { tasks, slices, waits, header } = trace;
     this.trace = trace;
     this.slices = { start: slices.startNs, end: slices.endNs, weightFrom: slices.startNs, openEnd: header.durationNs };
     this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd: header.durationNs };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
     this.groups = base?.groups ?? new Map();
+    const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
+    this.positionInGroup = positions.length < tasks.count ? resizeColumn(positions, 2 * tasks.count) : positions;
     this.threads = trace.threads.map(
       ({ lane }) => base?.threads[base.trace.lanes[lane]?.thread] ?? { outermost: new GrowingTrack(), marks: new ThreadMarks() },
     );
@@ -71,7 +76,7 @@ export class TraceIndex implements TaskIntervals {
     for (let task = first; task < tasks.count; task++) {
       const group = this.groups.get(tasks.group[task]);
       if (group === undefined) this.groups.set(tasks.group[task], new TaskGroup(this, task));
-      else group.tasks.push(task);
+      else this.positionInGroup[task] = group.tasks.push(task) - 1;
     }
   }
 
@@ -96,11 +101,10 @@ export class TraceIndex implements TaskIntervals {
 
   #updateGroups(earlier: Trace): void {
     for (const group of this.groups.values()) group.advance(this);
-    const { trace } = this;
-    for (const kind of trackKinds) {
-      for (let item = earlier[kind].count; item < trace[kind].count; item++)
-        this.groups.get(trace.tasks.group[taskOfItem(trace, kind, item)])!.add(kind, item);
-    }
+    const { tasks, slices, waits } = this.trace;
+    const groupOf = (task: TaskIndex): TaskGroup => this.groups.get(tasks.group[task])!;
+    for (let slice = earlier.slices.count; slice < slices.count; slice++) groupOf(slices.task[slice]).add('slices', slice);
+    for (let wait = earlier.waits.count; wait < waits.count; wait++) groupOf(waits.task[wait]).add('waits', wait);
   }
 }
 

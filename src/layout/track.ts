@@ -8,7 +8,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 
 /** Times by index; NaN if unknown. */
-export interface TimeColumn {
+interface TimeColumn {
   at(row: number): Nanoseconds;
 }
 

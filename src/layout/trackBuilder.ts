@@ -31,8 +31,7 @@ export class TrackBuilder {
   /**
    * Adds an item that starts at or after the start of the last one. Skips it if it lies completely within another item, which covers it.
    */
-  push(intervals: Intervals, item: number): void {
-    const end = endOf(intervals, item);
+  push(intervals: Intervals, item: number, end: number = endOf(intervals, item)): void {
     if (end < this.#coveredTo || (end === this.#coveredTo && intervals.start.at(item) < this.#coveredTo)) return;
     this.#coveredTo = end;
     if (this.#count === this.#items.length) this.#items = resizeColumn(this.#items, Math.max(fan, this.#count * 2));

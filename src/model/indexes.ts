@@ -1,7 +1,7 @@
 // The types of row indexes. The compiler rejects an index of one table where that of another is expected.
 
 /** Accepts a plain number, so that loops and arithmetic need no casts. */
-type IndexOf<Table extends string> = number & { readonly __table?: Table };
+export type IndexOf<Table extends string> = number & { readonly __table?: Table };
 
 export type TaskIndex = IndexOf<'tasks'>;
 export type SliceIndex = IndexOf<'slices'>;

@@ -166,7 +166,7 @@ export interface SliceTable {
   readonly depth: Column<SliceIndex>;
 }
 
-export interface WaitTable {
+interface WaitTable {
   readonly count: number;
   readonly task: Column<WaitIndex, TaskIndex>;
   /** The task's row before this one. */
@@ -206,7 +206,7 @@ export interface EventRange {
   readonly before: number;
 }
 
-export interface EventTable {
+interface EventTable {
   readonly count: number;
   /** Cover all rows, in order. */
   readonly ranges: readonly EventRange[];

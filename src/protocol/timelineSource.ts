@@ -6,7 +6,7 @@
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import type { RowOptions } from '../layout/rows.ts';
-import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
+import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -57,8 +57,8 @@ const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] 
 const isItem = shape({ kind: oneOf(itemKinds), index: isIndex });
 const isCounter = shape({ kind: oneOf(['counter'] as const), index: isIndex, atNs: isNumber });
 const isLimit = integer(0, 100_000);
-export const isSelection: Check<Selection> = (value) => isItem(value) || isCounter(value);
-export const isRowOptions: Check<RowOptions> = shape({ toggled: listOf(isIndex), oneTaskPerRow: listOf(isIndex), hideIdle: isBoolean });
+const isSelection: Check<Selection> = (value) => isItem(value) || isCounter(value);
+const isRowOptions: Check<RowOptions> = shape({ toggled: listOf(isIndex), oneTaskPerRow: listOf(isIndex), hideIdle: isBoolean });
 
 /** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
 export const sourceMethods: ParameterChecks<TimelineSource> = {
@@ -83,7 +83,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
 type ItemKind = (typeof itemKinds)[number];
 
 export type Selection =
-  | { [Kind in ItemKind]: { readonly kind: Kind; readonly index: number } }[ItemKind]
+  | { [Kind in ItemKind]: { readonly kind: Kind; readonly index: IndexOf<`${Kind}s`> } }[ItemKind]
   /** A counter at a point in time. `index` is its lane. */
   | { readonly kind: 'counter'; readonly index: LaneIndex; readonly atNs: Nanoseconds };
 

@@ -45,7 +45,9 @@ export class TaskStack {
   }
 
   get top(): StackFrame | undefined {
-    return this.#frames[this.#frames.length - 1];
+    const frames = this.#frames;
+    // Reading index −1 is a slow lookup of a property.
+    return frames.length === 0 ? undefined : frames[frames.length - 1];
   }
 
   /**
@@ -72,7 +74,7 @@ export class TaskStack {
   /** Returns the index of the task from the bottom; −1 if it is not on the stack. */
   find(task: number): number {
     const at = this.#tasks.depth[task];
-    return at !== undefined && this.#frames[at]?.task === task ? at : -1;
+    return at < this.#frames.length && this.#frames[at].task === task ? at : -1;
   }
 
   frameAt(at: number): StackFrame {

@@ -117,7 +117,10 @@ function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
 
 function threadOf(index: TraceIndex, selection: Selection): number {
   if (selection.kind === 'span') return index.trace.spans.thread[selection.index];
-  return threadOfEvent(index.trace, selection.kind === 'message' ? eventOfMessage(index, selection.index) : selection.index);
+  return threadOfEvent(
+    index.trace,
+    selection.kind === 'message' ? eventOfMessage(index, selection.index) : (selection.index as EventIndex),
+  );
 }
 
 /** The collapsed ancestors of `lane`, outermost first; empty if its own row is visible. */

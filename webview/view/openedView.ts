@@ -8,7 +8,7 @@ import type { ViewState } from '../state/viewState.ts';
 import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
 
-export const minimapColumns = 1200;
+const minimapColumns = 1200;
 
 export interface OpenedView {
   readonly overview: Overview;

@@ -2,6 +2,7 @@
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
+import type { Column, TaskIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { formatDuration } from '../../text/format.ts';
@@ -87,8 +88,10 @@ function scanTasks({ index, query, names, lanes, found }: Scan): void {
 /** Slices and waits match by the name of their task. */
 function scanOfTasks({ index, query, names, lanes, found }: Scan, kind: 'slice' | 'wait'): void {
   const { tasks } = index.trace;
-  const { task: owner, startNs, count } = kind === 'slice' ? index.trace.slices : index.trace.waits;
-  const intervals = kind === 'slice' ? index.slices : index.waits;
+  const table = kind === 'slice' ? 'slices' : 'waits';
+  const { startNs, count } = index.trace[table];
+  const owner: Column<number, TaskIndex> = index.trace[table].task;
+  const intervals = index[table];
   for (let at = 0; at < count; at++) {
     if (!matchesDuration(query, durationOf(intervals, at))) continue;
     const task = owner[at];

@@ -290,7 +290,10 @@ function detailOf(selection: Selection, name: string, message: number): Detail {
     facts: [
       {
         name: 'task',
-        value: [{ text: `${name} #${selection.index}`, select: { kind: 'task', index: selection.index } }, { text: ' · async function' }],
+        value: [
+          { text: `${name} #${selection.index}`, select: { kind: 'task', index: selection.index as number } },
+          { text: ' · async function' },
+        ],
       },
       { name: 'source', value: [{ text: 'src/crawler.ts:48:11', source: place }] },
       { name: 'ran', value: [{ text: '1.84 ms in 4 slices' }] },

@@ -74,7 +74,7 @@ describe('neighbor', () => {
     const ends = await Promise.all(
       (['cause', 'effect'] as const).map((direction) => source.neighbor({ kind: 'message', index: message }, direction)),
     );
-    expect(ends.map((end) => trace.slices.task[end?.index ?? -1])).toEqual([
+    expect(ends.map((end) => trace.slices.task[end?.kind === 'slice' ? end.index : -1])).toEqual([
       trace.events.task[trace.messages.send[message]],
       trace.events.task[trace.messages.receive[message]],
     ]);
