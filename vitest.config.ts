@@ -12,8 +12,10 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
     // Files that run in the same worker share their modules, because loading them again takes a third of the CPU time of unit tests.
-    // A file that mocks a module must reset them before and after: see fullDisk.test.ts.
+    // The tests in VS Code share their window this way.
     isolate: false,
+    // Node loads the modules itself. Vite would turn each use of an import into the call of a getter.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
     maxConcurrency: 2,
   },
 });

@@ -8,6 +8,10 @@ import { describe, expect, it } from 'vitest';
 const root = join(import.meta.dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
+function filesIn(...folders: readonly string[]): readonly string[] {
+  return folders.flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((path) => `${folder}/${path}`));
+}
+
 function run(tool: string, args: readonly string[]): string {
   const done = spawnSync(process.execPath, [join(root, 'node_modules', tool), ...args], { cwd: root, encoding: 'utf8' });
   return done.status === 0 ? '' : done.stdout + done.stderr;
@@ -55,8 +59,8 @@ describe('documentation', () => {
   });
 
   it('every source file starts with a comment that contains a whole sentence', () => {
-    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
-      (path) => /^(src|webview|scripts|test)\/.*\.(ts|mjs)$/.test(path) && !/node_modules|^test\/(programs|fixtures)/.test(path),
+    const files = filesIn('src', 'webview', 'scripts', 'test').filter(
+      (path) => /\.(ts|mjs)$/.test(path) && !/node_modules|^test\/(programs|fixtures)/.test(path),
     );
     const withoutHeader = files.filter((path) => !/^(?:#!.*\n)?\/\/ [A-Z`].*(?:\n\/\/ .*)*[.:](?:\n|$)/.test(read(path)));
     expect(files.length).toBeGreaterThan(50);
@@ -64,7 +68,7 @@ describe('documentation', () => {
   });
 
   it('every file of more than 300 lines explains its length in its header', () => {
-    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => /^(src|webview)\/.*\.ts$/.test(path));
+    const files = filesIn('src', 'webview').filter((path) => path.endsWith('.ts'));
     const long = files.filter(
       (path) =>
         read(path).split('\n').length > 300 && !/long because|hence its length/i.test(read(path).split('\n').slice(0, 6).join('\n')),

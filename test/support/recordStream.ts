@@ -35,9 +35,14 @@ function testHeader(fields: Partial<ThreadHeader> = {}): ThreadHeader {
   };
 }
 
-/** Returns the encoded records: a thread header and what `write` adds. */
+/** Reused, because allocating it would take most of the time of property tests. */
+const buffer = new Uint8Array(1 << 20);
+
+/** Returns the encoded records: a thread header and what `write` adds. Calls can't be nested. */
 export function recordedBytes(header: Partial<ThreadHeader>, write: (records: RecordWriter) => void): Uint8Array {
-  const writer = new RecordWriter(1 << 20);
+  const writer = new RecordWriter();
+  writer.output.writeInto(buffer, 'none');
+  writer.output.beginFrame(0, buffer.length);
   writer.thread(JSON.stringify(testHeader(header)));
   write(writer);
   return writer.output.payload.slice();

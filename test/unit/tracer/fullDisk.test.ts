@@ -1,56 +1,46 @@
 // Recording on a full disk, which is simulated: the trace counts every record that could not be written.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { ftruncateSync, mkdtempSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import { writeManifest } from '../../../src/host/runFolder.ts';
 import { noLimits } from '../../../src/model/launch.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, eventKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { SegmentWriter } from '../../../src/tracer/recording/segmentWriter.ts';
+import type * as SegmentWriterModule from '../../../src/tracer/recording/segmentWriter.ts';
 import { testManifest } from '../../support/recordStream.ts';
+import { importWithFs } from './importWithFs.ts';
 
 /** Free bytes on the disk. */
-const disk = vi.hoisted(() => {
-  // Files in the same worker share their modules. Load those that use the mock again, here and in the files that follow.
-  vi.resetModules();
-  return { free: 0 };
-});
-afterAll(() => {
-  vi.doUnmock('node:fs');
-  vi.resetModules();
-});
+const disk = { free: 0 };
+const allocated = new Map<number, number>();
 
-vi.mock('node:fs', async (importOriginal) => {
-  const fs = await importOriginal<typeof import('node:fs')>();
-  const allocated = new Map<number, number>();
-  return {
-    ...fs,
-    writeSync(file: number, bytes: Uint8Array, offset: number, length: number, position: number) {
-      const used = allocated.get(file) ?? 0;
-      const possible = Math.min(length, used + disk.free - position);
-      if (possible <= 0) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
-      const grown = Math.max(0, position + possible - used);
-      disk.free -= grown;
-      allocated.set(file, used + grown);
-      return fs.writeSync(file, bytes, offset, possible, position);
-    },
-    ftruncateSync(file: number, length: number) {
-      const used = allocated.get(file) ?? 0;
-      disk.free += Math.max(0, used - length);
-      allocated.set(file, Math.min(used, length));
-      fs.ftruncateSync(file, length);
-    },
-  };
-});
+const simulatedFs = {
+  writeSync(file: number, bytes: Uint8Array, offset: number, length: number, position: number) {
+    const used = allocated.get(file) ?? 0;
+    const possible = Math.min(length, used + disk.free - position);
+    if (possible <= 0) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+    const grown = Math.max(0, position + possible - used);
+    disk.free -= grown;
+    allocated.set(file, used + grown);
+    return writeSync(file, bytes, offset, possible, position);
+  },
+  ftruncateSync(file: number, length: number) {
+    const used = allocated.get(file) ?? 0;
+    disk.free += Math.max(0, used - length);
+    allocated.set(file, Math.min(used, length));
+    ftruncateSync(file, length);
+  },
+};
+const { SegmentWriter } = await importWithFs<typeof SegmentWriterModule>('src/tracer/recording/segmentWriter.ts', simulatedFs);
 
 /** Writes marks, 10 µs apart. */
 class Thread {
-  readonly #segments: SegmentWriter;
+  readonly #segments: SegmentWriterModule.SegmentWriter;
   #timeNs = 0;
   marks = 0;
 
