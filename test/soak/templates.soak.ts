@@ -1,5 +1,5 @@
 // Runs the random tests of templates for longer: 100 kills of a bulk fetch, 20 kills of its workers, and 200 seeds in each lab.
-// Also narrates every variant of each lab.
+// Also runs all tests of Raft at their full length, and narrates every variant of each lab.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,6 +13,7 @@ const failingVariant = 'unordered-writes';
 const runs: readonly (readonly [template: string, tests: string, variable: string, value: string])[] = [
   ['fetch', 'test/crashes.test.ts', 'KILLS', '100'],
   ['fetch', 'test/redis/*.test.ts', 'KILLS', '20'],
+  ['raft', 'test/*.test.ts', 'SCHEDULES', '1000'],
   ...labs.map((lab) => [lab, 'test/*.test.ts', 'SEEDS', '200'] as const),
 ];
 

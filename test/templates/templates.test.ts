@@ -19,6 +19,8 @@ const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').re
 /** Without empty lines and comments. */
 const maxSourceLines = { template: 2000, lab: 2500 };
 const maxFirstFileLines = 100;
+/** Shortens the random tests of Raft and fetch. `npm run soak -- templates` runs them in full. */
+const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
 
 function countCode(source: string): number {
   return source.split('\n').filter((line) => !/^\s*(\/\/|\/\*|\*|$)/.test(line)).length;
@@ -28,8 +30,11 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   const parent = mkdtempSync(join(tmpdir(), `template-${id}-`));
   const project = join(parent, 'my-project');
   const isLab = files.some(({ path }) => path.startsWith('exercises/'));
+  const exported = join(parent, 'run.ndjson');
+  // With the cache, only the first process that loads a file strips its types.
+  const env = { ...process.env, ...shortRuns, NODE_COMPILE_CACHE: join(parent, 'cache') };
   const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
-    run(command, args, { cwd: project, maxBuffer: 1 << 28 });
+    run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
 
   beforeAll(async () => {
     await run(process.execPath, [commandLine, 'new', id, project]);
@@ -54,7 +59,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   });
 
   it('passes its type check', async () => {
-    await inProject('npx', 'tsc', '--noEmit');
+    await inProject(process.execPath, 'node_modules/typescript/bin/tsc', '--noEmit');
   });
 
   it('passes its tests', async () => {
@@ -64,11 +69,13 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   it('runs its example, and its trace has the properties that its README promises', async () => {
     const trace = join(parent, 'run.ctrace');
     const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
-    const traced = await inProject(process.execPath, commandLine, 'run', '--quiet', '--out', trace, start);
+    // MARKS makes Raft record what the check of its safety properties needs.
+    const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
+    const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
     expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
     expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
-    const exported = await inProject(process.execPath, commandLine, 'export', trace, '--format', 'ndjson', '-o', '-');
-    const lines = exported.stdout
+    await inProject(process.execPath, commandLine, 'export', trace, '--format', 'ndjson', '-o', exported);
+    const lines = readFileSync(exported, 'utf8')
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as object);
@@ -99,7 +106,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
         const failure = { code: 1, stdout: expect.stringContaining("failureType: 'testCodeFailure'") };
         await expect(inProject(process.execPath, '--test-reporter=tap', test), test).rejects.toMatchObject(failure);
       }
-      await run('npm', ['run', 'exercises'], { cwd: project, env: { ...process.env, SOLUTIONS: '1' } });
+      await run('npm', ['run', 'exercises'], { cwd: project, env: { ...env, SOLUTIONS: '1' } });
     });
   }
 
@@ -112,6 +119,13 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     it('fetches the same URLs in five ways', async () => {
       const { stdout } = await inProject('npm', 'run', 'compare', '--', '23');
       expect(stdout.match(/^[a-z ]+ 23 /gm)).toHaveLength(5);
+    });
+  }
+
+  if (id === 'raft') {
+    it('has the safety properties of Raft in the trace of its example', async () => {
+      const { stdout } = await inProject(process.execPath, 'example/checkTrace.ts', exported);
+      expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
     });
   }
 
@@ -130,20 +144,4 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
 
 it('the files that templates share pass their tests', async () => {
   await run(process.execPath, ['--test', '*.test.ts'], { cwd: join(root, 'src/templates/shared') });
-});
-
-it('the safety properties of Raft hold on the trace of its template', async () => {
-  const parent = mkdtempSync(join(tmpdir(), 'template-raft-'));
-  try {
-    const project = join(parent, 'raft');
-    const [trace, lines] = [join(parent, 'run.ctrace'), join(parent, 'run.ndjson')];
-    await run(process.execPath, [commandLine, 'new', 'raft', project, '--no-install']);
-    const env = { ...process.env, MARKS: 'all' };
-    await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, 'example/main.ts'], { cwd: project, env });
-    await run(process.execPath, [commandLine, 'export', trace, '--format', 'ndjson', '-o', lines]);
-    const { stdout } = await run(process.execPath, ['example/checkTrace.ts', lines], { cwd: project });
-    expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
-  } finally {
-    rmSync(parent, { recursive: true, force: true });
-  }
 });

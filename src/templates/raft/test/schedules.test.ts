@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { explainSchedule, runSchedule } from './simulation/schedule.ts';
 
-const { SEED: seed } = process.env;
-const seeds = seed === undefined ? Array.from({ length: 1000 }, (_, index) => index + 1) : [Number(seed)];
+const { SEED: seed, SCHEDULES: count = '1000' } = process.env;
+const seeds = seed === undefined ? Array.from({ length: Number(count) }, (_, index) => index + 1) : [Number(seed)];
 
 test('under any faults, clients see one copy of the data, and the safety properties of Raft hold', { timeout: 900_000 }, () => {
   for (const each of seeds) {
