@@ -16,7 +16,7 @@ import { readResults, reportOf } from './testReports.mjs';
 /** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. */
 const rows = [['architecture', 'unit', 'e2e', 'ui'], ['templates'], ['vscode']];
 const suites = rows.flat();
-/** Suites whose files run one by one: each vscode test starts a VS Code. */
+/** Suites whose files run one by one: vscode tests share one window. */
 const oneFileAtATime = new Set(['vscode']);
 /** Suites whose failed tests run once more, because real processes, browsers and editors can time out on a busy machine. */
 const retriedSuites = new Set(['unit', 'e2e', 'templates', 'ui', 'vscode']);

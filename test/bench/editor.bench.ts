@@ -21,7 +21,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   const extension = packExtension();
   recordTraces(folder);
-  const workbench = await openWorkbench(folder, { extension });
+  const workbench = await openWorkbench(folder, { extension }, 'default');
   try {
     await showTrace(workbench, 'small.ctrace');
     const host = extensionHost(workbench);

@@ -38,10 +38,14 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   writeFileSync(join(folder, 'small.mjs'), shortProgram);
   writeFileSync(join(folder, 'busy.mjs'), busyProgram);
-  const workbench = await openWorkbench(folder, {
-    extension: packExtension(),
-    settings: { 'traceConcurrency.arguments': [String(callsPerSecond)], 'traceConcurrency.node': process.execPath },
-  });
+  const workbench = await openWorkbench(
+    folder,
+    {
+      extension: packExtension(),
+      settings: { 'traceConcurrency.arguments': [String(callsPerSecond)], 'traceConcurrency.node': process.execPath },
+    },
+    'default',
+  );
   try {
     const firstLanes: number[] = [];
     for (let round = 0; round <= rounds; round++) firstLanes.push(await measureFirstLanes(workbench, folder));

@@ -51,6 +51,18 @@ const realPrograms: readonly RealProgram[] = [
     threads: 3,
     transports: ['http'],
   },
+];
+
+/** These use no packages, so one version of Node is enough. */
+const ownPrograms: readonly RealProgram[] = [
+  {
+    name: 'the sample of the extension',
+    programArguments: [join(root, 'media/sample/crawler.ts')],
+    tasks: ['crawlPage', 'fetchPage'],
+    processes: 2,
+    threads: 4,
+    transports: ['ipc', 'http', 'worker'],
+  },
   {
     name: 'ten thousand async tasks at once',
     programArguments: ['tenThousand.ts'],
@@ -65,7 +77,8 @@ const namesOf = (lines: readonly Readonly<Record<string, unknown>>[], type: stri
   new Set(lines.filter((line) => line.type === type).map((line) => line[key]));
 
 describe.each(allNodes)('real programs under Node $version', ({ path }) => {
-  it.each(realPrograms)('$name behaves the same when traced, and its trace has the expected lanes, tasks and messages', async (program) => {
+  const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...ownPrograms] : realPrograms;
+  it.each(selected)('$name behaves the same when traced, and its trace has the expected lanes, tasks and messages', async (program) => {
     const untraced = await run(path, program.programArguments);
     const traced = await runTraced(program.programArguments, { node: path });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { BrowserContext } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { launchBrowser } from '../support/vscode/browser.ts';
 import { root } from '../support/vscode/server.ts';
@@ -15,7 +15,7 @@ vi.setConfig({ testTimeout: 4 * timeoutMs, hookTimeout: timeoutMs });
 
 describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
   let folder: string;
-  let browser: Browser;
+  let browser: BrowserContext;
   beforeAll(async () => {
     browser = await launchBrowser();
   });
@@ -68,10 +68,10 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
           throw new Error(output, { cause: error });
         },
       );
-      const page = await (await browser.newContext()).newPage();
-      await page.goto(address, { timeout: timeoutMs });
-      await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor({ timeout: timeoutMs });
-      await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor({ timeout: timeoutMs });
+      const page = await browser.newPage();
+      await page.goto(address);
+      await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor();
+      await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
     } finally {
       process.kill(-child.pid!, 'SIGINT');
     }

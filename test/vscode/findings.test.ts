@@ -1,30 +1,25 @@
 // Findings in VS Code: the Problems panel, navigation between source and timeline, and the code lens.
 
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
-import { root } from '../support/vscode/server.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
-describe('findings', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-findings-'));
-  const workspace = join(folder, 'workspace');
-  const screenshotFolder = join(root, 'build/screenshots');
-  const pollOptions = { timeout: 40_000, interval: 300 };
-  let workbench: Workbench;
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
 
-  const takeScreenshot = (name: string): Promise<unknown> => workbench.page.screenshot({ path: join(screenshotFolder, `${name}.png`) });
+describe('findings', () => {
+  const pollOptions = { timeout: 40_000, interval: 300 };
+
   const status = (text: string | RegExp): Locator => workbench.page.locator('.statusbar-item', { hasText: text });
-  const traces = (): readonly string[] => {
-    const tracesFolder = join(workspace, '.trace-concurrency');
-    return existsSync(tracesFolder) ? readdirSync(tracesFolder).filter((name) => name.endsWith('.ctrace')) : [];
-  };
   const detailOf = (timeline: Frame): Promise<string> => timeline.locator('.panel').first().innerText();
   /** Moves the cursor of the active editor to a line. */
   const goToLine = async (line: number): Promise<void> => {
@@ -38,33 +33,17 @@ describe('findings', () => {
     }, `line ${line}`);
   };
 
-  beforeAll(async () => {
-    mkdirSync(screenshotFolder, { recursive: true });
-    cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
-    workbench = await openWorkbench(workspace, {
-      extension: packExtension(),
-      settings: { 'workbench.colorTheme': 'Dark Modern' },
-    });
-  });
-  beforeEach(({ task, onTestFailed }) => {
-    onTestFailed(async () => void (await takeScreenshot(`failed ${task.name.slice(0, 40)}`)));
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
   it('the code lens runs a program, and the status bar counts its records', async () => {
     await workbench.open('wrong.ts');
     const lens = workbench.page.locator('.codelens-decoration a', { hasText: 'Run with Timeline' });
     await lens.waitFor();
-    await takeScreenshot('lens-dark');
+    await workbench.takeScreenshot('lens');
     await lens.click();
     const recording = status(/wrong\.ts \d+:\d\d · \d[\d,]* records/);
     await recording.waitFor();
     const first = await recording.innerText();
     await waitFor(async () => (await recording.innerText()) !== first, 'another count');
-    await takeScreenshot('recording');
+    await workbench.takeScreenshot('recording');
   });
 
   it('the Problems panel shows errors and stalls while the program runs, and unsettled tasks at the end', async () => {
@@ -75,11 +54,8 @@ describe('findings', () => {
     expect(await problems.filter({ hasText: 'never settled' }).count()).toBe(0);
     writeFileSync(join(workspace, 'enough'), '');
     await problems.filter({ hasText: '2 calls of hang never settled' }).waitFor();
-    await waitFor(async () => traces().length === 1, 'the trace');
-    await takeScreenshot('problems-dark');
-    await workbench.theme('Light Modern', 'vs');
-    await takeScreenshot('problems-light');
-    await workbench.theme('Dark Modern', 'vs-dark');
+    await waitFor(async () => tracesIn(workspace).length === 1, 'the trace');
+    await workbench.takeScreenshot('problems');
   });
 
   it('Show in Timeline selects the evidence of a problem', async () => {
@@ -89,7 +65,7 @@ describe('findings', () => {
     const timeline = await workbench.timeline();
     await expect.poll(() => detailOf(timeline), pollOptions).toContain('hang #1 has been waiting');
     expect(await detailOf(timeline)).toContain('2 calls of hang never settled');
-    await takeScreenshot('evidence');
+    await workbench.takeScreenshot('evidence');
   });
 
   it('Ctrl+Alt+J selects the calls of the function at the cursor one by one', async () => {
@@ -104,7 +80,7 @@ describe('findings', () => {
     await workbench.page.keyboard.press('Control+Alt+J');
     await status('wrong.ts:7: match 2 of 2').waitFor();
     await expect.poll(() => detailOf(timeline), pollOptions).toContain('hang #2');
-    await takeScreenshot('from-line');
+    await workbench.takeScreenshot('from-line');
     await workbench.page.keyboard.press('Control+Shift+Alt+J');
     await status('wrong.ts:7: match 1 of 2').waitFor();
     expect(await workbench.page.locator('.tab', { hasText: 'wrong.ctrace' }).count()).toBe(1);
@@ -120,7 +96,7 @@ describe('findings', () => {
     await goToLine(1);
     await workbench.page.keyboard.press('Control+Alt+J');
     await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
-    await takeScreenshot('nothing-ran');
+    await workbench.takeScreenshot('nothing-ran');
   });
 
   it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
@@ -150,6 +126,6 @@ describe('findings', () => {
     await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
     const row = workbench.page.locator('.sidebar .monaco-list-row', { hasText: 'wrong.ts' });
     await expect.poll(() => row.innerText(), pollOptions).toMatch(/\d s · \d[\d,]* records · /);
-    await takeScreenshot('runs-counts');
+    await workbench.takeScreenshot('runs-counts');
   });
 });

@@ -11,59 +11,38 @@ import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 4 * timeoutMs, hookTimeout: timeoutMs });
 
-const languages = [
-  {
-    language: 'es',
-    run: 'Ejecutar el archivo actual',
-    empty: 'Aún no hay ejecuciones',
-    kind: /^seleccionado · /i,
-    tab: 'Estadísticas',
-    facts: 'se ejecutó',
-  },
-  {
-    language: 'pt-br',
-    run: 'Executar o arquivo atual',
-    empty: 'Ainda não há execuções',
-    kind: /^selecionado · /i,
-    tab: 'Estatísticas',
-    facts: 'executou',
-  },
-];
-
 describe('display language', () => {
   const folder = mkdtempSync(join(tmpdir(), 'vscode-language-'));
   let workbench: Workbench | undefined;
 
   afterEach(async ({ task }) => {
-    if (task.result?.state === 'fail') await workbench?.takeScreenshot(`failed ${task.name.slice(0, 40)}`);
+    if (task.result?.state === 'fail') await workbench?.recordFailure(task.name);
     await workbench?.stop();
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it.each(languages)(
-    'commands, the Runs view and the timeline are translated into $language',
-    async ({ language, run, empty, kind, tab, facts }) => {
-      cpSync(join(root, 'test/fixtures/workspace'), folder, { recursive: true });
-      workbench = await openWorkbench(folder, { extension: packExtension(), language });
-      await workbench.runs();
-      await workbench.page.locator('.sidebar', { hasText: empty }).waitFor();
-      await workbench.open('two words.ts');
-      await workbench.command(`Trace Concurrency: ${run}`);
-      const timeline = await workbench.timeline();
-      await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-      await timeline.getByRole('tab', { name: tab }).waitFor();
-      const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
-      await row.waitFor();
-      const detail = timeline.locator('.detail');
-      // Press the key again if VS Code moves the focus to another editor.
-      await waitFor(async () => {
-        await timeline.locator('.timeline').press('ArrowDown');
-        await detail.waitFor({ timeout: 5000 });
-        return true;
-      }, 'the detail');
-      expect(await detail.locator('h2').first().innerText()).toMatch(kind);
-      expect(await detail.innerText()).toContain(facts);
-      await workbench.takeScreenshot(`language-${language}`);
-    },
-  );
+  // One language is enough here: texts.test.ts and test/ui/languages.test.ts check all of them.
+  it('commands, the Runs view and the timeline are translated', async () => {
+    cpSync(join(root, 'test/fixtures/workspace'), folder, { recursive: true });
+    workbench = await openWorkbench(folder, { extension: packExtension(), language: 'pt-br' });
+    await workbench.runs();
+    await workbench.page.locator('.sidebar', { hasText: 'Ainda não há execuções' }).waitFor();
+    await workbench.open('two words.ts');
+    await workbench.command('Trace Concurrency: Executar o arquivo atual');
+    const timeline = await workbench.timeline();
+    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+    await timeline.getByRole('tab', { name: 'Estatísticas' }).waitFor();
+    const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
+    await row.waitFor();
+    const detail = timeline.locator('.detail');
+    // Press the key again if VS Code moves the focus to another editor.
+    await waitFor(async () => {
+      await timeline.locator('.timeline').press('ArrowDown');
+      await detail.waitFor({ timeout: 5000 });
+      return true;
+    }, 'the detail');
+    expect(await detail.locator('h2').first().innerText()).toMatch(/^selecionado · /i);
+    expect(await detail.innerText()).toContain('executou');
+    await workbench.takeScreenshot('language');
+  });
 });

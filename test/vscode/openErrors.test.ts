@@ -1,59 +1,45 @@
 // Error messages: for unsupported Node versions, programs that fail to start, and damaged, deleted or invalid traces.
 
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
+import { describe, expect, it, vi } from 'vitest';
 import { root } from '../support/vscode/server.ts';
+import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+  cpSync(join(workspace, 'report.ts'), join(workspace, 'broken.ctrace'));
+  writeFileSync(join(workspace, 'empty.ctrace'), '');
+  const cliArguments = ['run', '--quiet', '--out', join(workspace, 'given.ctrace'), 'two words.ts'];
+  execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), ...cliArguments], { cwd: workspace, stdio: 'ignore' });
+  writeFileSync(join(workspace, 'wrong words.ts'), 'const half: string = ;\n');
+  const whole = readFileSync(join(workspace, 'given.ctrace'));
+  writeFileSync(join(workspace, 'half.ctrace'), whole.subarray(0, whole.length - 40));
+});
+
 describe('error messages', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-errors-'));
-  const workspace = join(folder, 'workspace');
-  let workbench: Workbench;
-
-  let currentWindow: Workbench;
-
-  const takeScreenshot = (name: string): Promise<void> => currentWindow.takeScreenshot(name);
-  const tracesIn = (folderPath: string): readonly string[] => {
-    const traces = join(folderPath, '.trace-concurrency');
-    return existsSync(traces) ? readdirSync(traces).filter((name) => name.endsWith('.ctrace')) : [];
-  };
-  const workspaceWith = (name: string, settings: Readonly<Record<string, unknown>>): string => {
-    const folderPath = join(folder, name);
-    cpSync(join(root, 'test/fixtures/workspace'), folderPath, { recursive: true });
-    mkdirSync(join(folderPath, '.vscode'));
-    writeFileSync(join(folderPath, '.vscode', 'settings.json'), JSON.stringify(settings));
-    return folderPath;
-  };
-
-  beforeAll(async () => {
-    cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
-    cpSync(join(workspace, 'report.ts'), join(workspace, 'broken.ctrace'));
-    writeFileSync(join(workspace, 'empty.ctrace'), '');
-    const cliArguments = ['run', '--quiet', '--out', join(workspace, 'given.ctrace'), 'two words.ts'];
-    execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), ...cliArguments], { cwd: workspace, stdio: 'ignore' });
-    const old = join(workspace, 'old-node');
-    writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
-    mkdirSync(join(workspace, '.vscode'));
-    writeFileSync(join(workspace, '.vscode', 'settings.json'), JSON.stringify({ 'traceConcurrency.node': old }));
-    workbench = await openWorkbench(workspace, { extension: packExtension() });
-  });
-  beforeEach(({ task, onTestFailed }) => {
-    currentWindow = workbench;
-    onTestFailed(async () => void (await takeScreenshot(`failed ${task.name.slice(0, 40)}`)));
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
+  it('reports a missing Node executable and does not try another one', async () => {
+    await configure(workbench, { 'traceConcurrency.node': '/no/such/node' });
+    await workbench.open('two words.ts');
+    await workbench.command('Trace Concurrency: Run Current File');
+    expect(await (await workbench.waitForNotification('No supported Node.js')).innerText()).toContain(
+      '/no/such/node: not a Node.js executable',
+    );
+    expect(existsSync(join(workspace, '.trace-concurrency'))).toBe(false);
+    await workbench.clearNotifications();
   });
 
   it('reports that the configured Node is too old, and offers to choose another', async () => {
+    const old = join(workspace, 'old-node');
+    writeFileSync(old, '#!/bin/sh\necho v18.20.4\n', { mode: 0o755 });
+    await configure(workbench, { 'traceConcurrency.node': old });
     await workbench.open('slow.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     const toast = workbench.page.locator('.notification-toast', { hasText: 'No supported Node.js' });
@@ -61,7 +47,7 @@ describe('error messages', () => {
     const message = await toast.innerText();
     for (const part of ['Expected 22.18', 'old-node: 18.20.4', 'Choose Node.js…', 'Open Settings']) expect(message).toContain(part);
     expect(existsSync(join(workspace, '.trace-concurrency'))).toBe(false);
-    await takeScreenshot('old-node');
+    await workbench.takeScreenshot('old-node');
   });
 
   it('runs programs with the Node that the user chooses in the error message', async () => {
@@ -76,31 +62,22 @@ describe('error messages', () => {
     await workbench.command('View: Close All Editors');
   });
 
-  it('reports a missing Node executable and does not try another one', async () => {
-    currentWindow = await workbench.openWorkspace(workspaceWith('no-node', { 'traceConcurrency.node': '/no/such/node' }));
-    await currentWindow.open('two words.ts');
-    await currentWindow.command('Trace Concurrency: Run Current File');
-    expect(await (await currentWindow.waitForNotification('No supported Node.js')).innerText()).toContain(
-      '/no/such/node: not a Node.js executable',
-    );
-    expect(existsSync(join(folder, 'no-node', '.trace-concurrency'))).toBe(false);
-  });
-
   it('refers to the terminal if a program can’t be started', async () => {
     const settings = { 'traceConcurrency.node': process.execPath, 'traceConcurrency.environment': { PATH: '/no/such/folder' } };
-    currentWindow = await workbench.openWorkspace(workspaceWith('no-npm', settings));
-    await currentWindow.command('Trace Concurrency: Run npm Script');
-    await currentWindow.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
-    expect(await (await currentWindow.waitForNotification('No trace was recorded')).innerText()).toContain(
+    await configure(workbench, settings);
+    await workbench.command('Trace Concurrency: Run npm Script');
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
+    expect(await (await workbench.waitForNotification('No trace was recorded')).innerText()).toContain(
       'No trace was recorded for npm run greet. See the terminal for details.',
     );
-    const timeline = await currentWindow.timeline('[data-state=unreadable]');
+    const timeline = await workbench.timeline('[data-state=unreadable]');
     expect(await timeline.locator('.box').innerText()).toMatch(/No trace was recorded[\s\S]*See the terminal/);
-    await currentWindow.takeScreenshot('not-started');
+    await workbench.takeScreenshot('not-started');
+    await configure(workbench, {});
+    await workbench.command('View: Close All Editors');
   });
 
   it('shows the error of a program that fails immediately', async () => {
-    writeFileSync(join(workspace, 'wrong words.ts'), 'const half: string = ;\n');
     await workbench.open('wrong words.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     const timeline = await workbench.timeline('.banner');
@@ -110,8 +87,6 @@ describe('error messages', () => {
   });
 
   it('opens the first part of a truncated trace and reports what is missing', async () => {
-    const whole = readFileSync(join(workspace, 'given.ctrace'));
-    writeFileSync(join(workspace, 'half.ctrace'), whole.subarray(0, whole.length - 40));
     await workbench.open('half.ctrace');
     const timeline = await workbench.timeline('.banner');
     expect(await timeline.locator('.banner').innerText()).toMatch(/damaged|missing|cut/);
@@ -130,12 +105,14 @@ describe('error messages', () => {
     await workbench.command('View: Close All Editors');
   });
 
-  it('reports if the worker that reads a trace exits, and offers to open the trace again', async () => {
+  it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
     const extensions = join(workbench.server.home, 'extensions');
     const installed = readdirSync(extensions).find((name) => name.startsWith('trace-concurrency'))!;
-    const triggerFile = join(folder, 'deadly');
+    const triggerFile = join(workspace, 'deadly');
     const exitOnTrigger = `setInterval(() => require('node:fs').existsSync(${JSON.stringify(triggerFile)}) && process.exit(7), 50);`;
-    appendFileSync(join(extensions, installed, 'dist', 'timelineWorker.cjs'), `\n${exitOnTrigger}\n`);
+    const worker = join(extensions, installed, 'dist/timelineWorker.cjs');
+    onTestFinished(() => cpSync(join(root, 'dist/timelineWorker.cjs'), worker));
+    appendFileSync(worker, `\n${exitOnTrigger}\n`);
     await workbench.open('given.ctrace');
     await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
     writeFileSync(triggerFile, '');
@@ -155,7 +132,7 @@ describe('error messages', () => {
     await workbench.open(name);
     const timeline = await workbench.timeline('[data-state=unreadable]');
     expect(await timeline.locator('.box').innerText()).toMatch(expected);
-    await takeScreenshot(name);
+    await workbench.takeScreenshot(name);
     await workbench.command('View: Close All Editors');
   });
 
@@ -173,7 +150,8 @@ describe('error messages', () => {
         { timeout: 30_000, interval: 500 },
       )
       .toContain('greet');
-    await workbench.reload();
+    await workbench.command('View: Close All Editors');
+    await workbench.command('View: Reopen Closed Editor');
     const again = await workbench.timeline('[data-state=unreadable]');
     expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);
   });

@@ -60,7 +60,7 @@ describe('Restricted Mode', () => {
     const dialog = workbench.page.locator('.monaco-dialog-box');
     await dialog.waitFor();
     expect(await dialog.innerText()).toContain('outside this workspace');
-    await workbench.page.screenshot({ path: join(root, 'build/screenshots/outside.png') });
+    await workbench.takeScreenshot('outside');
     await workbench.page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'hidden' });
     expect(await workbench.page.locator('.tab', { hasText: 'outside.ts' }).count()).toBe(0);

@@ -1,46 +1,32 @@
 // Runs and traces in VS Code: the Runs view, export, menus, several timelines side by side, and keyboard navigation.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
+import { describe, expect, it, vi } from 'vitest';
 import { root } from '../support/vscode/server.ts';
+import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
+let workbench: Workbench;
+useSharedWorkbench(async (shared) => {
+  workbench = shared;
+  mkdirSync(join(workspace, '.trace-concurrency'));
+  for (const [program, trace, run] of [
+    ['two words.ts', 'one.ctrace', '2026-01-02T03-04-05-words.ctrace'],
+    ['report.ts', 'other.ctrace', '2026-01-02T03-04-06-report.ctrace'],
+  ]) {
+    execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', trace, program], { cwd: workspace });
+    cpSync(join(workspace, trace), join(workspace, '.trace-concurrency', run));
+  }
+  await resetWindow(workbench);
+});
+
 describe('runs and traces', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-runs-'));
-  const workspace = join(folder, 'workspace');
-  const tracesFolder = join(workspace, '.trace-concurrency');
-  let workbench: Workbench;
-
-  const traces = (): readonly string[] => readdirSync(tracesFolder).filter((name) => name.endsWith('.ctrace'));
-  const record = (program: string, out: string): void => {
-    const cliArguments = [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', out, program];
-    execFileSync(process.execPath, cliArguments, { cwd: workspace, stdio: 'ignore' });
-  };
-
-  beforeAll(async () => {
-    cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
-    mkdirSync(tracesFolder);
-    record('two words.ts', join(tracesFolder, '2026-01-02T03-04-05-words.ctrace'));
-    record('report.ts', join(tracesFolder, '2026-01-02T03-04-06-report.ctrace'));
-    record('two words.ts', join(workspace, 'one.ctrace'));
-    record('report.ts', join(workspace, 'other.ctrace'));
-    workbench = await openWorkbench(workspace, { extension: packExtension() });
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-  beforeEach(({ task, onTestFailed }) => {
-    onTestFailed(() => workbench.takeScreenshot(`failed ${task.name.slice(0, 40)}`));
-  });
-
   it('a click on a run opens its timeline', async () => {
     const runs = await workbench.runs();
     await runs.filter({ hasText: 'two words.ts' }).click();
@@ -50,7 +36,7 @@ describe('runs and traces', () => {
   });
 
   it('Run Again shows the command and folder of a trace from another machine, and asks before it runs it', async () => {
-    const before = traces().length;
+    const before = tracesIn(workspace).length;
     const dialog = workbench.page.locator('.monaco-dialog-box');
     for (const answer of ['Cancel', 'Run']) {
       await workbench.chooseFromMenu((await workbench.runs()).filter({ hasText: 'two words.ts' }), 'Run Again');
@@ -61,14 +47,14 @@ describe('runs and traces', () => {
       await dialog.locator('.monaco-button', { hasText: answer }).click();
       await dialog.waitFor({ state: 'hidden' });
     }
-    await waitFor(() => traces().length === before + 1, 'one trace, of the run that was confirmed');
+    await waitFor(() => tracesIn(workspace).length === before + 1, 'one trace, of the run that was confirmed');
     await waitFor(async () => (await (await workbench.runs()).filter({ hasText: 'two words.ts' }).count()) === 2, 'both in the list');
   });
 
   it('Run Again repeats a run of this machine without a question', async () => {
-    const before = traces().length;
+    const before = tracesIn(workspace).length;
     await workbench.chooseFromMenu((await workbench.runs()).filter({ hasText: 'two words.ts' }).first(), 'Run Again');
-    await waitFor(() => traces().length === before + 1, 'the trace of the third run');
+    await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace of the third run');
   });
 
   it('Rename renames the trace file of a run', async () => {
@@ -80,13 +66,13 @@ describe('runs and traces', () => {
     await workbench.page.locator('.quick-input-message', { hasText: 'not a valid file name' }).waitFor();
     await box.fill('the good one');
     await workbench.page.keyboard.press('Enter');
-    await waitFor(() => traces().includes('the good one.ctrace'), 'the file of that name');
+    await waitFor(() => tracesIn(workspace).includes('the good one.ctrace'), 'the file of that name');
     await (await workbench.runs()).filter({ hasText: 'the good one' }).waitFor();
     await workbench.takeScreenshot('renamed');
   });
 
   it('Delete asks for confirmation before it deletes a run', async () => {
-    const before = traces();
+    const before = tracesIn(workspace);
     const dialog = workbench.page.locator('.monaco-dialog-box');
     const ask = async (answer: string): Promise<void> => {
       await workbench.chooseFromMenu((await workbench.runs()).filter({ hasText: 'the good one' }), 'Delete');
@@ -96,10 +82,10 @@ describe('runs and traces', () => {
       await dialog.waitFor({ state: 'hidden' });
     };
     await ask('Cancel');
-    expect(traces()).toEqual(before);
+    expect(tracesIn(workspace)).toEqual(before);
     await ask('Delete');
-    await waitFor(() => !traces().includes('the good one.ctrace'), 'the file to be deleted');
-    expect(traces().length).toBe(before.length - 1);
+    await waitFor(() => !tracesIn(workspace).includes('the good one.ctrace'), 'the file to be deleted');
+    expect(tracesIn(workspace).length).toBe(before.length - 1);
     await (await workbench.runs()).filter({ hasText: 'the good one' }).waitFor({ state: 'detached' });
   });
 
@@ -144,9 +130,9 @@ describe('runs and traces', () => {
     expect(traceItems).not.toContain('Run Current File');
     expect(await workbench.listMenuItems(await workbench.findInExplorer('package.json'))).toContain('Run npm Script…');
     await workbench.open('two words.ts');
-    const before = traces().length;
+    const before = tracesIn(workspace).length;
     await workbench.page.locator('.editor-actions a[aria-label^="Run Current File"]').click();
-    await waitFor(() => traces().length === before + 1, 'the trace');
+    await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace');
   });
 
   it('Open Trace opens a file from the file dialog', async () => {
@@ -207,6 +193,6 @@ describe('runs and traces', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
     const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
-    expect(readdirSync(workspace).sort()).toEqual([...programs, ...outputFiles].sort());
+    expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });

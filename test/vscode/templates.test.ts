@@ -1,30 +1,20 @@
 // New from Template: from the gallery to the timeline of the new project.
 
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
+import { describe, it, vi } from 'vitest';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 5 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
+
 describe('New from Template', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-templates-'));
-  const workspace = join(folder, 'workspace');
-  let workbench: Workbench;
-
-  beforeAll(async () => {
-    mkdirSync(workspace);
-    writeFileSync(join(workspace, 'notes.txt'), '');
-    workbench = await openWorkbench(workspace, { extension: packExtension() });
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
   it('creates a project from the template that the user selects, installs its dependencies and runs it', async () => {
     const { page } = workbench;
     await workbench.command('Trace Concurrency: New from Template…');
@@ -54,6 +44,7 @@ describe('New from Template', () => {
     await workbench.timeline();
     await waitFor(async () => existsSync(join(workspace, 'my-shop/.trace-concurrency')), 'the trace');
     await workbench.takeScreenshot('templates-timeline');
+    await workbench.command('Terminal: Kill All Terminals');
   });
 
   it('offers each lab in a walkthrough, with its picture', async () => {

@@ -1,16 +1,14 @@
 // The packaged extension in typical use: running programs, watching the timeline, themes, reloads and npm scripts.
 
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { packExtension } from '../support/vscode/packedExtension.ts';
-import { root } from '../support/vscode/server.ts';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
-const screenshotFolder = join(root, 'build/screenshots');
 const themes = [
   ['Light Modern', 'vs', 'light'],
   ['Dark High Contrast', 'hc-black', 'contrast-dark'],
@@ -25,22 +23,19 @@ const visibleRange = (timeline: Frame): Promise<string | null> => timeline.locat
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
-describe('packaged extension', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'vscode-journey-'));
-  const workspace = join(folder, 'workspace');
-  let workbench: Workbench;
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
 
-  const takeScreenshot = (name: string): Promise<unknown> => workbench.page.screenshot({ path: join(screenshotFolder, `${name}.png`) });
-  const traces = (): readonly string[] => {
-    const tracesFolder = join(workspace, '.trace-concurrency');
-    return existsSync(tracesFolder) ? readdirSync(tracesFolder).filter((name) => name.endsWith('.ctrace')) : [];
-  };
+describe('packaged extension', () => {
   const closeEditors = async (): Promise<void> => {
     await workbench.command('View: Close All Editors');
   };
 
-  /** Runs a program that does not end by itself. Resolves with its timeline when it shows lanes. */
+  /** Runs a program that does not end by itself, unless it still runs. Resolves with its timeline when it shows lanes. */
   const runSlow = async (): Promise<Frame> => {
+    if (await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).isVisible()) return workbench.timeline();
     await closeEditors();
     await workbench.open('slow.ts');
     await workbench.command('Trace Concurrency: Run Current File');
@@ -56,23 +51,8 @@ describe('packaged extension', () => {
       return before === (await read()) && before;
     }, what);
 
-  beforeAll(async () => {
-    mkdirSync(screenshotFolder, { recursive: true });
-    cpSync(join(root, 'test/fixtures/workspace'), workspace, { recursive: true });
-    cpSync(join(root, 'media/sample'), join(workspace, 'sample'), { recursive: true });
-    workbench = await openWorkbench(workspace, {
-      extension: packExtension(),
-      settings: { 'workbench.colorTheme': 'Dark Modern' },
-    });
-  });
-  afterAll(async () => {
-    await workbench?.stop();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
-  beforeEach(({ task, onTestFailed }) => {
+  beforeEach(({ onTestFailed }) => {
     onTestFailed(async () => {
-      await takeScreenshot(`failed ${task.name.slice(0, 40)}`);
       // A program that still runs would also fail the next test.
       writeFileSync(join(workspace, 'enough'), '');
       await workbench.page.keyboard.press('Escape');
@@ -86,19 +66,19 @@ describe('packaged extension', () => {
     await workbench.command('Trace Concurrency: Run Current File');
     const timeline = await workbench.timeline();
     await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
-    expect(traces()).toEqual([]);
+    expect(tracesIn(workspace)).toEqual([]);
     await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
     const countTasks = async (): Promise<string> => (await timeline.locator('.status .counts').textContent()) ?? '';
     const first = await countTasks();
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor();
     await waitFor(async () => (await countTasks()) !== first, 'more tasks');
-    await takeScreenshot('live');
+    await workbench.takeScreenshot('live');
     writeFileSync(join(workspace, 'enough'), '');
-    await waitFor(async () => traces().length === 1, 'the trace');
+    await waitFor(async () => tracesIn(workspace).length === 1, 'the trace');
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
     expect(await workbench.page.locator('.terminal-wrapper').count()).toBe(1);
-    await takeScreenshot('ended');
+    await workbench.takeScreenshot('ended');
     rmSync(join(workspace, 'enough'));
   });
 
@@ -110,12 +90,12 @@ describe('packaged extension', () => {
     await workbench.page.mouse.dblclick(lanes.x + lanes.width / 2, y + height / 2);
     const detail = timeline.locator('.panel', { hasText: /step #\d/ });
     await detail.waitFor();
-    await takeScreenshot('selected');
+    await workbench.takeScreenshot('selected');
     // The clicks hit a wait in a short run, and a slice in a long one. The line of the item is the first one in its details.
     const line = /slow\.ts:([89])/.exec((await detail.textContent()) ?? '')?.[1];
     expect(line).toBeDefined();
     await workbench.page.locator('.statusbar-item', { hasText: new RegExp(`^Ln ${line}, Col`) }).waitFor();
-    await takeScreenshot('source');
+    await workbench.takeScreenshot('source');
   });
 
   for (const [label, kind, theme] of themes) {
@@ -138,7 +118,7 @@ describe('packaged extension', () => {
           }),
         'the canvas in the new theme',
       );
-      await takeScreenshot(`theme-${theme}`);
+      await workbench.takeScreenshot(`theme-${theme}`);
     });
   }
 
@@ -164,23 +144,6 @@ describe('packaged extension', () => {
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
   });
 
-  it('a click in the status bar stops the program and shows its trace', async () => {
-    const timeline = await runSlow();
-    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
-    await timeline.locator('.banner', { hasText: 'killed by SIGTERM' }).waitFor();
-    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
-  });
-
-  it('the Runs view shows which runs have failed', async () => {
-    await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
-    const rows = workbench.page.locator('.sidebar .monaco-list-row');
-    await rows.nth(1).waitFor();
-    expect(await rows.allInnerTexts()).toEqual([expect.stringContaining('slow.ts'), expect.stringContaining('slow.ts')]);
-    expect(await rows.first().getAttribute('aria-label')).toContain('failed');
-    expect(await rows.last().getAttribute('aria-label')).not.toContain('failed');
-    await takeScreenshot('runs');
-  });
-
   it('P pauses live updates, and P again resumes them', async () => {
     const timeline = await runSlow();
     await timeline.locator('.timeline').focus();
@@ -192,12 +155,10 @@ describe('packaged extension', () => {
     const pausedCounts = await waitUntilStable(counts, 'updates to pause');
     await workbench.page.waitForTimeout(1000);
     expect(await counts()).toBe(pausedCounts);
-    await takeScreenshot('paused');
+    await workbench.takeScreenshot('paused');
     await timeline.locator('.timeline').focus();
     await workbench.page.keyboard.press('p');
     await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
-    await workbench.command('Trace Concurrency: Stop Program');
-    await timeline.locator('.banner', { hasText: 'killed by SIGTERM' }).waitFor();
   });
 
   it('keeps the visible time range of a live trace when its tab is hidden and shown again', async () => {
@@ -219,33 +180,34 @@ describe('packaged extension', () => {
     const shown = await counts();
     await waitFor(async () => (await counts()) !== shown, 'more tasks');
     expect(await visibleRange(await workbench.timeline())).toBe(selectedRange);
-    await workbench.command('Trace Concurrency: Stop Program');
-    await (await workbench.timeline()).locator('.banner', { hasText: 'killed by SIGTERM' }).waitFor();
+  });
+
+  it('a click in the status bar stops the program and shows its trace', async () => {
+    const timeline = await runSlow();
+    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
+    await timeline.locator('.banner', { hasText: 'killed by SIGTERM' }).waitFor();
+    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
+  });
+
+  it('the Runs view shows which runs have failed', async () => {
+    await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
+    const rows = workbench.page.locator('.sidebar .monaco-list-row');
+    await rows.nth(1).waitFor();
+    expect(await rows.allInnerTexts()).toEqual(tracesIn(workspace).map(() => expect.stringContaining('slow.ts')));
+    expect(await rows.first().getAttribute('aria-label')).toContain('failed');
+    expect(await rows.last().getAttribute('aria-label')).not.toContain('failed');
+    await workbench.takeScreenshot('runs');
   });
 
   it('Run npm Script runs the selected script', async () => {
     await closeEditors();
     await workbench.command('Trace Concurrency: Run npm Script');
     await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
-    await waitFor(async () => traces().some((name) => name.endsWith('greet.ctrace')), 'the trace');
+    await waitFor(async () => tracesIn(workspace).some((name) => name.endsWith('greet.ctrace')), 'the trace');
     const timeline = await workbench.timeline();
     await timeline.locator('.run-title', { hasText: 'npm run greet' }).waitFor();
     await timeline.locator('.status .counts', { hasText: '2 processes' }).waitFor();
-    await takeScreenshot('npm-script');
-  });
-
-  it('shows a program with several processes and threads', async () => {
-    await closeEditors();
-    await workbench.open('crawler.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline();
-    await waitFor(async () => traces().some((name) => name.endsWith('crawler.ctrace')), 'the trace');
-    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await takeScreenshot('crawler');
-    await workbench.page.setViewportSize({ width: 700, height: 700 });
-    await workbench.page.waitForTimeout(500);
-    await takeScreenshot('narrow');
-    await workbench.page.setViewportSize({ width: 1400, height: 900 });
+    await workbench.takeScreenshot('npm-script');
   });
 
   it('the timeline page can’t make network requests, not even to the VS Code server', async () => {

@@ -1,7 +1,8 @@
 // Opens VS Code in a browser whose requests to other machines are blocked and recorded.
 
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import type { Server } from './server.ts';
+import { timeoutMs } from './waitFor.ts';
 
 const launchArguments = [
   '--no-sandbox',
@@ -17,8 +18,19 @@ const launchArguments = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
 ];
 
-export function launchBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium', args: launchArguments });
+const executablePath = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
+
+/** Launches a browser with a temporary profile on disk, where it caches the compiled code of VS Code for all windows. */
+export async function launchBrowser(): Promise<BrowserContext> {
+  const browser = await chromium.launchPersistentContext('', {
+    executablePath,
+    args: launchArguments,
+    viewport: { width: 1400, height: 900 },
+    reducedMotion: 'reduce',
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+  browser.setDefaultTimeout(timeoutMs);
+  return browser;
 }
 
 /**

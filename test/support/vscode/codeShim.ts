@@ -1,8 +1,8 @@
 // Replaces the desktop `code` executable for @vscode/test-electron. It accepts the same flags, but runs code-server in a browser.
 
 import { launchBrowser, workbenchAddress } from './browser.ts';
+import { leanSettings, removeEffects } from './leanWindow.ts';
 import { startServer } from './server.ts';
-import { timeoutMs } from './waitFor.ts';
 
 const maxDurationMs = 600_000;
 
@@ -15,9 +15,12 @@ async function runTests(): Promise<number> {
   if (folder === undefined) throw new Error('expected a folder to open');
   // Launch the browser first: unlike the server, it exits with this process if the next step fails.
   const browser = await launchBrowser();
-  const server = await startServer({ testDriver: true, hasFewExtensions: true });
+  await removeEffects(browser);
+  const server = await startServer({ testDriver: true, hasFewExtensions: true, settings: leanSettings });
   try {
-    const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
+    const page = await browser.newPage();
+    // These tests don't look at the window, and a small one is painted faster.
+    await page.setViewportSize({ width: 640, height: 480 });
     // The workbench calls these two functions, so they must exist before it loads.
     const ended = new Promise<number>((done) => void page.exposeFunction('codeAutomationExit', done));
     await page.exposeFunction('codeAutomationLog', (kind: string, parts: unknown[]) => {
@@ -29,7 +32,6 @@ async function runTests(): Promise<number> {
         development: optionOf('extensionDevelopmentPath'),
         tests: optionOf('extensionTestsPath'),
       }),
-      { timeout: timeoutMs },
     );
     const late = new Promise<number>((done) => setTimeout(() => done(124), maxDurationMs));
     return await Promise.race([ended, late]);

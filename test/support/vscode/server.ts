@@ -1,4 +1,4 @@
-// Starts an isolated code-server for a test file: VS Code with an extension host, its own settings, and only local connections.
+// Starts an isolated code-server for tests: VS Code with an extension host, its own settings, and only local connections.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -30,6 +30,8 @@ export interface ServerOptions {
   /** Display language, such as `es`. Affects only extensions, because VS Code's own translations are not installed. */
   readonly language?: string;
   readonly settings?: Readonly<Record<string, unknown>>;
+  /** Entries of keybindings.json. */
+  readonly keybindings?: readonly object[];
   /** Whether the page can start tests in the extension host. */
   readonly testDriver?: boolean;
   /** Whether workspace trust is enabled. */
@@ -59,6 +61,7 @@ const neededExtensions = [
   'json',
   'markdown-basics',
   'markdown-language-features',
+  'ms-vscode.js-debug',
   'theme-defaults',
   'theme-seti',
   'typescript-basics',
@@ -73,6 +76,7 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   const userFolder = join(home, 'data', 'User');
   mkdirSync(userFolder, { recursive: true });
   writeFileSync(join(userFolder, 'settings.json'), JSON.stringify({ ...defaultSettings, ...options.settings }, null, 2));
+  writeFileSync(join(userFolder, 'keybindings.json'), JSON.stringify(options.keybindings ?? []));
   if (options.language !== undefined) writeLanguagePack(join(home, 'data'), options.language);
   if (options.hasFewExtensions === true) linkNeededExtensions(builtInFolderOf(home));
   if (options.extension !== undefined) installExtension(home, options.extension);

@@ -1,11 +1,11 @@
 // Drives VS Code as a user does: command palette, editors, menus, dialogs, themes and timelines.
 
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Frame, Locator, Page } from 'playwright-core';
+import type { BrowserContext, Frame, Locator, Page } from 'playwright-core';
 import { launchBrowser, recordBlockedRequests, workbenchAddress } from './browser.ts';
+import { leanSettings, removeEffects } from './leanWindow.ts';
 import { root, type Server, type ServerOptions, startServer } from './server.ts';
-import { timeoutMs, waitFor } from './waitFor.ts';
+import { waitFor } from './waitFor.ts';
 
 export interface Workbench {
   readonly page: Page;
@@ -36,32 +36,29 @@ export interface Workbench {
   /** Returns a file or folder in the Explorer. */
   findInExplorer(name: string): Promise<Locator>;
   reload(): Promise<void>;
-  /** Saves a screenshot to build/screenshots. */
+  /** Saves a screenshot to build/screenshots if the environment variable SCREENSHOTS is set. */
   takeScreenshot(name: string): Promise<void>;
+  /** Saves a screenshot of each window to build/screenshots. */
+  recordFailure(testName: string): Promise<void>;
   /** Opens a workspace in another window of the same server. */
   openWorkspace(workspace: string): Promise<Workbench>;
   stop(): Promise<void>;
 }
 
-const wide = { width: 1400, height: 900 };
 const screenshotFolder = join(root, 'build/screenshots');
 
-/** Starts a server and a browser, and opens a folder or a `.code-workspace` file. */
-export async function openWorkbench(workspace: string, options: ServerOptions): Promise<Workbench> {
+/** Starts a server and a browser, and opens a folder or a `.code-workspace` file. Benchmarks use the default look. */
+export async function openWorkbench(workspace: string, options: ServerOptions, look: 'lean' | 'default' = 'lean'): Promise<Workbench> {
   // Launch the browser first: unlike the server, it exits with this process if the next step fails.
   const browser = await launchBrowser();
-  const server = await startServer({ ...options, hasFewExtensions: true });
+  if (look === 'lean') await removeEffects(browser);
+  const settings = { ...(look === 'lean' && leanSettings), ...options.settings };
+  const server = await startServer({ ...options, hasFewExtensions: true, settings });
   return openWindow(browser, server, workspace);
 }
 
-async function openWindow(browser: Browser, server: Server, workspace: string): Promise<Workbench> {
-  const context = await browser.newContext({
-    viewport: wide,
-    reducedMotion: 'reduce',
-    permissions: ['clipboard-read', 'clipboard-write'],
-  });
-  context.setDefaultTimeout(timeoutMs);
-  const page = await context.newPage();
+async function openWindow(browser: BrowserContext, server: Server, workspace: string): Promise<Workbench> {
+  const page = await browser.newPage();
   const blockedRequests = recordBlockedRequests(page);
   const ready = (): Promise<void> => page.locator('.monaco-workbench .explorer-folders-view .monaco-list-row').first().waitFor();
   await page.goto(workbenchAddress(server, { workspace }));
@@ -79,7 +76,7 @@ async function openWindow(browser: Browser, server: Server, workspace: string): 
   const pickQuickInput = (key: string, prefix: string, text: string): Promise<true> =>
     waitFor(async () => {
       if (!(await input.isVisible())) await page.keyboard.press(key);
-      await input.fill(prefix, shortTimeout);
+      else await input.fill(prefix, shortTimeout);
       await input.fill(prefix + text, shortTimeout);
       await rowOf(text).click(shortTimeout);
       return true as const;
@@ -193,8 +190,13 @@ async function openWindow(browser: Browser, server: Server, workspace: string): 
         .waitFor();
     },
     async takeScreenshot(name) {
-      mkdirSync(screenshotFolder, { recursive: true });
-      await page.screenshot({ path: join(screenshotFolder, `${name}.png`) });
+      if (process.env.SCREENSHOTS !== undefined) await page.screenshot({ path: join(screenshotFolder, `${name}.png`) });
+    },
+    async recordFailure(testName) {
+      // The first page is the empty one that the browser starts with.
+      for (const [index, window] of browser.pages().slice(1).entries()) {
+        await window.screenshot({ path: join(screenshotFolder, `failed ${testName.slice(0, 40)} ${index}.png`) });
+      }
     },
     openWorkspace: (other) => openWindow(browser, server, other),
     async stop() {

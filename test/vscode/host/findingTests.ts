@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as Vscode from 'vscode';
 import { readRun } from '../../../src/model/recordedRun.ts';
-import { type HostTest, type HostTestContext, waitFor } from './hostTest.ts';
+import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 import { runProgram, timelineTabs } from './hostTests.ts';
 
 const source = 'Trace Concurrency';
@@ -45,21 +45,6 @@ async function lensesOf({ vscode, workspace }: HostTestContext, name: string): P
   const document = await vscode.workspace.openTextDocument(join(workspace, name));
   const lenses = await vscode.commands.executeCommand<Vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri);
   return lenses.filter(({ command }) => command?.command === 'traceConcurrency.runCurrentFile');
-}
-
-/** Runs `work` with the given workspace settings. */
-export async function withSettings(
-  { vscode, workspace }: HostTestContext,
-  values: Readonly<Record<string, unknown>>,
-  work: () => Promise<void>,
-): Promise<void> {
-  const settings = vscode.workspace.getConfiguration('traceConcurrency', vscode.Uri.file(workspace));
-  const set = async (undo: boolean): Promise<void> => {
-    for (const [name, value] of Object.entries(values))
-      await settings.update(name, undo ? undefined : value, vscode.ConfigurationTarget.Workspace);
-  };
-  await set(false);
-  await work().finally(() => set(true));
 }
 
 export const findingTests: readonly HostTest[] = [

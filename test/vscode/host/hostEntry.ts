@@ -19,6 +19,8 @@ export async function run(): Promise<void> {
   const file = process.env.HOST_REPORT;
   if (file === undefined) throw new Error('expected HOST_REPORT, the file to write to');
   const workspace = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? '';
+  // A timeline takes more CPU time than the run that it shows.
+  await vscode.workspace.getConfiguration('traceConcurrency').update('openTimeline', 'never', vscode.ConfigurationTarget.Global);
   const results: HostResult[] = [];
   for (const test of [...hostTests, ...findingTests, ...limitTests]) {
     const startedAt = Date.now();

@@ -43,3 +43,18 @@ export async function waitFor<Value>(
     await new Promise((resume) => setTimeout(resume, 50));
   }
 }
+
+/** Runs `work` with the given workspace settings. */
+export async function withSettings(
+  { vscode, workspace }: HostTestContext,
+  values: Readonly<Record<string, unknown>>,
+  work: () => Promise<void>,
+): Promise<void> {
+  const settings = vscode.workspace.getConfiguration('traceConcurrency', vscode.Uri.file(workspace));
+  const set = async (undo: boolean): Promise<void> => {
+    for (const [name, value] of Object.entries(values))
+      await settings.update(name, undo ? undefined : value, vscode.ConfigurationTarget.Workspace);
+  };
+  await set(false);
+  await work().finally(() => set(true));
+}

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
 import { readRun } from '../../../src/model/recordedRun.ts';
-import { type HostTest, type HostTestContext, waitFor } from './hostTest.ts';
+import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 
 const id = 'trace-concurrency.trace-concurrency';
 const viewType = 'traceConcurrency.timeline';
@@ -71,15 +71,17 @@ export const hostTests: readonly HostTest[] = [
   {
     name: 'opens the timeline while the program runs',
     async run(context) {
-      const running = runProgram(context, 'slow.ts');
-      await waitFor(() => timelineTabs(context).some((path) => path.endsWith('slow.ctrace')), 'the tab');
-      assert.equal(
-        timelineTabs(context).some((path) => existsSync(path) && path.endsWith('slow.ctrace')),
-        false,
-        'the trace does not exist yet',
-      );
-      writeFileSync(join(context.workspace, 'enough'), '');
-      await running;
+      await withSettings(context, { openTimeline: 'whileRunning' }, async () => {
+        const running = runProgram(context, 'slow.ts');
+        await waitFor(() => timelineTabs(context).some((path) => path.endsWith('slow.ctrace')), 'the tab');
+        assert.equal(
+          timelineTabs(context).some((path) => existsSync(path) && path.endsWith('slow.ctrace')),
+          false,
+          'the trace does not exist yet',
+        );
+        writeFileSync(join(context.workspace, 'enough'), '');
+        await running;
+      });
     },
   },
   {

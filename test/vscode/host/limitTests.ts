@@ -4,8 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
-import { withSettings } from './findingTests.ts';
-import { type HostTest, type HostTestContext, waitFor } from './hostTest.ts';
+import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 import { runProgram } from './hostTests.ts';
 
 /** Waits until `slow.ts` has run enough rounds to react to pause or resume, however slow the machine is. */

@@ -1,0 +1,39 @@
+// Reduces the CPU time that a VS Code window takes in the browser.
+
+import type { BrowserContext } from 'playwright-core';
+
+/** Turns off parts of VS Code that no test looks at. */
+export const leanSettings = {
+  'breadcrumbs.enabled': false,
+  'editor.cursorBlinking': 'solid',
+  'editor.minimap.enabled': false,
+  'editor.stickyScroll.enabled': false,
+  'editor.maxTokenizationLineLength': 1,
+  'editor.experimental.asyncTokenization': false,
+  'editor.folding': false,
+  'editor.links': false,
+  'editor.colorDecorators': false,
+  'editor.occurrencesHighlight': 'off',
+  'terminal.integrated.gpuAcceleration': 'off',
+  'terminal.integrated.shellIntegration.enabled': false,
+  'terminal.integrated.stickyScroll.enabled': false,
+  'terminal.integrated.suggest.enabled': false,
+  'terminal.integrated.tabs.enabled': false,
+  'window.commandCenter': false,
+  'workbench.commandPalette.experimental.enableNaturalLanguageSearch': false,
+  'workbench.editor.languageDetection': false,
+  'workbench.layoutControl.enabled': false,
+};
+
+const effects = ['animation', 'transition', 'border-radius', 'box-shadow', 'backdrop-filter'];
+
+/** Removes the visual effects of the workbench, which are expensive without a GPU. Timelines keep theirs. */
+export async function removeEffects(browser: BrowserContext): Promise<void> {
+  const style = `* { ${effects.map((effect) => `${effect}: initial !important;`).join(' ')} }`;
+  await browser.addInitScript((text) => {
+    if (window !== top) return;
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(text);
+    document.adoptedStyleSheets.push(sheet);
+  }, style);
+}
