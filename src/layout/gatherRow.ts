@@ -22,6 +22,7 @@ export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
   /** The row's color. Rows that show several functions use a color for each slice instead. */
   readonly hue: number;
   readonly row: number;
+  readonly isLastOfLane: boolean;
   readonly window: TileWindow;
   readonly names: TileNames;
   readonly slices: SliceColumns;
@@ -34,9 +35,13 @@ export function gatherRow(target: RowTarget): void {
   if (content === 'nothing' || content === 'counter') return;
   if (content === 'thread') return gatherSlices(target, index.trackOfThread(index.trace.lanes[lane].thread), true);
   if (content === 'threads') return gatherThreads(target, threadsBelow(index, lane));
-  const [slices, waits] = trackKinds.map((kind) => index.groups.get(lane)?.trackOf(kind, rowInGroup, content));
-  if (slices) gatherSlices(target, slices, false);
-  if (waits) gatherWaits(target, waits);
+  const group = index.groups.get(lane);
+  if (group === undefined) return;
+  for (let at = rowInGroup; at < (target.isLastOfLane ? group.rowCount(content) : rowInGroup + 1); at++) {
+    const [slices, waits] = trackKinds.map((kind) => group.trackOf(kind, at, content));
+    if (slices) gatherSlices(target, slices, false);
+    if (waits) gatherWaits(target, waits);
+  }
 }
 
 function threadsBelow(index: TraceIndex, lane: LaneIndex): readonly number[] {

@@ -10,6 +10,9 @@ export class GrowingTrack {
   #track: Track | null = null;
   /** New intervals, and those whose ends may have changed since the last build. */
   #pending: number[] = [];
+  /** The first interval without an end; −1 if there is none. The later ones without an end don't matter until it has one. */
+  #firstOpen = -1;
+  readonly #covered: number[] = [];
 
   add(item: number): void {
     this.#pending.push(item);
@@ -20,23 +23,33 @@ export class GrowingTrack {
     if (this.#track?.intervals === intervals) return this.#track;
     this.#builder ??= new TrackBuilder(this.#pending.length);
     const builder = this.#builder;
-    if (builder.count > 0) this.#takeBackLater(builder, intervals);
+    if (this.#firstOpen >= 0 && !Number.isNaN(intervals.end.at(this.#firstOpen)))
+      this.#pending = this.#pending.concat(this.#covered.splice(0));
+    if (builder.count > 0) this.#requeueTail(builder, intervals);
     const items = inOrder(intervals, this.#pending);
     // An open interval lasts at least until the last one starts.
     const lastStartNs = items.length === 0 ? 0 : intervals.start.at(items[items.length - 1]);
     this.#pending = [];
+    this.#firstOpen = -1;
     for (let at = 0; at < items.length; at++) {
       if (at > 0 && items[at] === items[at - 1]) continue;
       const endNs = endOf(intervals, items[at]);
       builder.push(intervals, items[at], endNs);
-      if (endNs >= lastStartNs) this.#pending.push(items[at]);
+      if (endNs >= lastStartNs) this.#keep(intervals, items[at]);
     }
     this.#track = builder.build(intervals);
     return this.#track;
   }
 
+  #keep({ start, end, openEnd }: Intervals, item: number): void {
+    const isOpen = Number.isNaN(end.at(item));
+    const isCovered = isOpen && this.#firstOpen >= 0 && start.at(item) < openEnd;
+    (isCovered ? this.#covered : this.#pending).push(item);
+    if (isOpen && this.#firstOpen < 0) this.#firstOpen = item;
+  }
+
   /** Makes the intervals pending again that don't start before all pending ones. */
-  #takeBackLater(builder: TrackBuilder, intervals: Intervals): void {
+  #requeueTail(builder: TrackBuilder, intervals: Intervals): void {
     let fromNs = Infinity;
     for (const item of this.#pending) fromNs = Math.min(fromNs, intervals.start.at(item));
     const later: number[] = [];

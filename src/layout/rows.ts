@@ -26,7 +26,7 @@ export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], h
 /** What a row shows of its lane. `threads`: all threads of a collapsed machine or process; a grouping: one of the rows of a task group. */
 export type RowContent = 'nothing' | 'thread' | 'threads' | 'counter' | Grouping;
 
-/** Stays valid while the trace grows. Newer lanes then have no rows. */
+/** Stays valid while the trace grows. Newer lanes then have no rows, and the last row of a group also shows its newer rows. */
 export interface RowLayout {
   readonly rows: readonly Row[];
   readonly contents: readonly RowContent[];
@@ -45,8 +45,9 @@ export function rowOfTask(index: TraceIndex, layout: RowLayout, task: TaskIndex)
   const lane = index.trace.tasks.group[task];
   const first = rowOfLane(layout, lane);
   if (layout.rows[first]?.lane !== lane) return first;
-  const row = first + index.groups.get(lane)!.rowInGroup(task, layout.contents[first] as Grouping);
-  return layout.rows[row]?.lane === lane ? row : first;
+  let row = first + index.groups.get(lane)!.rowInGroup(task, layout.contents[first] as Grouping);
+  while (layout.rows[row]?.lane !== lane) row--;
+  return row;
 }
 
 /** See {@link RowLayout.rowOfLane}. */
@@ -122,7 +123,7 @@ class RowBuilder {
     const collapsible = group.tasks.length > 1;
     for (let rowInGroup = 0; rowInGroup < rowCount; rowInGroup++) {
       const isMerged = rowInGroup === rowCount - 1 && group.tasks.length > rowCount;
-      const task = grouping === 'oneTaskPerRow' && !isMerged ? group.tasks[rowInGroup] : -1;
+      const task = grouping === 'oneTaskPerRow' && !isMerged ? group.byCreation[rowInGroup] : -1;
       const label = rowInGroup === 0 ? lane.name : '';
       const facts = groupFacts(group, grouping, rowInGroup, rowCount);
       this.#addRow(

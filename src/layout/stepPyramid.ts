@@ -1,5 +1,6 @@
 // The steps of a counter, indexed so that the minimum, maximum and mean of any time range take logarithmic time.
 
+import { countBefore } from '../model/binarySearch.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 export interface Range {
@@ -44,14 +45,7 @@ export class StepPyramid {
 
   /** The step at a time; −1 before the first step. O(log steps). */
   stepAt(atNs: Nanoseconds): number {
-    let low = 0;
-    let high = this.fromNs.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.fromNs[middle] <= atNs) low = middle + 1;
-      else high = middle;
-    }
-    return low - 1;
+    return countBefore(this.fromNs.length, (position) => this.fromNs[position] <= atNs) - 1;
   }
 
   /** Minimum, maximum and mean over the part of [from, to) with data; null if there is none. O(log steps). */

@@ -1,5 +1,7 @@
 // The tasks of one function on one thread, arranged in rows. Rows are built when they are first needed, and grow with the trace.
 
+import { orderByTime } from '../analysis/orderByTime.ts';
+import { countBefore } from '../model/binarySearch.ts';
 import type { TaskIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import { GrowingTrack } from './growingTrack.ts';
@@ -34,8 +36,8 @@ export class TaskGroup {
   readonly tasks: TaskIndex[];
   #source: TaskIntervals;
   #packing: TaskPacking | null = null;
-  /** Number of tasks when the group was last packed as a whole. */
-  #packedAtOnce = 0;
+  #countAtLastRepack = 0;
+  #byCreation: Uint32Array | undefined;
   #maxConcurrent: number | null = null;
   /** The rows that have been visible. */
   #tracks: Partial<Record<Grouping, RowTracks[] | undefined>> = {};
@@ -57,9 +59,18 @@ export class TaskGroup {
     (kind === 'slices' ? this.#added.slices : this.#added.waits).push(item);
   }
 
-  /** The position of a task in {@link tasks}. */
-  positionOf(task: TaskIndex): number {
-    return this.#source.positionInGroup[task];
+  /** Reactions and sockets are added when they first run, so this can differ from {@link tasks}. O(tasks) after a change. */
+  get byCreation(): Uint32Array {
+    if (this.#byCreation?.length !== this.tasks.length)
+      this.#byCreation = orderByTime(this.#source.trace.tasks.createdNs, new Uint32Array(this.tasks));
+    return this.#byCreation;
+  }
+
+  /** The position of a task in {@link byCreation}. */
+  ordinalOf(task: TaskIndex): number {
+    const { byCreation } = this;
+    const { createdNs } = this.#source.trace.tasks;
+    return countBefore(byCreation.length, (at) => (createdNs.at(byCreation[at]) - createdNs.at(task) || byCreation[at] - task) < 0);
   }
 
   get hasRun(): boolean {
@@ -79,7 +90,7 @@ export class TaskGroup {
   }
 
   rowInGroup(task: TaskIndex, grouping: Grouping): number {
-    return this.#rowsByPosition(grouping)(this.positionOf(task));
+    return this.#rowsByTask(grouping)(task);
   }
 
   /** The first call for a grouping takes O(slices and waits of the group). Null if there is no such row. */
@@ -89,16 +100,16 @@ export class TaskGroup {
     return this.#tracks[grouping][row]?.[kind].build(this.#source[kind]) ?? null;
   }
 
-  #rowsByPosition(grouping: Grouping): (position: number) => number {
+  #rowsByTask(grouping: Grouping): (task: TaskIndex) => number {
     if (grouping === 'collapsed') return () => 0;
-    if (grouping === 'oneTaskPerRow') return (position) => Math.min(position, maxTaskRows - 1);
+    if (grouping === 'oneTaskPerRow') return (task) => Math.min(this.ordinalOf(task), maxTaskRows - 1);
     const packing = this.#packed();
-    return (position) => packing.rowAt(position);
+    return (task) => packing.rowAt(this.#source.positionInGroup[task]);
   }
 
   #packed(): TaskPacking {
     this.#catchUp();
-    if (this.#packing === null) this.#packedAtOnce = this.tasks.length;
+    if (this.#packing === null) this.#countAtLastRepack = this.tasks.length;
     this.#packing ??= new TaskPacking();
     this.#packing.add(this.#source.trace, this.tasks);
     return this.#packing;
@@ -107,15 +118,15 @@ export class TaskGroup {
   #distribute(grouping: Grouping): RowTracks[] {
     const { tasks, slices, waits } = this.#source.trace;
     const rows: RowTracks[] = [];
-    const rowAt = this.#rowsByPosition(grouping);
+    const rowOf = this.#rowsByTask(grouping);
     const stack: number[] = [];
-    this.tasks.forEach((task, position) => {
-      const row = tracksAt(rows, rowAt(position));
+    for (const task of this.tasks) {
+      const row = tracksAt(rows, rowOf(task));
       for (let slice = tasks.lastSlice[task]; slice >= 0; slice = slices.previous[slice]) stack.push(slice);
       while (stack.length > 0) row.slices.add(stack.pop()!);
       for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait]) stack.push(wait);
       while (stack.length > 0) row.waits.add(stack.pop()!);
-    });
+    }
     return rows;
   }
 
@@ -123,13 +134,15 @@ export class TaskGroup {
     const added = this.#added;
     if (added === null) return;
     this.#added = null;
+    // A new task may belong before others.
+    this.#tracks.oneTaskPerRow = undefined;
     if (this.#needsRepacking(added)) this.#repack();
     const { slices, waits } = this.#source.trace;
     for (const [grouping, rows] of Object.entries(this.#tracks) as [Grouping, RowTracks[] | undefined][]) {
       if (rows === undefined) continue;
-      const rowAt = this.#rowsByPosition(grouping);
-      for (const slice of added.slices) tracksAt(rows, rowAt(this.positionOf(slices.task[slice]))).slices.add(slice);
-      for (const wait of added.waits) tracksAt(rows, rowAt(this.positionOf(waits.task[wait]))).waits.add(wait);
+      const rowOf = this.#rowsByTask(grouping);
+      for (const slice of added.slices) tracksAt(rows, rowOf(slices.task[slice])).slices.add(slice);
+      for (const wait of added.waits) tracksAt(rows, rowOf(waits.task[wait])).waits.add(wait);
     }
   }
 
@@ -137,8 +150,8 @@ export class TaskGroup {
   #needsRepacking(added: Record<TrackKind, number[]>): boolean {
     const packing = this.#packing;
     if (packing === null) return false;
-    if (this.tasks.length < minIncrementalTasks || this.tasks.length > this.#packedAtOnce * repackGrowth) return true;
-    const canGrow = (task: TaskIndex): boolean => packing.canGrow(task, this.positionOf(task));
+    if (this.tasks.length < minIncrementalTasks || this.tasks.length > this.#countAtLastRepack * repackGrowth) return true;
+    const canGrow = (task: TaskIndex): boolean => packing.canGrow(task, this.#source.positionInGroup[task]);
     const { slices, waits } = this.#source.trace;
     return added.slices.some((slice) => !canGrow(slices.task[slice])) || added.waits.some((wait) => !canGrow(waits.task[wait]));
   }

@@ -1,6 +1,7 @@
 // A thread's spans by start time. Spans may nest and overlap.
 
 import { indexes, orderByTime } from '../analysis/orderByTime.ts';
+import { countBefore } from '../model/binarySearch.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -23,14 +24,7 @@ export class ThreadSpans {
 
   /** Position in {@link items}; all spans before it have ended before `at`. O(log spans). */
   firstEndingAfter(at: Nanoseconds): number {
-    let low = 0;
-    let high = this.items.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#latestEnd[middle] < at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countBefore(this.items.length, (position) => this.#latestEnd[position] < at);
   }
 }
 

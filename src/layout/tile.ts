@@ -28,7 +28,8 @@ export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRe
   const waits = new WaitColumns(window);
   for (let row = window.firstRow; row < window.endRow; row++) {
     const { lane, rowInGroup, hue } = layout.rows[row];
-    gatherRow({ index, content: layout.contents[row], lane, rowInGroup, hue, row, window, names, slices, strips, waits });
+    const isLastOfLane = layout.rows[row + 1]?.lane !== lane;
+    gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, rowInGroup, hue, row, window, names, slices, strips, waits });
   }
   return {
     request,

@@ -1,7 +1,8 @@
 // A trace in memory. Tables are stored as columns (struct of arrays), which keeps millions of rows small and fast.
 //
-// Rows are identified by their index, which never changes while a trace grows. Tasks, slices, waits and events of all threads are in the
-// order in which they were replayed: the slices and events of one thread are therefore in order of time. Other tables have no order.
+// Rows are identified by their index, which stays the same while a trace grows. The exceptions are threads, and messages and spans that
+// replace one that has disappeared. Tasks, slices, waits and events of all threads are in the order in which they were replayed: the slices
+// and events of one thread are therefore in order of time. Other tables have no order.
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
 import type { CounterTable } from './counters.ts';

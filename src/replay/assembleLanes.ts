@@ -9,7 +9,7 @@ import type { TraceTexts } from './traceTexts.ts';
 import type { UntracedProcess } from './untracedProcesses.ts';
 
 /** What keeps its indexes from one snapshot of a trace to the next. */
-export interface Numbering {
+export interface SharedLists {
   readonly texts: TraceTexts;
   readonly laneList: LaneList;
 }
@@ -28,7 +28,7 @@ export function assembleLanes(
   manifest: RunManifest,
   processes: readonly KnownProcess[],
   untraced: readonly UntracedProcess[],
-  { texts, laneList: list }: Numbering,
+  { texts, laneList: list }: SharedLists,
 ): AssembledLanes {
   const threadLane: number[] = [];
   const nothing = { pid: 0, threadId: 0, thread: -1, source: 0 };

@@ -3,7 +3,7 @@
 import { endsEarly } from '../model/excerpt.ts';
 import type { RunManifest } from '../model/launch.ts';
 import type { Thread, TraceHeader } from '../model/trace.ts';
-import type { Numbering } from './assembleLanes.ts';
+import type { SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { withoutIdleStalls, withoutUnsampledStalls } from './busyStalls.ts';
 import { countLosses, describeGaps } from './gaps.ts';
@@ -55,12 +55,7 @@ export interface ThreadPart {
 export type RunState = 'growing' | 'running' | 'ended';
 
 /** Unless the run is growing, adds the exits that only other threads have recorded. O(lanes + spans), plus the cost of {@link joinThreads}. */
-export function assembleMetadata(
-  manifest: RunManifest,
-  inputs: readonly ThreadInput[],
-  numbering: Numbering,
-  state: RunState,
-): RunMetadata {
+export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadInput[], lists: SharedLists, state: RunState): RunMetadata {
   const live = state !== 'ended' || endsEarly(manifest);
   const headed = inputs
     .filter((input) => input.replay.header !== null)
@@ -73,7 +68,7 @@ export function assembleMetadata(
   const known = processes.flatMap((process) => process.threads);
   const joins = joinThreads(processes);
   const untraced = findUntraced(manifest, joins, known);
-  const lanes = assembleLanes(manifest, processes, untraced, numbering);
+  const lanes = assembleLanes(manifest, processes, untraced, lists);
   const lastNs = known.reduce((last, { replay }) => Math.max(last, replay.state.nowNs), 0);
   const durationNs = Math.max(lastNs, (live ? manifest.excerpt?.toNs : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));

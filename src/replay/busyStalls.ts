@@ -1,5 +1,6 @@
 // Checks stalls against the CPU time that the launcher sampled for their thread.
 
+import { countBefore } from '../model/binarySearch.ts';
 import { counterScale } from '../model/counters.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
@@ -60,12 +61,5 @@ function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: numbe
 
 /** Binary search. Returns −1 if all times are later. */
 function lastAtOrBefore(times: readonly number[], time: number): number {
-  let low = 0;
-  let high = times.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (times[middle] <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return countBefore(times.length, (position) => times[position] <= time) - 1;
 }

@@ -2,7 +2,7 @@
 
 import type { TraceTexts } from './traceTexts.ts';
 
-export interface TaskGroup {
+export interface ReplayedGroup {
   readonly name: number;
   /** Index into sources; 0 if unknown. */
   readonly site: number;
@@ -12,15 +12,15 @@ export interface TaskGroup {
 
 export class TaskGroups {
   /** The groups of all threads, by index. */
-  readonly list: TaskGroup[];
+  readonly list: ReplayedGroup[];
   /** Those of this thread. */
-  readonly own: TaskGroup[] = [];
+  readonly own: ReplayedGroup[] = [];
   readonly #texts: TraceTexts;
   readonly #bySite = new Map<number, number>();
   /** By kind, then name. */
   readonly #byName: Map<string, number>[] = [];
 
-  constructor(list: TaskGroup[], texts: TraceTexts) {
+  constructor(list: ReplayedGroup[], texts: TraceTexts) {
     this.list = list;
     this.#texts = texts;
   }

@@ -31,7 +31,7 @@ export class TraceBuilder {
   readonly #rows = createRows();
   readonly #segments: SegmentReplay[] = [];
   readonly #laneList = new LaneList();
-  readonly #ofGroup = new GroupColumns();
+  readonly #groupColumns = new GroupColumns();
   readonly #spanIndexes = new Map<string, number>();
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
@@ -65,9 +65,9 @@ export class TraceBuilder {
     const { lanes } = this.#laneList;
     const metadata = assembleMetadata(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
     const { header, threads, parts } = metadata;
-    this.#ofGroup.update(this.#rows, lanes, numberThreads(parts));
+    this.#groupColumns.update(this.#rows, lanes, numberThreads(parts));
     this.#updateOpenRows(parts);
-    const tables = viewTables(this.#rows, this.#ofGroup);
+    const tables = viewTables(this.#rows, this.#groupColumns);
     if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
     const { order, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
@@ -88,12 +88,12 @@ export class TraceBuilder {
   #updateOpenRows(parts: readonly ThreadPart[]): void {
     const { tasks, waits } = this.#rows;
     for (const { replay, endNs } of parts) replay.state.extendSlices(endNs);
-    const isOpen = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait;
-    this.#openWaits = this.#openWaits.filter(isOpen);
-    for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (isOpen(wait)) this.#openWaits.push(wait);
+    const awaitsPromise = (wait: number): boolean => tasks.openWait[waits.task[wait]] === wait && tasks.awaited[waits.task[wait]] !== 0;
+    this.#openWaits = this.#openWaits.filter(awaitsPromise);
+    for (let wait = this.#last?.waits.count ?? 0; wait < waits.length; wait++) if (awaitsPromise(wait)) this.#openWaits.push(wait);
     for (const wait of this.#openWaits) {
       const task = waits.task[wait];
-      parts[this.#ofGroup.thread[task]].replay.state.fillReady(task, wait);
+      parts[this.#groupColumns.thread[task]].replay.state.fillReady(task, wait);
     }
   }
 

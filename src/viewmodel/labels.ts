@@ -27,7 +27,7 @@ export function sourcePhrases(trace: Trace, source: SourceIndex, before: string 
 export function taskTitle(index: TraceIndex, task: TaskIndex): string {
   const name = index.trace.strings[index.trace.tasks.name[task]] || taskKindLabel(index.trace.tasks.kind[task]);
   const group = index.groups.get(index.trace.tasks.group[task]);
-  return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.positionOf(task) + 1)}`;
+  return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.ordinalOf(task) + 1)}`;
 }
 
 export function taskPhrase(index: TraceIndex, task: TaskIndex): Phrase {

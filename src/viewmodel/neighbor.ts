@@ -23,7 +23,7 @@ function adjacentOf(index: TraceIndex, selection: Selection, step: 1 | -1): Sele
     case 'wait':
       return adjacentInTask(index, selection, step);
     case 'task':
-      return adjacentIn(index.groups.get(trace.tasks.group[at])!.tasks, selection, step);
+      return adjacentIn(index.groups.get(trace.tasks.group[at])!.byCreation, selection, step);
     case 'event':
       return adjacentOfKind(trace, at, step);
     case 'message':
@@ -114,13 +114,13 @@ function messageFrom(index: TraceIndex, selection: Selection): Selection | null 
   const task = taskOf(index, selection);
   const from = selection.kind === 'slice' ? slices.startNs.at(selection.index) : -Infinity;
   const to = selection.kind === 'slice' ? slices.endNs.at(selection.index) : Infinity;
+  let first = -1;
   for (let message = 0; message < messages.count; message++) {
     const send = messages.send[message];
-    if (send < 0 || (selection.kind === 'event' && send !== selection.index)) continue;
-    if (events.task[send] === task && events.timeNs.at(send) >= from && events.timeNs.at(send) <= to)
-      return { kind: 'message', index: message };
+    if (send < 0 || (first >= 0 && send >= messages.send[first]) || (selection.kind === 'event' && send !== selection.index)) continue;
+    if (events.task[send] === task && events.timeNs.at(send) >= from && events.timeNs.at(send) <= to) first = message;
   }
-  return null;
+  return first < 0 ? null : { kind: 'message', index: first };
 }
 
 /** The slice in which an event occurred; without one, the event itself. */

@@ -25,8 +25,8 @@ export class LiveRun {
   }
 
   /** Extends the last index. */
-  grow(): TraceIndex {
-    this.#index = new TraceIndex(this.#builder.snapshot('growing'), this.#index);
+  grow(mayReuse = false): TraceIndex {
+    this.#index = new TraceIndex(this.#builder.snapshot('growing', undefined, mayReuse), this.#index);
     return this.#index;
   }
 

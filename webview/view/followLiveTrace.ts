@@ -2,7 +2,7 @@
 
 import type { Row } from '../../src/layout/geometry.ts';
 import type { LiveSource, TraceChange } from '../../src/protocol/liveSource.ts';
-import type { Minimap, Overview, Selection } from '../../src/protocol/timelineSource.ts';
+import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
 import { rowHeight } from '../draw/scale.ts';
 import type { Following } from '../state/following.ts';
 import type { Navigation } from '../state/navigation.ts';
@@ -90,13 +90,13 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
 /** Fetches everything before it changes the page and `shown.generation`, so that nothing flickers. */
 async function updateToNewest(live: LiveSource, shown: { generation: number }, dependencies: LiveUpdateDependencies): Promise<void> {
   const { store, navigation, following, tiles } = dependencies;
-  const { rowOptions, selection, rows, scrollTop } = store.get();
+  const { rowOptions, rows, scrollTop } = store.get();
   // The source answers requests in order, so all can be sent at once without waiting for each response.
   const [generation, { overview, minimap, list }] = await Promise.all([live.advance(), fetchInitialData(live, rowOptions)]);
   const viewport = { ...dependencies.viewport(), rowCount: list.rows.length, generation: list.generation };
   const [activateTile, selected] = await Promise.all([
     tiles.prepare({ ...viewport, endRow: Math.max(viewport.endRow, Math.min(list.rows.length, 40)) }),
-    reloadSelection(live, selection),
+    reloadSelection(live, store.get()),
   ]);
   shown.generation = generation;
   navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);
@@ -110,17 +110,16 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   dependencies.onUpdate(overview, minimap);
 }
 
+type Selected = Pick<ViewState, 'selection' | 'detail' | 'position'>;
+
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */
-async function reloadSelection(
-  live: LiveSource,
-  selection: Selection | null,
-): Promise<Pick<ViewState, 'selection' | 'detail' | 'position'>> {
+async function reloadSelection(live: LiveSource, { selection, position: before }: Selected): Promise<Selected> {
   const none = { selection: null, detail: null, position: null };
   if (selection === null) return none;
-  return Promise.all([live.detail(selection), live.locate(selection)]).then(
-    ([detail, position]) => ({ selection, detail, position }),
-    () => none,
-  );
+  const [detail, position] = await Promise.all([live.detail(selection), live.locate(selection)]).catch(() => [null, null] as const);
+  // Another item may have taken its index.
+  const isSame = position !== null && (before === null || (position.fromNs <= before.toNs && position.toNs >= before.fromNs));
+  return isSame ? { selection, detail, position } : none;
 }
 
 /** The number of new rows above the top visible lane, which should stay in place. */

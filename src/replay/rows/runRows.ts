@@ -1,6 +1,6 @@
 // The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
 
-import type { TaskGroup } from '../taskGroups.ts';
+import type { ReplayedGroup } from '../taskGroups.ts';
 import { TraceTexts } from '../traceTexts.ts';
 import { EventRows } from './eventRows.ts';
 import { SliceRows } from './sliceRows.ts';
@@ -9,7 +9,7 @@ import { WaitRows } from './waitRows.ts';
 
 export interface RunRows {
   readonly texts: TraceTexts;
-  readonly groups: TaskGroup[];
+  readonly groups: ReplayedGroup[];
   readonly events: EventRows;
   readonly tasks: TaskRows;
   readonly slices: SliceRows;

@@ -4,6 +4,8 @@
 //            s2     ├─────────────────┤   woke n threads has exactly n sleeps.
 //   notify           n1 ├┤      n2 ├┤     Here, only n1 can have ended s1. Since n1 woke one thread, n2 ended s2.
 
+import { countBefore } from '../../model/binarySearch.ts';
+
 export interface SleepWindow {
   readonly startNs: number;
   readonly endNs: number;
@@ -94,14 +96,7 @@ class WakeMatching {
 
   /** Returns the position in `order` of the first notify that starts at `timeNs` or later. O(log notifies). */
   #firstFrom(order: readonly number[], timeNs: number): number {
-    let low = 0;
-    let high = order.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#notifies[order[middle]].startNs < timeNs) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countBefore(order.length, (position) => this.#notifies[order[position]].startNs < timeNs);
   }
 
   run(): void {

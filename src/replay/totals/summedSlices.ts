@@ -1,5 +1,6 @@
 // Adds up slices as they end, instead of storing them. Has one row per position on the stack, which contains the current slice.
 
+import { countBefore } from '../../model/binarySearch.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { SliceRows } from '../rows/sliceRows.ts';
 import type { TaskSums } from './taskSums.ts';
@@ -57,13 +58,7 @@ export class SummedSlices extends SliceRows {
   }
 
   #isInWindow(startNs: number, endNs: number): boolean {
-    let low = 0;
-    let high = this.#windows.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#windows[middle].endNs <= startNs) low = middle + 1;
-      else high = middle;
-    }
-    return low < this.#windows.length && this.#windows[low].startNs < endNs;
+    const next = countBefore(this.#windows.length, (position) => this.#windows[position].endNs <= startNs);
+    return next < this.#windows.length && this.#windows[next].startNs < endNs;
   }
 }

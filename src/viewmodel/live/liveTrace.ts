@@ -18,7 +18,7 @@ import { LiveSegments } from './liveSegments.ts';
 /** Maximum share of time for the tables that are built from all records, such as messages. Until then, snapshots reuse the last ones. */
 const maxShare = 1 / 20;
 
-/** An update takes O(new records). All views answer from the newest snapshot, in which their indexes are still valid. */
+/** An update takes O(new records + open waits + lanes). All views answer from the newest snapshot, in which their indexes are still valid. */
 export class LiveTrace {
   /** Start of the loaded part of the run; 0 if it is loaded from its start. */
   readonly fromNs: number;

@@ -21,7 +21,7 @@ it.each(['full', 'light'] as const)('property: an index that has grown equals a 
         run.push(turn, rest[turn].splice(0, 1));
         // Sometimes several frames arrive in one update.
         if (at % 4 === 3) continue;
-        expect(compareLiveIndex(run.grow())).toEqual([]);
+        expect(compareLiveIndex(run.grow(at % 3 === 1))).toEqual([]);
       }
     }),
     { numRuns: 60 },

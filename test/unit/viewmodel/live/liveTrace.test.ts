@@ -9,7 +9,7 @@ import type { TimelineSource } from '../../../../src/protocol/timelineSource.ts'
 import { LiveTrace } from '../../../../src/viewmodel/live/liveTrace.ts';
 import { samplerSegment } from '../../../support/counters.ts';
 import { framesOf, headers, randomRun } from '../../../support/randomRuns.ts';
-import { testManifest } from '../../../support/recordStream.ts';
+import { recordedBytes, site, testManifest } from '../../../support/recordStream.ts';
 
 const nothing: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
 /** A clock that only advances when a test says so. */
@@ -230,5 +230,42 @@ describe('LiveTrace, for change notifications', () => {
     live.push('one', frames);
     clock.runFor(1000);
     expect(changes).toEqual([]);
+  });
+});
+
+describe('LiveTrace, for reactions that run in the reverse order of their creation', () => {
+  const parts: Uint8Array[] = [];
+  recordedBytes({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('call', 'then', 1)]);
+    const reactions = [10, 20, 30].map((time) => {
+      records.mark(time, 0, 'asks');
+      records.promise(0);
+      records.createdAt(1);
+      records.promise(records.promises);
+      return records.promises;
+    });
+    for (const [turn, promise] of reactions.toReversed().entries()) {
+      records.reactionStart(100 * turn + 105, promise);
+      records.reactionEnd(100 * turn + 108, promise);
+      if (turn !== 1) parts.push(records.output.payload.slice(parts[0]?.length));
+    }
+  });
+
+  it('keeps the slices of a paused view, although their tasks have moved to rows that it does not have', async () => {
+    const live = new LiveTrace(testManifest, new ManualClock());
+    const paused = live.open();
+    const shown = async () => (await paused.tile({ fromNs: 0, toNs: 108, firstRow: 0, endRow: 99, nsPerPixel: 0.1 })).slices;
+    live.push('one', [{ payload: parts[0] }]);
+    const before = await shown();
+    live.push('one', [{ payload: parts[1] }]);
+    await live.open().advance();
+    expect(await shown()).toEqual(before);
+  });
+
+  it('numbers the tasks in the order of their creation', async () => {
+    const live = new LiveTrace(testManifest, new ManualClock());
+    for (const payload of parts) live.push('one', [{ payload }]);
+    const { matches } = await live.open().search('kind:task then', 9);
+    expect(matches.map(({ title, startNs }) => `${title} at ${startNs}`)).toEqual(['then #1 at 10', 'then #2 at 20', 'then #3 at 30']);
   });
 });
