@@ -8,6 +8,11 @@
 //   enter(f) exit(f)    the body of async function f     await(f) resume(f)    f awaits a value
 //   await(f,g)      f awaits the promise of g            exit              the thread ends normally
 //   throw(f)        the body of f throws                 unhandled         Node reports an unhandled rejection
+//   return(f,p)     f returns promise p                  await(f,thenable) f awaits a thenable that is not a promise
+//   promise(p)      creates promise p                    promise(p,q)      creates p, derived from q
+//   settle(p)       settles p, or the promise of f       react(p) reacted(p)   the reaction that settles p
+//   init(t,Timeout) creates async resource t             before(t) after(t)    a callback of t
+//   cancel(t)       cancels t                            call(then)        user code creates the next promise or resource
 
 import type { RunManifest } from '../../src/model/launch.ts';
 import type { Trace } from '../../src/model/trace.ts';
@@ -60,6 +65,9 @@ class DrawnThread {
   readonly #threads: readonly string[];
   readonly #coroutines: string[] = ['', 'root'];
   readonly #promises: string[] = [''];
+  /** By async id. */
+  readonly #resources: string[] = ['', 'root'];
+  #strings = 0;
   #endpoints = 0;
 
   constructor(records: RecordWriter, threads: readonly string[]) {
@@ -68,19 +76,22 @@ class DrawnThread {
   }
 
   write(tokens: readonly Token[]): void {
-    const functions = [...new Set(tokens.filter(({ word }) => word === 'enter').map(({ names }) => names[0]))];
-    this.#records.sourceFile(
-      '/app/app.ts',
-      functions.flatMap((name, index) => [site('async function', name, index * 10 + 1), site('await', name, index * 10 + 2)]),
-    );
-    for (const token of tokens) this.#token(token, functions);
+    const namesOf = (wanted: string): readonly string[] => [
+      ...new Set(tokens.filter(({ word }) => word === wanted).flatMap(({ names }) => names)),
+    ];
+    const functions = namesOf('enter');
+    const sites = [
+      ...functions.flatMap((name, index) => [site('async function', name, index * 10 + 1), site('await', name, index * 10 + 2)]),
+      ...namesOf('call').map((name, index) => site('call', name, index * 10 + 3)),
+    ];
+    this.#records.sourceFile('/app/app.ts', sites);
+    for (const token of tokens) this.#token(token, sites.findIndex(({ name }) => name === token.names[0]) + 1);
   }
 
-  #token({ timeNs, word, names }: Token, functions: readonly string[]): void {
+  #token({ timeNs, word, names }: Token, siteId: number): void {
     const [name = '', awaited] = names;
     const records = this.#records;
     const task = this.#coroutines.lastIndexOf(name);
-    const functionSite = functions.indexOf(name) * 2 + 1;
     switch (word) {
       case 'send':
         return records.send(timeNs, this.#endpoint(`${name}a`), 1, []);
@@ -94,9 +105,9 @@ class DrawnThread {
         records.promise(0);
         this.#promises.push(name);
         this.#coroutines.push(name);
-        return records.enter(timeNs, functionSite);
+        return records.enter(timeNs, siteId);
       case 'await':
-        return records.suspend(timeNs, task, functionSite + 1, awaited === undefined ? 0 : this.#promises.lastIndexOf(awaited));
+        return records.suspend(timeNs, task, siteId + 1, awaited === undefined ? 0 : this.#promises.lastIndexOf(awaited));
       case 'resume':
         return records.resume(timeNs, task);
       case 'exit':
@@ -107,10 +118,42 @@ class DrawnThread {
         records.throwing(task);
         records.exit(timeNs, task);
         return records.settle(timeNs, this.#promises.lastIndexOf(name));
+      case 'return':
+        records.returnPromise(task, this.#promises.lastIndexOf(awaited));
+        return records.exit(timeNs, task);
       case 'unhandled':
         return records.mark(timeNs, codeOf(markKinds, 'unhandledRejection'), 'Error: boom');
       default:
-        return records.mark(timeNs, 0, word);
+        return name === '' ? records.mark(timeNs, 0, word) : this.#callbackToken({ timeNs, word, names }, siteId);
+    }
+  }
+
+  #callbackToken({ timeNs, word, names: [name, other = ''] }: Token, siteId: number): void {
+    const records = this.#records;
+    const [promise, asyncId] = [this.#promises.lastIndexOf(name), this.#resources.lastIndexOf(name)];
+    switch (word) {
+      case 'call':
+        return records.createdAt(siteId);
+      case 'promise':
+        this.#promises.push(name);
+        return records.promise(this.#promises.lastIndexOf(other));
+      case 'settle':
+        return records.settle(timeNs, promise);
+      case 'react':
+        return records.reactionStart(timeNs, promise);
+      case 'reacted':
+        return records.reactionEnd(timeNs, promise);
+      case 'init':
+        records.string(other);
+        return records.asyncInit(timeNs, this.#resources.push(name) - 1, ++this.#strings, 1);
+      case 'before':
+        return records.asyncBefore(timeNs, asyncId);
+      case 'after':
+        return records.asyncAfter(timeNs, asyncId);
+      case 'cancel':
+        return records.asyncCancel(timeNs, asyncId);
+      default:
+        throw new Error(`unknown token ${word}(${name})`);
     }
   }
 
