@@ -85,7 +85,8 @@ describe('packaged extension', () => {
   it('a double-click on a slice or wait opens its source line', async () => {
     const timeline = await workbench.timeline();
     const row = timeline.locator('.labels .row', { hasText: 'step' }).first();
-    const { y, height } = (await row.boundingBox())!;
+    // The rows are replaced when the recording ends.
+    const { y, height } = await waitFor(() => row.boundingBox(), 'the row');
     const lanes = (await timeline.locator('.timeline').boundingBox())!;
     await workbench.page.mouse.dblclick(lanes.x + lanes.width / 2, y + height / 2);
     const detail = timeline.locator('.panel', { hasText: /step #\d/ });

@@ -49,8 +49,12 @@ const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onClean
  * The window has no editors, terminals, breakpoints or runs, and {@link workspace} has the files of test/fixtures/workspace.
  */
 export function useSharedWorkbench(prepare: (workbench: Workbench) => void | Promise<void>): void {
-  hooks.beforeAll(({ workbench }) => prepare(workbench));
-  hooks.beforeEach(({ workbench, task, onTestFailed }) => onTestFailed(() => workbench.recordFailure(task.name)));
+  let shared: Workbench;
+  hooks.beforeAll(({ workbench }) => {
+    shared = workbench;
+    return prepare(workbench);
+  });
+  hooks.beforeEach(({ task, onTestFailed }) => onTestFailed(() => shared.recordFailure(task.name)));
   hooks.afterAll(({ workbench }) => reset(workbench));
 }
 
