@@ -7,13 +7,13 @@ import { keepIndexes } from './keepIndexes.ts';
 
 /** By thread, then start, except that the spans of an earlier snapshot keep their indexes. O(spans log spans). */
 export function assembleSpans(parts: readonly ThreadPart[], indexOf: Map<string, number> = new Map()): SpanTable {
-  const found = parts.flatMap(({ spans, replay }, thread) =>
-    spans
-      .toSorted((a, b) => a.startNs - b.startNs)
-      .map((span) => ({ ...span, thread, key: `${replay.state.root} ${span.kind} ${span.name} ${span.startNs}` })),
-  );
+  const found = parts.flatMap(({ spans, replay }, thread) => {
+    const byKey = Map.groupBy(spans, ({ kind, startNs }) => `${replay.state.root} ${kind} ${startNs}`);
+    const own = [...byKey].flatMap(([key, alike]) => alike.map((span, ordinal) => ({ ...span, thread, key: `${key} ${ordinal}` })));
+    return own.sort((a, b) => a.startNs - b.startNs);
+  });
   const rows = keepIndexes(found, ({ key }) => indexOf.get(key));
-  for (let index = rows.length - 1; index >= 0; index--) indexOf.set(rows[index].key, index);
+  for (const [index, { key }] of rows.entries()) indexOf.set(key, index);
   return {
     count: rows.length,
     thread: Uint16Array.from(rows, ({ thread }) => thread),

@@ -15,15 +15,22 @@ const tables = {
 } as const;
 type Kind = keyof typeof tables;
 
-/** Returns a message for each item of `before` that has changed. Messages may only move if two halves turned out to be one. */
+/** Returns a message for each item of `before` that has changed. */
 export function checkStableIndexes(before: Trace, after: Trace): readonly string[] {
   return (Object.keys(tables) as Kind[]).flatMap((kind) =>
     Array.from(indexes(0, tables[kind](before))).flatMap((index) => {
-      if (kind === 'message' && (before.messages.send[index] < 0 || index >= after.messages.count)) return [];
+      if (kind === 'message' && !isSentOnce(before, after, index)) return [];
       const [was, is] = [before, after].map((trace) => describe(trace, kind, index));
       return is === was ? [] : [`${kind} ${index} was ${was} and became ${is}`];
     }),
   );
+}
+
+/** Other messages may turn out to be halves of one, or not to exist. The last rows then take their places. */
+function isSentOnce(before: Trace, after: Trace, message: number): boolean {
+  const send = before.messages.send[message];
+  const isOnly = ({ messages }: Trace): boolean => [...messages.send].filter((other) => other === send).length === 1;
+  return send >= 0 && message < after.messages.count && isOnly(before) && isOnly(after);
 }
 
 /** Describes an item by the properties that never change while the trace grows. */

@@ -1,3 +1,5 @@
+// Connects the endpoints of byte streams: sockets by their addresses, IPC channels by the child process.
+
 import { type Connection, isComplete, newSide, type StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
