@@ -10,7 +10,9 @@ import { TimelineEditor, timelineViewType } from './editor/timelineEditor.ts';
 import { Timelines } from './editor/timelines.ts';
 import { Problems } from './findings/problems.ts';
 import { registerShowActions } from './findings/showActions.ts';
+import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
+import { registerTimingLenses } from './lenses/timingLenses.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { RunsView, runsViewId } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
@@ -39,6 +41,7 @@ export function activate(context: vscode.ExtensionContext): void {
     problems,
     registerShowActions(),
     registerRunLenses(),
+    registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
     vscode.window.registerTreeDataProvider(runsViewId, view),
     vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(context.extensionUri, traces, timelines, log), {

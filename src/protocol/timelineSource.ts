@@ -24,6 +24,7 @@ import {
   shape,
   text,
 } from './checks.ts';
+import type { SiteTiming } from './siteTiming.ts';
 
 export interface TimelineSource {
   /** Resolves when the trace is completely loaded: with true if only its first part was available before. */
@@ -45,6 +46,7 @@ export interface TimelineSource {
   neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
   statistics(): Promise<Statistics>;
+  siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
   /** The tasks and waits at a source location: the first `limit` in order of time. */
@@ -73,6 +75,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
   statistics: [],
+  siteTimings: [],
   findings: [],
   findBySource: [
     shape({ files: listOf(text(), 10), line: isIndex, body: nullOr(shape({ firstLine: isIndex, lastLine: isIndex })) }),

@@ -12,6 +12,7 @@ import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
 import { overviewOf } from './overview.ts';
+import { siteTimings } from './statistics/siteTimings.ts';
 
 /** @param current - returns the trace to answer from. The view's row list stays as it is while the trace grows. */
 export function createTimelineSource(current: () => OpenTrace): TimelineSource {
@@ -34,6 +35,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     detail: async (selection) => describe(current(), checked(selection)),
     locate: async (selection) => locateSelection(current().index, layout(), checked(selection)),
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
+    siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query, limit),
     findings: async () => current().findings.list(),
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),

@@ -1,6 +1,6 @@
 // Findings in VS Code: the Problems panel, navigation between source and timeline, and the code lens.
 
-import { writeFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
@@ -120,6 +120,22 @@ describe('findings', () => {
     await workbench.page.locator('.markers-panel', { hasText: 'No problems' }).waitFor();
     await workbench.command('Trace Concurrency: Show Findings');
     await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).waitFor();
+  });
+
+  it('the source shows the times of the last run, which lead to the timeline, until it is edited', async () => {
+    await workbench.command('View: Close All Editors');
+    await workbench.open('wrong.ts');
+    const lens = (text: string | RegExp): Locator => workbench.page.locator('.codelens-decoration', { hasText: text }).first();
+    const hint = workbench.page.locator('.view-line', { hasText: /sleep\(5\);\s*waited\s[\d.]+\sm?s/ });
+    await hint.waitFor();
+    await lens(/1.call.·.ran.+waited/)
+      .locator('a')
+      .click();
+    await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toMatch(/fails|busy/);
+    await workbench.takeScreenshot('timings');
+    appendFileSync(join(workspace, 'wrong.ts'), '// edited');
+    await lens('this file has changed').waitFor();
+    await hint.waitFor({ state: 'detached' });
   });
 
   it('the Runs view shows the duration and the number of records', async () => {

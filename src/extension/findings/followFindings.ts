@@ -1,9 +1,10 @@
-// Reports the findings of a trace: repeatedly while its program runs, and finally for the whole trace.
+// Reads from a trace without a view: repeatedly while its program runs, and finally for the whole trace.
 
 import type { Finding } from '../../analysis/finding.ts';
 import { pauseAfterAnalysis } from '../../protocol/analysisPause.ts';
 import { connect, type TimelineClient } from '../../protocol/channel.ts';
 import { unpackNumbers } from '../../protocol/jsonNumbers.ts';
+import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import type { OpenedTrace } from '../editor/openedTrace.ts';
 
 /** How often to check whether the next analysis is due. */
@@ -20,6 +21,13 @@ export interface FollowedFindings {
 
 /** Takes over the caller's reference to `trace`, and releases it at the end. */
 export function followFindings(trace: OpenedTrace, onFindings: (findings: readonly Finding[]) => void): FollowedFindings {
+  return readRepeatedly(trace, async (source) => onFindings(await source.findings()));
+}
+
+type Read = (source: TimelineSource) => Promise<void>;
+
+/** Like {@link followFindings}, for any requests. */
+export function readRepeatedly(trace: OpenedTrace, read: Read): FollowedFindings {
   const { promise: done, resolve, reject } = Promise.withResolvers<void>();
   let reading: Reading | null = null;
   let stopped = false;
@@ -39,7 +47,7 @@ export function followFindings(trace: OpenedTrace, onFindings: (findings: readon
     reading?.close();
     const current = new Reading((message) => trace.request(view, channel, message));
     reading = current;
-    current.report(live, onFindings).then(
+    current.report(live, read).then(
       () => {
         // If the trace was reopened, a new `Reading` has replaced this one.
         if (reading !== current || stopped) return;
@@ -76,11 +84,11 @@ class Reading {
   }
 
   /** Resolves after the final findings. Rejects if the channel is closed before. */
-  async report(live: boolean, onFindings: (findings: readonly Finding[]) => void): Promise<void> {
+  async report(live: boolean, read: Read): Promise<void> {
     const client = this.#client;
     if (!live) {
       await client.open(new ArrayBuffer(0));
-      onFindings(await client.findings());
+      await read(client);
       return;
     }
     const changes = { isPending: true, isLast: false, wake: (): void => undefined };
@@ -95,7 +103,7 @@ class Reading {
       changes.isPending = false;
       const startMs = Date.now();
       await client.advance();
-      onFindings(await client.findings());
+      await read(client);
       if (isLast) return;
       const dueMs = Date.now() + pauseAfterAnalysis(Date.now() - startMs);
       while (!this.#closed && !changes.isLast && (!changes.isPending || Date.now() < dueMs))

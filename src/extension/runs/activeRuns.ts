@@ -10,6 +10,9 @@ export class ActiveRuns implements vscode.Disposable {
   readonly #endedWithoutTrace = new Map<string, ActiveRun>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
+  readonly #written = new vscode.EventEmitter<string>();
+  /** Fires with the path of the trace when a run has ended. */
+  readonly onTraceWritten: vscode.Event<string> = this.#written.event;
 
   get running(): readonly ActiveRun[] {
     return [...this.#running];
@@ -30,7 +33,8 @@ export class ActiveRuns implements vscode.Disposable {
     this.#running.add(activeRun);
     this.#notify();
     void activeRun.ended.then(({ trace }) => {
-      if (!trace) this.#endedWithoutTrace.set(activeRun.file, activeRun);
+      if (trace) this.#written.fire(activeRun.file);
+      else this.#endedWithoutTrace.set(activeRun.file, activeRun);
       this.#running.delete(activeRun);
       this.#notify();
     });
@@ -46,6 +50,7 @@ export class ActiveRuns implements vscode.Disposable {
   dispose(): void {
     for (const activeRun of this.#running) activeRun.stop();
     this.#changed.dispose();
+    this.#written.dispose();
   }
 
   #notify(): void {

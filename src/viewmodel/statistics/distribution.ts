@@ -46,7 +46,7 @@ function bucketOf(duration: Nanoseconds): number {
 }
 
 /** Percentiles by the nearest-rank method. `parts` must be ascending. NaN if there are no values. Reorders `values`. */
-function percentiles(values: Float64Array, parts: readonly number[]): Nanoseconds[] {
+export function percentiles(values: Float64Array, parts: readonly number[]): Nanoseconds[] {
   let low = 0;
   return parts.map((part) => {
     if (values.length === 0) return Number.NaN;

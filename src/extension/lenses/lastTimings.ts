@@ -1,0 +1,64 @@
+// The times of functions and awaits in each source file, from the last run that executed the file.
+
+import { existsSync } from 'node:fs';
+import * as vscode from 'vscode';
+import type { SiteTiming } from '../../protocol/siteTiming.ts';
+import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import type { OpenedTraces } from '../editor/openedTraces.ts';
+import { readRepeatedly } from '../findings/followFindings.ts';
+import { namesOf, pathOf } from '../findings/workspaceFile.ts';
+import type { ActiveRuns } from '../runs/activeRuns.ts';
+import { settingsSection } from '../settings.ts';
+
+export interface FileTimings {
+  readonly trace: vscode.Uri;
+  readonly startedAtMs: number;
+  /** Whether they cover only the end of a long run. */
+  readonly isExcerpt: boolean;
+  readonly sites: readonly SiteTiming[];
+}
+
+export const timingsSetting = 'timingsInSource';
+
+export class LastTimings implements vscode.Disposable {
+  /** By path. */
+  readonly #files = new Map<string, FileTimings>();
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly onChange: vscode.Event<void> = this.#changed.event;
+  readonly #listener: vscode.Disposable;
+
+  constructor(activeRuns: ActiveRuns, traces: OpenedTraces, onError: (error: unknown) => void) {
+    this.#listener = activeRuns.onTraceWritten((file) => {
+      if (!isEnabled()) return;
+      const trace = vscode.Uri.file(file);
+      readRepeatedly(traces.acquire(trace), (source) => this.#read(trace, source)).done.catch(onError);
+    });
+  }
+
+  /** Undefined if they are switched off, or their trace no longer exists. */
+  of(file: vscode.Uri): FileTimings | undefined {
+    const timings = namesOf(file)
+      .map((name) => this.#files.get(name))
+      .find((found) => found !== undefined);
+    return timings !== undefined && isEnabled() && existsSync(timings.trace.fsPath) ? timings : undefined;
+  }
+
+  dispose(): void {
+    this.#listener.dispose();
+    this.#changed.dispose();
+  }
+
+  async #read(trace: vscode.Uri, source: TimelineSource): Promise<void> {
+    await source.whenComplete();
+    const [{ startedAt, excerpt }, all] = await Promise.all([source.overview(), source.siteTimings()]);
+    for (const [path, sites] of Map.groupBy(all, ({ location }) => pathOf(location.file))) {
+      if (path !== null)
+        this.#files.set(vscode.Uri.file(path).fsPath, { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
+    }
+    this.#changed.fire();
+  }
+}
+
+function isEnabled(): boolean {
+  return vscode.workspace.getConfiguration(settingsSection).get(timingsSetting) !== false;
+}

@@ -1,0 +1,83 @@
+// Shows the times of the last run in the source code: a code lens above each async function, and an inlay hint after each await.
+
+import { statSync } from 'node:fs';
+import * as vscode from 'vscode';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { SiteTiming } from '../../protocol/siteTiming.ts';
+import { showTarget } from '../editor/showTarget.ts';
+import type { Timelines } from '../editor/timelines.ts';
+import { settingsSection } from '../settings.ts';
+import type { FileTimings } from './lastTimings.ts';
+import { type LastTimings, timingsSetting } from './lastTimings.ts';
+import { timingText } from './timingText.ts';
+
+const showCommand = `${settingsSection}.showTiming`;
+
+export function registerTimingLenses(last: LastTimings, timelines: Timelines): vscode.Disposable {
+  const changed = new vscode.EventEmitter<void>();
+  const selector = { scheme: 'file' };
+  return vscode.Disposable.from(
+    last,
+    changed,
+    last.onChange(() => changed.fire()),
+    vscode.workspace.onDidChangeConfiguration(
+      (change) => change.affectsConfiguration(`${settingsSection}.${timingsSetting}`) && changed.fire(),
+    ),
+    vscode.languages.registerCodeLensProvider(selector, {
+      onDidChangeCodeLenses: changed.event,
+      provideCodeLenses: (document) => lensesOf(document, last.of(document.uri)),
+    }),
+    vscode.languages.registerInlayHintsProvider(selector, {
+      onDidChangeInlayHints: changed.event,
+      provideInlayHints: (document, range) => hintsOf(document, last.of(document.uri)).filter(({ position }) => range.contains(position)),
+    }),
+    vscode.commands.registerCommand(showCommand, (trace: vscode.Uri, { file, line }: SourceLocation) =>
+      showTarget(timelines, trace, { kind: 'source', range: { files: [file], line, body: null } }, { step: 1, preserveFocus: true }),
+    ),
+  );
+}
+
+function lensesOf(document: vscode.TextDocument, timings: FileTimings | undefined): vscode.CodeLens[] {
+  if (timings === undefined) return [];
+  const lensAt = (line: number, command: vscode.Command): vscode.CodeLens =>
+    new vscode.CodeLens(new vscode.Range(line - 1, 0, line - 1, 0), command);
+  if (isOutdated(document, timings))
+    return [
+      lensAt(1, { command: '', title: vscode.l10n.t('Timings are hidden because this file has changed since the last run started') }),
+    ];
+  const byLine = Map.groupBy(sitesIn(document, timings, 'function'), ({ location }) => location.line);
+  return [...byLine].flatMap(([line, sites]) =>
+    sites.map((site) => lensAt(line, commandFor(timings, site, sites.length > 1 ? `${site.name}: ` : ''))),
+  );
+}
+
+function hintsOf(document: vscode.TextDocument, timings: FileTimings | undefined): vscode.InlayHint[] {
+  if (timings === undefined || isOutdated(document, timings)) return [];
+  return sitesIn(document, timings, 'await').map((site) => {
+    const command = commandFor(timings, site, '');
+    const label = Object.assign(new vscode.InlayHintLabelPart(command.title), { command, tooltip: command.tooltip });
+    return Object.assign(new vscode.InlayHint(document.lineAt(site.location.line - 1).range.end, [label]), { paddingLeft: true });
+  });
+}
+
+/** From left to right. */
+function sitesIn({ lineCount }: vscode.TextDocument, { sites }: FileTimings, wanted: SiteTiming['kind']): readonly SiteTiming[] {
+  return sites
+    .filter(({ kind, location: { line } }) => kind === wanted && line >= 1 && line <= lineCount)
+    .sort((a, b) => a.location.column - b.location.column);
+}
+
+function commandFor({ trace, isExcerpt }: FileTimings, site: SiteTiming, prefix: string): Required<vscode.Command> {
+  const title = prefix + timingText(site);
+  return {
+    command: showCommand,
+    arguments: [trace, site.location],
+    title: isExcerpt ? vscode.l10n.t('{0} (in the last part of the run)', title) : title,
+    tooltip: vscode.l10n.t('Median times in the last run. Opens the timeline.'),
+  };
+}
+
+/** The lines of the run may no longer be those of the document. */
+function isOutdated({ isDirty, uri }: vscode.TextDocument, { startedAtMs }: FileTimings): boolean {
+  return isDirty || (statSync(uri.fsPath, { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > startedAtMs;
+}

@@ -1,0 +1,22 @@
+// The times of an async function or of an await, as shown in its source code.
+
+import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Nanoseconds } from '../model/units.ts';
+
+export interface SiteTiming {
+  readonly kind: 'function' | 'await';
+  /** Of the function. */
+  readonly name: string;
+  readonly location: SourceLocation;
+  /** Number of calls or waits that have ended. Only these count for the percentiles, which are null without any. */
+  readonly ended: number;
+  readonly pending: number;
+  /** Self time of a call; null for an await. */
+  readonly running: Percentiles | null;
+  readonly waiting: Percentiles | null;
+}
+
+export interface Percentiles {
+  readonly medianNs: Nanoseconds;
+  readonly p99Ns: Nanoseconds;
+}

@@ -1,0 +1,63 @@
+// How long each async function and each await in the source took.
+
+import { selfTimes, waitLength } from '../../analysis/selfTime.ts';
+import type { SourceIndex } from '../../model/indexes.ts';
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import { codeOf, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
+import type { Percentiles, SiteTiming } from '../../protocol/siteTiming.ts';
+import { percentiles } from './distribution.ts';
+
+const functionCodes = taskCodesOf('function');
+const awaitReasons: ReadonlySet<number> = new Set([codeOf(waitReasons, 'await'), codeOf(waitReasons, 'for await')]);
+
+interface Samples {
+  readonly kind: SiteTiming['kind'];
+  readonly runningNs: number[];
+  readonly waitingNs: number[];
+  pending: number;
+}
+
+/** Combines all threads. O(tasks + slices + waits). */
+export function siteTimings(trace: Trace): readonly SiteTiming[] {
+  return Array.from(collectSamples(trace), ([source, { kind, runningNs, waitingNs, pending }]) => ({
+    kind,
+    name: trace.strings[trace.sources.name[source]],
+    location: sourceLocation(trace, source)!,
+    ended: waitingNs.length,
+    pending,
+    running: percentilesOf(runningNs),
+    waiting: percentilesOf(waitingNs),
+  }));
+}
+
+function collectSamples(trace: Trace): ReadonlyMap<SourceIndex, Samples> {
+  const { tasks, waits } = trace;
+  const bySource = new Map<SourceIndex, Samples>();
+  const add = (kind: Samples['kind'], source: SourceIndex, endNs: number, waitingNs: number, runningNs?: number): void => {
+    const samples = bySource.get(source) ?? { kind, runningNs: [], waitingNs: [], pending: 0 };
+    bySource.set(source, samples);
+    if (Number.isNaN(endNs)) samples.pending++;
+    else {
+      samples.waitingNs.push(waitingNs);
+      if (runningNs !== undefined) samples.runningNs.push(runningNs);
+    }
+  };
+  const waitingNs = new Float64Array(tasks.count);
+  for (let wait = 0; wait < waits.count; wait++) {
+    const lengthNs = waitLength(trace, wait);
+    waitingNs[waits.task[wait]] += lengthNs;
+    if (waits.source[wait] !== 0 && awaitReasons.has(waits.reason[wait])) add('await', waits.source[wait], waits.endNs.at(wait), lengthNs);
+  }
+  selfTimes(trace).forEach((runningNs, task) => {
+    if (tasks.source[task] !== 0 && functionCodes.has(tasks.kind[task]))
+      add('function', tasks.source[task], tasks.settledNs.at(task), waitingNs[task], runningNs);
+  });
+  return bySource;
+}
+
+function percentilesOf(values: readonly number[]): Percentiles | null {
+  if (values.length === 0) return null;
+  const [medianNs, p99Ns] = percentiles(Float64Array.from(values), [0.5, 0.99]);
+  return { medianNs, p99Ns };
+}
