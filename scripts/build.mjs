@@ -1,4 +1,4 @@
-// Builds dist/: the command line, the three bundles that run inside a traced program, the extension and the timeline page.
+// Builds dist/: the command line, the bundles that run inside a traced program, the extension and the timeline page.
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
@@ -12,6 +12,9 @@ const bundles = {
   preload: 'src/tracer/preload.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
+  enter: 'src/host/auto/enter.ts',
+  startOwnRun: 'src/host/auto/startOwnRun.ts',
+  adoptMain: 'src/host/auto/adoptMain.ts',
   extension: 'src/extension/activate.ts',
   timelineWorker: 'src/extension/editor/timelineWorker.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',
@@ -25,7 +28,8 @@ async function buildForNode(name, entry) {
     external: ['vscode'],
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    // A terminal loads `enter` into any version of Node.
+    target: name === 'enter' ? 'node8' : 'node20',
     sourcemap: false,
     charset: 'ascii',
     // Loading the bundles is half of the startup overhead of a small program. Identifiers stay readable for stack traces.

@@ -14,6 +14,7 @@ import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
 import { registerTimingLenses } from './lenses/timingLenses.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
+import { AutoRuns } from './runs/autoRuns.ts';
 import { RunsView, runsViewId } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 
@@ -34,9 +35,12 @@ export function activate(context: vscode.ExtensionContext): void {
   const traces = new OpenedTraces(context.extensionUri, log, ({ fsPath }) => activeRuns.findStarted(fsPath));
   const timelines = new Timelines();
   const problems = new Problems();
-  const handlers = commandHandlers({ activeRuns, traces, problems, context, log }, timelines, view);
+  const dependencies = { activeRuns, traces, problems, context, log };
+  const autoRuns = new AutoRuns(dependencies);
+  const handlers = commandHandlers(dependencies, timelines, view);
   context.subscriptions.push(
     activeRuns,
+    autoRuns,
     view,
     problems,
     registerShowActions(),

@@ -1,5 +1,6 @@
 // Finds the child processes of a process, and ends processes.
 
+import type { ProcessIdentity } from '../model/launch.ts';
 import { listProcesses, type RunningProcess, signalProcess } from './processes.ts';
 
 const graceMs = 2000;
@@ -24,7 +25,7 @@ export function descendantsOf(pid: number, processes: readonly RunningProcess[] 
  * Ends all processes that `find` returns: sends SIGTERM first, and SIGKILL after two seconds. Calls `find` repeatedly, because a
  * process may start others while it ends. Resolves when none is left, or after two more seconds.
  */
-export async function endProcesses(find: () => readonly RunningProcess[]): Promise<void> {
+export async function endProcesses(find: () => readonly ProcessIdentity[]): Promise<void> {
   const signaled = new Set<number>();
   const killAtMs = performance.now() + graceMs;
   for (let processes = find(); processes.length > 0; processes = find()) {

@@ -2,12 +2,10 @@
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import type { ProcessIdentity } from '../model/launch.ts';
 
-export interface RunningProcess {
-  readonly pid: number;
+export interface RunningProcess extends ProcessIdentity {
   readonly parentPid: number;
-  /** Comparable with other start times of this machine. On Linux, clock ticks since boot; otherwise a date with seconds. */
-  readonly startTime: string;
 }
 
 /** Reads `/proc` on Linux, because a container may have no `ps`. Always empty on Windows. */
@@ -22,8 +20,13 @@ export function findProcess(pid: number): RunningProcess | null {
   return (process.platform === 'linux' ? readProcess(pid) : readPs(['-p', String(pid)])[0]) ?? null;
 }
 
+/** The start time is empty if the process has ended. */
+export function identifyProcess(pid: number): ProcessIdentity {
+  return { pid, startTime: findProcess(pid)?.startTime ?? '' };
+}
+
 /** Sends the signal, unless the process has ended. Another process that has reused its pid gets no signal. */
-export function signalProcess({ pid, startTime }: Pick<RunningProcess, 'pid' | 'startTime'>, signal: NodeJS.Signals): void {
+export function signalProcess({ pid, startTime }: ProcessIdentity, signal: NodeJS.Signals): void {
   if (findProcess(pid)?.startTime !== startTime) return;
   try {
     process.kill(pid, signal);

@@ -32,6 +32,12 @@ export function makeRunFolder(cwd: string, out: string | undefined, program: str
   }
 }
 
+/** Creates the folder for a run in a traces folder. @throws like {@link makeTracesFolder} */
+export function makeRunFolderIn(traces: string, program: string, now: Date): RunPaths {
+  makeTracesFolder(traces);
+  return createUnusedFolder(join(traces, `${traceNameOf(program, now)}.ctrace`), false);
+}
+
 /** Appends a number if the name is taken: two runs may start in the same second, and a killed run leaves its folder behind. */
 function createUnusedFolder(wanted: string, fixedFile: boolean): RunPaths {
   const stem = wanted.endsWith('.ctrace') ? wanted.slice(0, -'.ctrace'.length) : `${wanted}.segments`;

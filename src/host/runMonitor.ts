@@ -25,12 +25,14 @@ export class RunMonitor {
   #expired: ExpiredThreads | undefined;
   #timer: NodeJS.Timeout;
 
-  /** `program`: pid of the program, which has just been started. */
-  constructor(folder: string, limits: RecordingLimits, manifest: RunManifest, program: number) {
+  /** `program`: pid of the program, which has just been started; null if it has ended. */
+  constructor(folder: string, limits: RecordingLimits, manifest: RunManifest, program: number | null) {
     this.#folder = folder;
     this.#limits = limits;
     this.#manifest = manifest;
-    this.#untraced = process.platform === 'linux' ? new UntracedNodes(process.pid, program, manifest.runId) : null;
+    this.#expired = manifest.expired;
+    const ancestor = manifest.adopted?.pid ?? process.pid;
+    this.#untraced = process.platform === 'linux' && program !== null ? new UntracedNodes(ancestor, program, manifest.runId) : null;
     this.#timer = setTimeout(() => this.#pass(), minIntervalMs).unref();
   }
 

@@ -2,10 +2,11 @@
 
 import { execFile } from 'node:child_process';
 import { statSync } from 'node:fs';
+import type { ProcessIdentity } from '../model/launch.ts';
 import { listProcesses, type RunningProcess } from './processes.ts';
 import { descendantsOf, endProcesses } from './processTree.ts';
 import { type ListedSegment, listSegments } from './runFolder.ts';
-import { isPartOfRun, isRunning } from './writers.ts';
+import { isAlive, isPartOfRun, isRunning } from './writers.ts';
 
 /** Identifies the processes of one run. */
 export interface RunProcesses {
@@ -56,4 +57,12 @@ function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
 export async function endRun(run: RunProcesses): Promise<void> {
   if (process.platform !== 'win32') return endProcesses(() => findRunProcesses(run));
   await new Promise<void>((done) => execFile('taskkill', ['/T', '/F', '/PID', String(run.program)], () => done()));
+}
+
+/** Like {@link endRun}, for a program that the launcher has not started. */
+export async function endAdoptedRun(id: string, folder: string, program: ProcessIdentity): Promise<void> {
+  if (!isAlive(program)) return;
+  const descendants = endRun({ id, folder, launcher: program.pid, program: program.pid });
+  if (process.platform !== 'win32') await endProcesses(() => [program].filter(isAlive));
+  await descendants;
 }

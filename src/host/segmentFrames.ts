@@ -45,6 +45,13 @@ export function readSegment({ path, startNs, fileIndex }: ListedSegment): Record
   };
 }
 
+/** Returns the frame with which a thread has closed its segment; empty if it has not. */
+export function readFinalFrame({ path }: ListedSegment): Uint8Array {
+  const found: FoundFrame[] = [];
+  visitFrames(path, segmentHeaderBytes, (frame, at) => found.push({ ...frame, at }));
+  return found.at(-1)?.records === finalRecords ? readJoined(path, found.slice(-1)) : new Uint8Array();
+}
+
 /** Returns the number of records that the thread had created when it closed this file, its last one. Includes dropped and lost ones. */
 export function totalRecords(file: ListedSegment): number {
   const { frames } = readSegment(file);

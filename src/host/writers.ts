@@ -1,10 +1,11 @@
 // Finds the traced processes of a run that are still running, and waits for them after the program has ended.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { launchVariable } from '../model/launch.ts';
-import { readStat } from './processes.ts';
+import { launchVariable, type ProcessIdentity } from '../model/launch.ts';
+import { findProcess, readStat } from './processes.ts';
 import { readManifest } from './readRecordedRun.ts';
 import { listSegments } from './runFolder.ts';
+import { valueOrNull } from './valueOrNull.ts';
 
 /** Enough for children that exit because their parent did. Later ones, such as daemons, keep running. */
 const timeoutMs = 500;
@@ -27,17 +28,16 @@ export function liveWriters(folder: string): readonly number[] {
   // Pid 0 is the segment of the sampler.
   pids.delete(0);
   const running = [...pids].filter(isRunning);
-  const runId = running.length === 0 ? null : readRunId(folder);
-  return runId === null ? running : running.filter((pid) => isPartOfRun(pid, runId) !== false);
+  // Null also if the manifest is damaged, or the folder was just deleted.
+  const manifest = running.length === 0 ? null : valueOrNull(() => readManifest(folder));
+  if (manifest === null) return running;
+  const { adopted, runId } = manifest;
+  return running.filter((pid) => (pid === adopted?.pid ? isAlive(adopted) : isPartOfRun(pid, runId) !== false));
 }
 
-function readRunId(folder: string): string | null {
-  try {
-    return readManifest(folder).runId;
-  } catch {
-    // The manifest is damaged, or the folder was just deleted.
-    return null;
-  }
+/** Whether this process is running, and not another one with its pid. */
+export function isAlive({ pid, startTime }: ProcessIdentity): boolean {
+  return isRunning(pid) && findProcess(pid)?.startTime === startTime;
 }
 
 /**

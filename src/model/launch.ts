@@ -27,6 +27,8 @@ export interface LaunchContract {
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;
+  /** Whether the program runs under a debugger. */
+  readonly isDebugged?: boolean;
   /**
    * Operating system names of the pipes that connect the program's stdio to processes outside the run. Set by the first process of the
    * run.
@@ -98,6 +100,8 @@ export interface RunManifest {
   readonly cwd: string;
   readonly level: 'light' | 'full';
   readonly machine: MachineDescription;
+  /** The process of the program, if the launcher has not started it. */
+  readonly adopted?: ProcessIdentity;
   /** How the program ended; added at the end of the run. */
   readonly ended?: { readonly atNs: number; readonly code: number | null; readonly signal: string | null };
   /** Threads whose records were all deleted, because the run exceeded its limits; absent if there are none. */
@@ -106,6 +110,16 @@ export interface RunManifest {
   readonly untraced?: readonly UntracedNode[];
   /** Set if the trace contains only a part of the run. `ended` is then missing if the run continues after it. */
   readonly excerpt?: RunExcerpt;
+}
+
+/** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */
+export const unknownSignal = 'unknown';
+
+/** Identifies a process, although the system reuses pids. */
+export interface ProcessIdentity {
+  readonly pid: number;
+  /** Comparable with other start times of this machine. On Linux, clock ticks since boot; otherwise a date with seconds. */
+  readonly startTime: string;
 }
 
 export interface ExpiredThreads {

@@ -3,7 +3,7 @@
 import { parseCleanJson } from './cleanText.ts';
 import { formatVersion } from './container.ts';
 import { TraceFormatError } from './errors.ts';
-import type { ExpiredThreads, RunExcerpt, RunManifest, UntracedNode } from './launch.ts';
+import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from './launch.ts';
 import type { MachineDescription } from './machine.ts';
 import { parseOptionalMachine } from './parseMachine.ts';
 
@@ -27,6 +27,7 @@ export function parseManifest(json: string): RunManifest {
     cwd: asText(fields, 'cwd'),
     level,
     machine: asMachine(asFields(fields.machine, 'machine')),
+    ...(fields.adopted === undefined ? {} : { adopted: asProcess(asFields(fields.adopted, 'adopted')) }),
     ...(fields.ended === undefined ? {} : { ended: asEnd(asFields(fields.ended, 'ended')) }),
     ...(fields.expired === undefined ? {} : { expired: asExpired(asFields(fields.expired, 'expired')) }),
     ...(fields.untraced === undefined ? {} : { untraced: asList(fields, 'untraced').map(asUntraced) }),
@@ -52,6 +53,10 @@ function asMachine(fields: Fields): MachineDescription {
     memoryBytes: asNumber(fields, 'memoryBytes'),
     ...parseOptionalMachine(fields),
   };
+}
+
+function asProcess(fields: Fields): ProcessIdentity {
+  return { pid: asNumber(fields, 'pid'), startTime: asText(fields, 'startTime') };
 }
 
 function asEnd(fields: Fields): NonNullable<RunManifest['ended']> {

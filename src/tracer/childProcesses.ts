@@ -3,12 +3,12 @@
 import { resolve } from 'node:path';
 import { optionsFromEnvFiles } from '../model/envFiles.ts';
 import { type LaunchContract, launchVariable } from '../model/launch.ts';
+import { withPreload } from '../model/nodeOptions.ts';
 import { refusesPreload } from '../model/permission.ts';
 import { maskCommand } from '../model/secrets.ts';
 import { bindingWithoutWarning, processHandles } from './bindingWithoutWarning.ts';
 import { readNodeOptions } from './envFileOptions.ts';
 import { isReadable } from './isReadable.ts';
-import { withPreload } from './nodeOptions.ts';
 import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from './patchMethod.ts';
 import type { Recorder } from './recorder.ts';
 

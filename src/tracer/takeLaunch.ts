@@ -2,8 +2,8 @@
 
 import { getEnvironmentData, isInternalThread, isMainThread } from 'node:worker_threads';
 import { type LaunchContract, launchVariable, runtimeGlobal } from '../model/launch.ts';
+import { withoutPreload } from '../model/nodeOptions.ts';
 import type { StdioStream } from '../model/nodePorts.ts';
-import { withoutPreload } from './nodeOptions.ts';
 
 /** The first minor versions with `module.registerHooks` and everything else that the tracer needs. */
 const oldestMinor: Readonly<Record<number, number>> = { 22: 15, 23: 5 };

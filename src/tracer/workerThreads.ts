@@ -3,10 +3,10 @@
 import { basename } from 'node:path';
 import { setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
 import { type LaunchContract, launchVariable } from '../model/launch.ts';
+import { withPreload } from '../model/nodeOptions.ts';
 import { maskText, maskUrls } from '../model/secrets.ts';
 import { isReadable } from './isReadable.ts';
 import { requestedStdio } from './messages/workerStdio.ts';
-import { withPreload } from './nodeOptions.ts';
 import { getSymbolProperty, guarded, type RegisterPatch } from './patchMethod.ts';
 import type { Recorder } from './recorder.ts';
 import { createWorkerSegment } from './recording/workerSegment.ts';

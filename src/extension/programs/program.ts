@@ -1,6 +1,8 @@
 // A program to trace: a source file or an npm script.
 
+import { basename, resolve } from 'node:path';
 import * as vscode from 'vscode';
+import type { RunManifest } from '../../model/launch.ts';
 
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */
@@ -11,6 +13,19 @@ export interface Program {
   readonly cwd: string;
   /** Determines the settings and the traces folder; undefined if the program is outside the workspace. */
   readonly folder: vscode.WorkspaceFolder | undefined;
+}
+
+/** The program of a run that has a command. Secrets in its arguments are masked. */
+export function programOf(manifest: RunManifest): Program {
+  const [first, ...rest] = manifest.command as [string, ...string[]];
+  const cwd = resolve(manifest.cwd);
+  return {
+    name: [basename(first), ...rest].join(' '),
+    kind: /^[^-].*\.[cm]?[jt]sx?$/s.test(first) ? 'program' : 'command',
+    args: manifest.command,
+    cwd,
+    folder: vscode.workspace.getWorkspaceFolder(vscode.Uri.file(cwd)),
+  };
 }
 
 const sourceName = /\.[cm]?[jt]sx?$/;

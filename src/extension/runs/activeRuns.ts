@@ -46,9 +46,9 @@ export class ActiveRuns implements vscode.Disposable {
     this.#notify();
   }
 
-  /** Stops all runs, because the window is closing or reloading. */
+  /** Stops the runs that this window has started, because the window is closing or reloading. */
   dispose(): void {
-    for (const activeRun of this.#running) activeRun.stop();
+    for (const activeRun of this.#running) if (activeRun.endsWithWindow) activeRun.stop();
     this.#changed.dispose();
     this.#written.dispose();
   }

@@ -1,5 +1,6 @@
-// Converts the settings that limit a recording to command line arguments.
+// Converts the settings that limit a recording to numbers or command line arguments.
 
+import { defaultLimits, type RecordingLimits } from '../../model/launch.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/quantities.ts';
 
 /** The values of the settings, such as `30s`; empty for no limit. */
@@ -32,4 +33,9 @@ export function limitArguments(limits: LimitTexts): LimitArguments {
     else args.push(`--${name}`, text);
   }
   return { args, invalid };
+}
+
+/** Ignores invalid values. */
+export function parseLimits({ keep, limit, rate }: LimitTexts): RecordingLimits {
+  return { keepNs: parseDuration(keep), bytes: parseSize(limit) ?? defaultLimits.bytes, recordsPerSecond: parseCount(rate) };
 }

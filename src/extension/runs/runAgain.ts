@@ -1,12 +1,12 @@
 // Repeats a run. A trace can come from anywhere, so its command is shown first, unless this user has run it on this machine.
 
-import { basename, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { cacheFolder, openPrivateFolder } from '../../host/cacheFolder.ts';
 import { findOwnCommand } from '../../host/runHistory.ts';
 import type { RunManifest } from '../../model/launch.ts';
 import { mask } from '../../model/secrets.ts';
-import type { Program } from '../programs/program.ts';
+import { type Program, programOf } from '../programs/program.ts';
 import { maxShownLength, quoteCommand } from './quoteCommand.ts';
 import type { ListedRun } from './readRun.ts';
 
@@ -17,16 +17,7 @@ export async function programToRepeat({ manifest }: ListedRun): Promise<Program 
   const ownCommand = history === null ? null : findOwnCommand(history, manifest);
   if (ownCommand === null && !(await confirmCommand(manifest))) return null;
   const args = await enterSecrets(ownCommand ?? manifest.command);
-  if (args === null) return null;
-  const [first, ...rest] = manifest.command as [string, ...string[]];
-  const cwd = resolve(manifest.cwd);
-  return {
-    name: [basename(first), ...rest].join(' '),
-    kind: /^[^-].*\.[cm]?[jt]sx?$/s.test(first) ? 'program' : 'command',
-    args,
-    cwd,
-    folder: vscode.workspace.getWorkspaceFolder(vscode.Uri.file(cwd)),
-  };
+  return args === null ? null : { ...programOf(manifest), args };
 }
 
 async function confirmCommand({ command, cwd }: RunManifest): Promise<boolean> {

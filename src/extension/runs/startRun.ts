@@ -15,8 +15,9 @@ import { showNodeNotFound } from '../programs/chooseNode.ts';
 import { findNode } from '../programs/findNode.ts';
 import type { Program } from '../programs/program.ts';
 import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
-import { ActiveRun } from './activeRun.ts';
+import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
+import { LaunchedRun } from './launchedRun.ts';
 import { type LimitTexts, limitArguments } from './limitArguments.ts';
 import { deleteOldTraces, newTracePath } from './newTracePath.ts';
 
@@ -29,7 +30,8 @@ export interface RunDependencies {
 }
 
 /** Resolves when the program has started, or after showing an error. */
-export async function startRun(program: Program, { activeRuns, traces, problems, context, log }: RunDependencies): Promise<void> {
+export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
+  const { context, log } = dependencies;
   if (!vscode.workspace.isTrusted) {
     void vscode.window.showWarningMessage(vscode.l10n.t('Programs can only be run in a trusted workspace.'));
     return;
@@ -42,17 +44,28 @@ export async function startRun(program: Program, { activeRuns, traces, problems,
   const { environment, level, startPaused, recordOutput } = settings;
   const { args, invalid } = limitArguments(settings.limits);
   for (const name of invalid) void showInvalidLimit(name, settings.limits[name]);
-  const activeRun = new ActiveRun({ program, node, file, environment, level, limits: args, startPaused, recordOutput, dist });
+  const activeRun = new LaunchedRun({ program, node, file, environment, level, limits: args, startPaused, recordOutput, dist });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
-  activeRuns.add(activeRun);
+  trackRun(activeRun, settings, dependencies);
   activeRun.show();
-  void finishRun(activeRun, settings, log());
-  watchFindings(activeRun, settings.findings, { traces, problems }).catch((error: unknown) =>
-    log().warn(`Could not analyze the trace: ${describeSystemError(error)}`),
-  );
+  void finishRun(activeRun, settings);
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
   await openTimeline(vscode.Uri.file(file), { preserveFocus: true, viewColumn: columnForTimeline() });
+}
+
+/** Lists a run as active, shows its findings, and deletes old traces when it has ended. */
+export function trackRun(activeRun: ActiveRun, settings: Settings, { activeRuns, traces, problems, log }: RunDependencies): void {
+  activeRuns.add(activeRun);
+  watchFindings(activeRun, settings.findings, { traces, problems }).catch((error: unknown) =>
+    log().warn(`Could not analyze the trace: ${describeSystemError(error)}`),
+  );
+  activeRun.ended
+    .then(({ trace, code, signal }) => {
+      log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
+      if (trace) deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
+    })
+    .catch((error: unknown) => log().warn(`Could not delete old traces: ${describeSystemError(error)}`));
 }
 
 /** Shows a warning for an invalid limit. The program still runs, without this limit. */
@@ -89,9 +102,8 @@ function chooseTracePath(program: Program, context: vscode.ExtensionContext): st
   }
 }
 
-async function finishRun(activeRun: ActiveRun, settings: Settings, log: vscode.LogOutputChannel): Promise<void> {
-  const { trace, code, signal } = await activeRun.ended;
-  log.info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
+async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<void> {
+  const { trace } = await activeRun.ended;
   if (!trace) {
     const open = vscode.l10n.t('Show Terminal');
     const answer = await vscode.window.showErrorMessage(
@@ -102,9 +114,4 @@ async function finishRun(activeRun: ActiveRun, settings: Settings, log: vscode.L
     return;
   }
   if (settings.openTimeline === 'afterwards') await openTimeline(vscode.Uri.file(activeRun.file), { preserveFocus: true });
-  try {
-    deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
-  } catch (error) {
-    log.warn(`Could not delete old traces: ${describeSystemError(error)}`);
-  }
 }

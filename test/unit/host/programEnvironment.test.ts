@@ -44,7 +44,7 @@ describe('programEnvironment', () => {
     const contract = contractWith('/preload.cjs', '--enable-source-maps');
     expect(programEnvironment({ A: '1', NODE_OPTIONS: '--enable-source-maps' }, contract)).toEqual({
       A: '1',
-      NODE_OPTIONS: '--require /preload.cjs --enable-source-maps',
+      NODE_OPTIONS: '--require="/preload.cjs" --enable-source-maps',
       [launchVariable]: JSON.stringify(contract),
     });
   });

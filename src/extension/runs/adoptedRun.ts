@@ -1,0 +1,72 @@
+// A run that has started by itself, in a terminal or a debug session.
+
+import { spawn } from 'node:child_process';
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Announcement } from '../../host/auto/autoRecording.ts';
+import { writeAnnouncement } from '../../host/auto/inbox.ts';
+import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
+import { identifyProcess } from '../../host/processes.ts';
+import { readManifest } from '../../host/readRecordedRun.ts';
+import { endAdoptedRun } from '../../host/runProcesses.ts';
+import { isAlive, isRunning } from '../../host/writers.ts';
+import { pauseFileName } from '../../model/launch.ts';
+import { type Program, programOf } from '../programs/program.ts';
+import type { ActiveRun, RunEnd } from './activeRun.ts';
+import { readRunAt } from './readRun.ts';
+
+const pollMs = 100;
+
+export class AdoptedRun implements ActiveRun {
+  readonly program: Program;
+  readonly file: string;
+  readonly runId: string;
+  readonly startedAtMs: number;
+  readonly ended: Promise<RunEnd>;
+  readonly visible: Promise<boolean> = Promise.resolve(true);
+  readonly endsWithWindow = false;
+  readonly #announcement: Announcement;
+
+  /** `path`: the file of the announcement. @throws TraceFormatError if the folder of the run no longer exists */
+  constructor(path: string, announcement: Announcement, dist: string) {
+    const manifest = readManifest(announcement.folder);
+    this.#announcement = announcement;
+    this.program = programOf(manifest);
+    this.file = announcement.file;
+    this.runId = manifest.runId;
+    this.startedAtMs = Date.parse(manifest.startedAt);
+    const { adopter } = announcement;
+    // After the window was reloaded, the adopter is still running.
+    this.ended = this.#awaitEnd(path, adopter !== undefined && isAlive(adopter) ? adopter.pid : startAdopter(path, announcement, dist));
+  }
+
+  get isPaused(): boolean {
+    return existsSync(join(this.#announcement.folder, pauseFileName));
+  }
+
+  setPaused(isPaused: boolean): void {
+    (isPaused ? pauseRecording : resumeRecording)(this.#announcement.folder);
+  }
+
+  stop(): void {
+    void endAdoptedRun(this.runId, this.#announcement.folder, this.#announcement.program);
+  }
+
+  async #awaitEnd(path: string, adopter: number): Promise<RunEnd> {
+    while (isRunning(adopter)) await new Promise((resume) => setTimeout(resume, pollMs));
+    rmSync(path, { force: true });
+    const ended = readRunAt(this.file)?.manifest?.ended;
+    return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
+  }
+}
+
+/** Returns its pid. */
+function startAdopter(path: string, announcement: Announcement, dist: string): number {
+  // In the desktop version of VS Code, `process.execPath` is Electron, which needs this variable to run as Node.js.
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: '' };
+  const child = spawn(process.execPath, [join(dist, 'adoptMain.cjs'), path], { env, detached: true, stdio: 'ignore', windowsHide: true });
+  child.on('error', () => {}).unref();
+  if (child.pid === undefined) throw new Error(`${process.execPath}: cannot be started`);
+  writeAnnouncement(path, { ...announcement, adopter: identifyProcess(child.pid) });
+  return child.pid;
+}

@@ -1,0 +1,139 @@
+// A run in the integrated terminal: starts it, pauses and resumes recording, and stops it.
+
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import * as vscode from 'vscode';
+import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
+import { signalProcess } from '../../host/processes.ts';
+import { isRunning } from '../../host/writers.ts';
+import { manifestFileName } from '../../model/launch.ts';
+import { runFolderOf } from '../editor/traceOnDisk.ts';
+import type { FoundNode } from '../programs/findNode.ts';
+import type { Program } from '../programs/program.ts';
+import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
+import type { ActiveRun, RunEnd } from './activeRun.ts';
+
+const pollMs = 100;
+/** Shorter than {@link pollMs}, because the timeline waits for it. */
+const visiblePollMs = 20;
+const startTimeoutMs = 30_000;
+
+export interface LaunchOptions {
+  readonly program: Program;
+  readonly node: FoundNode;
+  /** Path of the `.ctrace` file that the run will create. */
+  readonly file: string;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly level: 'light' | 'full';
+  /** Command line options that limit the recording, such as `--keep 30s`. */
+  readonly limits: readonly string[];
+  readonly startPaused: boolean;
+  readonly recordOutput: boolean;
+  /** The folder with the built bundles. */
+  readonly dist: string;
+}
+
+export class LaunchedRun implements ActiveRun {
+  readonly program: Program;
+  readonly file: string;
+  readonly startedAtMs: number = Date.now();
+  readonly ended: Promise<RunEnd>;
+  readonly visible: Promise<boolean>;
+  readonly endsWithWindow = true;
+  #isPaused: boolean;
+  readonly #terminal: vscode.Terminal;
+  readonly #report: string;
+
+  constructor(options: LaunchOptions) {
+    const { program, file } = options;
+    this.program = program;
+    this.file = file;
+    this.#isPaused = options.startPaused;
+    // Only the owner can write to this folder, because the report determines which process `stop` signals.
+    this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
+    this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
+    this.ended = this.#awaitEnd();
+    this.visible = Promise.race([this.ended.then(({ trace }) => trace), waitForFile(join(runFolderOf(file), manifestFileName))]);
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  setPaused(isPaused: boolean): void {
+    if (isPaused) pauseRecording(runFolderOf(this.file));
+    else resumeRecording(runFolderOf(this.file));
+    this.#isPaused = isPaused;
+  }
+
+  show(): void {
+    this.#terminal.show(true);
+  }
+
+  stop(): void {
+    const report = this.#readReport();
+    if (report === null) this.#terminal.dispose();
+    else signalProcess(report.terminal, 'SIGTERM');
+  }
+
+  async #awaitEnd(): Promise<RunEnd> {
+    for (;;) {
+      const report = this.#readReport();
+      const ended = report?.ended ?? null;
+      // If the terminal was killed, the command line continues to run until it has ended the program and packed the trace.
+      const isCommandLineRunning = report !== null && isRunning(report.commandLine);
+      if (ended !== null || (this.#terminal.exitStatus !== undefined && !isCommandLineRunning)) {
+        rmSync(dirname(this.#report), { recursive: true, force: true });
+        return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
+      }
+      await new Promise((resume) => setTimeout(resume, pollMs));
+    }
+  }
+
+  #readReport(): RunReport | null {
+    try {
+      return JSON.parse(readFileSync(this.#report, 'utf8')) as RunReport;
+    } catch {
+      // Not written yet.
+      return null;
+    }
+  }
+}
+
+/** Resolves when the file exists, or after {@link startTimeoutMs}. */
+async function waitForFile(file: string): Promise<true> {
+  for (let waitedMs = 0; waitedMs < startTimeoutMs && !existsSync(file); waitedMs += visiblePollMs)
+    await new Promise((resume) => setTimeout(resume, visiblePollMs));
+  return true;
+}
+
+function terminalOptions(
+  { program, node, file, environment, level, limits, startPaused, recordOutput, dist }: LaunchOptions,
+  report: string,
+): vscode.TerminalOptions {
+  const run: TerminalRun = {
+    parentPid: process.pid,
+    report,
+    args: [
+      ...['run', '--out', file, '--node', node.path],
+      ...(level === 'full' ? [] : ['--level', level]),
+      ...limits,
+      ...(startPaused ? ['--paused'] : []),
+      ...(recordOutput ? [] : ['--no-output']),
+      ...(program.kind === 'command' ? ['--'] : []),
+      ...program.args,
+    ],
+    closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
+  };
+  return {
+    name: program.name,
+    iconPath: new vscode.ThemeIcon('graph-scatter'),
+    shellPath: node.path,
+    shellArgs: [join(dist, 'terminalMain.cjs'), JSON.stringify(run)],
+    cwd: program.cwd,
+    env: environment,
+    // The run ends with the window, so the terminal must not be restored after a reload.
+    isTransient: true,
+  };
+}

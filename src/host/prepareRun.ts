@@ -1,0 +1,75 @@
+// Writes the manifest of a new run, and creates its launch contract.
+
+import { formatVersion } from '../model/container.ts';
+import { defaultLimits, type LaunchContract, type RecordingLimits, type RunManifest, type WriteMode } from '../model/launch.ts';
+import { maskCommand } from '../model/secrets.ts';
+import { cacheFolder, openPrivateFolder } from './cacheFolder.ts';
+import { describeMachine } from './machine.ts';
+import { pauseRecording } from './pauseAndResume.ts';
+import { writeManifest } from './runFolder.ts';
+import { rememberRun } from './runHistory.ts';
+
+export interface RecordingOptions extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>, Pick<LaunchContract, 'isDebugged'> {
+  readonly environment: NodeJS.ProcessEnv;
+  readonly level: LaunchContract['level'];
+  /** Default: `mapped`, or `buffered` where that is not supported. */
+  readonly writeMode?: WriteMode | undefined;
+  /** Default: no limits. */
+  readonly limits?: RecordingLimits | undefined;
+  /** Recording is paused until {@link resumeRecording}. */
+  readonly startPaused?: boolean | undefined;
+  /** Whether to record console, stdout and stderr lines. Default: true. */
+  readonly recordsOutput?: boolean | undefined;
+  /** Absolute path of the built preload. */
+  readonly preload: string;
+}
+
+/**
+ * @param nodeOptions - the program's own NODE_OPTIONS
+ * @throws the Node.js system error if the folder of the run can't be written
+ */
+export function prepareRun(
+  folder: string,
+  options: RecordingOptions,
+  nodeOptions?: string,
+): { manifest: RunManifest; contract: LaunchContract } {
+  const manifest = describeRun(options);
+  writeManifest(folder, manifest);
+  if (options.startPaused === true) pauseRecording(folder);
+  const contract: LaunchContract = {
+    runId: manifest.runId,
+    folder,
+    preload: options.preload,
+    // Without a private cache folder, the cache lasts as long as the folder of the run.
+    cache: openPrivateFolder(cacheFolder(options.environment, process.platform)) ?? folder,
+    origin: manifest.origin,
+    level: options.level,
+    nodeOptions: nodeOptions ?? null,
+    recordsOutput: options.recordsOutput ?? true,
+    writeMode: options.writeMode ?? 'mapped',
+    limits: options.limits ?? defaultLimits,
+    ...(options.isDebugged === true ? { isDebugged: true } : {}),
+  };
+  rememberRun(contract.cache, manifest);
+  return { manifest, contract };
+}
+
+function describeRun({ command, cwd, level, adopted }: RecordingOptions): RunManifest {
+  return {
+    version: formatVersion,
+    runId: makeRunId(),
+    startedAt: new Date().toISOString(),
+    origin: String(process.hrtime.bigint()),
+    command: maskCommand(command),
+    cwd,
+    level,
+    machine: describeMachine(),
+    ...(adopted === undefined ? {} : { adopted }),
+  };
+}
+
+/** A unique id. Does not use `node:crypto`, because loading it takes a tenth of the launcher's startup time. */
+function makeRunId(): string {
+  const random = Array.from({ length: 2 }, () => Math.floor(Math.random() * 2 ** 52).toString(36));
+  return [Date.now().toString(36), process.pid.toString(36), ...random].join('-');
+}
