@@ -137,6 +137,8 @@ export interface TaskTable {
   readonly thread: Column<TaskIndex, ThreadIndex>;
   /** Index of a lane of kind `taskGroup`. */
   readonly group: Column<TaskIndex, LaneIndex>;
+  /** See `TaskAddress.taskId`. */
+  readonly id: Column<TaskIndex>;
   /** Code in taskKinds. */
   readonly kind: Column<TaskIndex>;
   readonly name: Column<TaskIndex, StringIndex>;

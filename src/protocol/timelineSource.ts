@@ -6,6 +6,7 @@
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import type { RowOptions } from '../layout/rows.ts';
+import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
@@ -45,6 +46,12 @@ export interface TimelineSource {
   /** The target of keyboard navigation: the next or previous item of the same task, the item's cause or its effect. */
   neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
+  /** The task in which a debugger has stopped; null if there is none, or its records have not arrived yet. */
+  findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
+  /** The thread and task of an item; for a message, those of its receiver. Null if it has none. */
+  addressOf(selection: Selection): Promise<TaskAddress | null>;
+  /** The call stack beyond `await`: the task that awaits the item's task or else has created it, then the same for that task, and so on. */
+  asyncStack(selection: Selection): Promise<readonly AsyncFrame[]>;
   statistics(): Promise<Statistics>;
   siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
@@ -74,6 +81,9 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   locate: [isSelection],
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
+  findTask: [shape({ pid: isNumber, threadId: isNumber, taskId: isNumber, timeNs: isNumber })],
+  addressOf: [isSelection],
+  asyncStack: [isSelection],
   statistics: [],
   siteTimings: [],
   findings: [],
@@ -156,6 +166,14 @@ export interface SourceMatches {
   readonly scope: 'line' | 'body';
   readonly total: number;
   readonly selections: readonly Selection[];
+}
+
+export interface AsyncFrame {
+  readonly relation: 'awaiter' | 'creator';
+  readonly name: string;
+  /** The `await` of an awaiter; otherwise the source of the task. */
+  readonly source: SourceLocation | null;
+  readonly select: Selection;
 }
 
 export interface Detail {

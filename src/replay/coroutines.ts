@@ -84,6 +84,7 @@ export class Coroutines {
       const kind = taskCode['async function'];
       task = this.#thread.createLate(kind, this.#thread.groups.groupOf(kind, 'async function', 0), -1, this.#thread.nowNs);
       this.#enteredInGap.set(id, task);
+      this.#thread.tasks.id[task] = id;
     }
     return task;
   }
@@ -103,6 +104,7 @@ export class Coroutines {
     const kind = thread.texts.sites[site]?.kind === asyncGeneratorSite ? taskCode['async generator'] : taskCode['async function'];
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#taskOf[this.#ids.allocate()] = task;
+    thread.tasks.id[task] = this.#ids.lastId;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;
     thread.push(task, thread.tasks.createEvent[task]);
   }

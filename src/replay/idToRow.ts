@@ -23,6 +23,10 @@ export class IdToRow {
   #skipped = 0;
   #older: OlderIds = noOlder;
 
+  get lastId(): number {
+    return this.#last;
+  }
+
   /** Assigns the next id. @returns its row */
   allocate(): number {
     return ++this.#last - this.#skipped;

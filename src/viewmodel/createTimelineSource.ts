@@ -5,6 +5,7 @@ import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
 import { checkSelection } from './checkSelection.ts';
+import { addressOf, asyncStackOf, findTask } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
 import { findBySource } from './findBySource.ts';
 import { locateSelection } from './locate.ts';
@@ -37,6 +38,9 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
     siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query, limit),
+    findTask: async (position) => findTask(current().index.trace, position),
+    addressOf: async (selection) => addressOf(current().index.trace, checked(selection)),
+    asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => current().findings.list(),
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),
     statistics: async () => current().statistics,

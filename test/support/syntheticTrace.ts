@@ -81,6 +81,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
       createEvent: Int32Array.from(taskOrder, (task) => recording.createEvent.at(task)),
       settleEvent: Int32Array.from(taskOrder, (task) => recording.settleEvent.at(task)),
       revision: 0,
+      id: new Uint32Array(taskCount),
       lastSlice,
       lastWait,
     },

@@ -16,6 +16,8 @@ const rows = {
   stall: { label: 'event loop stall', shape: 'frame' },
   /** The thread has no records for this time. */
   gap: { label: 'gap in the recording', shape: 'hatching' },
+  /** A debugger holds the thread. */
+  paused: { label: 'paused in the debugger', shape: 'hatching' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

@@ -4,6 +4,7 @@ import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 
 export class TaskRows extends GrowableColumns {
+  id: Uint32Array = empty.uint32;
   kind: Uint8Array = empty.uint8;
   /** Index into `RunRows.groups`. */
   group: Uint32Array = empty.uint32;
@@ -49,6 +50,7 @@ export class TaskRows extends GrowableColumns {
   }
 
   protected override resizeColumns(capacity: number): void {
+    this.id = growColumn(this.id, new Uint32Array(capacity));
     this.kind = growColumn(this.kind, new Uint8Array(capacity));
     this.group = growColumn(this.group, new Uint32Array(capacity));
     this.parent = growColumn(this.parent, new Int32Array(capacity));

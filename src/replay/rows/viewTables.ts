@@ -14,6 +14,7 @@ export function viewTables({ tasks, slices, waits, events }: RunRows, ofGroup: G
   return {
     tasks: {
       ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
+      id: viewColumns(tasks, 'id').id,
       ...viewColumns(ofGroup, 'thread', 'name', 'source'),
       group: viewColumns(ofGroup, 'lane').lane,
       revision: ofGroup.revision,

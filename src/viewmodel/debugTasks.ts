@@ -1,0 +1,82 @@
+// Connects a debugger with the trace: finds the task at a stop, and continues its call stack beyond `await`.
+
+import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
+import type { Column, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
+import { sourceLocation } from '../model/sourceLocation.ts';
+import { aggregateOfWait } from '../model/taskHistory.ts';
+import type { Trace } from '../model/trace.ts';
+import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
+
+const pausedKind = codeOf(spanKinds, 'paused');
+const maxFrames = 100;
+
+/** O(tasks + spans). */
+export function findTask(trace: Trace, { pid, threadId, taskId, timeNs }: Omit<DebugPosition, 'runId'>): Selection | null {
+  const thread = trace.threads.findLastIndex((each) => each.pid === pid && each.threadId === threadId);
+  const index = taskId === 0 ? taskPausedAt(trace, thread, timeNs) : taskWithId(trace, thread, taskId);
+  return index < 0 ? null : { kind: 'task', index };
+}
+
+function taskWithId({ tasks }: Trace, thread: number, id: number): TaskIndex {
+  let task = tasks.count - 1;
+  while (task >= 0 && (tasks.id[task] !== id || tasks.thread[task] !== thread)) task--;
+  return task;
+}
+
+function taskPausedAt({ spans }: Trace, thread: number, timeNs: number): TaskIndex {
+  for (let span = spans.count - 1; span >= 0; span--) {
+    // Records contain rounded times.
+    const startsThen = Math.abs(spans.startNs.at(span) - timeNs) <= 1000;
+    if (startsThen && spans.kind[span] === pausedKind && spans.thread[span] === thread) return spans.task[span];
+  }
+  return -1;
+}
+
+export function addressOf(trace: Trace, selection: Selection): TaskAddress | null {
+  const task = taskOf(trace, selection);
+  const ofLane = selection.kind === 'lane' ? trace.lanes[selection.index].thread : -1;
+  const thread = trace.threads[task < 0 ? ofLane : trace.tasks.thread[task]];
+  return thread === undefined ? null : { pid: thread.pid, threadId: thread.threadId, taskId: task < 0 ? 0 : trace.tasks.id[task] };
+}
+
+function taskOf(trace: Trace, { kind, index }: Selection): TaskIndex {
+  if (kind === 'task') return index;
+  if (kind === 'lane' || kind === 'counter') return -1;
+  if (kind === 'message') return trace.events.task[trace.messages.receive[index]] ?? -1;
+  const ofRow: Column<number, TaskIndex> = trace[`${kind}s`].task;
+  return ofRow[index];
+}
+
+/** O(waits) per frame. */
+export function asyncStackOf(trace: Trace, selection: Selection): readonly AsyncFrame[] {
+  const { tasks, waits, strings } = trace;
+  const frames = new Map<TaskIndex, AsyncFrame>();
+  for (let task = taskOf(trace, selection); task >= 0 && frames.size < maxFrames; ) {
+    const wait = lastWaitFor(trace, task);
+    task = wait < 0 ? tasks.parent[task] : waits.task[wait];
+    // Tasks in a deadlock await each other.
+    if (task < 0 || frames.has(task)) break;
+    const source: SourceIndex = (wait < 0 ? 0 : waits.source[wait]) || tasks.source[task];
+    frames.set(task, {
+      relation: wait < 0 ? 'creator' : 'awaiter',
+      name: strings[tasks.name[task]],
+      source: sourceLocation(trace, source),
+      select: { kind: 'task', index: task },
+    });
+  }
+  return [...frames.values()];
+}
+
+/** The last wait for the task, alone or as a member of `Promise.all` or a similar call; −1 if there is none. */
+function lastWaitFor(trace: Trace, task: TaskIndex): WaitIndex {
+  const { waits, aggregates } = trace;
+  for (let wait = waits.count - 1; wait >= 0; wait--) {
+    if (waits.awaited[wait] === task) return wait;
+    const row = aggregateOfWait(trace, wait);
+    if (row < 0) continue;
+    for (let member = aggregates.firstMember[row]; member < aggregates.firstMember[row + 1]; member++)
+      if (aggregates.memberTask[member] === task) return wait;
+  }
+  return -1;
+}
