@@ -50,6 +50,8 @@ function passedName(node: Node, parent: Node, source: string): string | null {
 function calleeName(callee: Node): string {
   const node = unwrap(callee);
   if (is(node, 'CallExpression', 'OptionalCallExpression')) return calleeName(node.callee);
+  // Compilers turn the call of an imported function into `(0, module.name)(…)`.
+  if (is(node, 'SequenceExpression')) return lastSegment(node.expressions.at(-1)!)?.name ?? '…';
   const last = lastSegment(node);
   if (last === null) return '…';
   const owner = is(node, 'MemberExpression', 'OptionalMemberExpression') ? lastSegment(unwrap(node.object)) : null;

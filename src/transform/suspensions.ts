@@ -8,7 +8,9 @@ import type { Scope, Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
 export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope: Scope, walk: Walk): void {
-  if (scope.task === null) return walk.visitChildren(node, scope);
+  // Vite turns each static import into such an `await`, which is not in the user's source.
+  const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
+  if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const site = walk.edits.site('await', scope.name, node);
   walk.edits.insert(node.start, `${G}.${walk.instantProbes.has(node) ? 'q' : 'r'}(${scope.task},`);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);

@@ -115,6 +115,7 @@ interface Syntax {
   Program: { readonly body: readonly Node[]; readonly sourceType: string };
   RestElement: { readonly argument: Node };
   ReturnStatement: { readonly argument: Maybe<Node> };
+  SequenceExpression: { readonly expressions: readonly Node[] };
   StaticBlock: StatementsParts;
   StringLiteral: { readonly value: string };
   ThisExpression: object;

@@ -25,6 +25,8 @@ export interface CallSites {
   readonly corrector: StackCorrector;
   /** Runs `read` while V8 formats stacks with `format`. Returns undefined without a call if the program has replaced `Error` or the patch. */
   readWith(format: StackFormatter, read: () => unknown): unknown;
+  /** Also corrects the stacks for a formatter that the program assigns to the `Error` of a `vm` context. */
+  correctContext(contextError: ErrorConstructor): void;
 }
 
 export function installCallSites(files: LoadedSources, hookFrames: HookFrames, registerPatch: RegisterPatch): CallSites | undefined {
@@ -46,16 +48,16 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
       Error.stackTraceLimit = limit;
     }
   };
-  const wrapFormatter = (format: unknown): StackFormatter => {
+  const wrapFormatter = (format: unknown, owner?: ErrorConstructor): StackFormatter => {
     const inner = typeof format === 'function' ? (format as Native) : (nodeInternal as Native);
     return (error, frames) => {
       let shownFrames = frames;
       // Near a stack overflow any call may throw. That must not replace the error that Node reports.
       guarded(() => {
         restoreQuotation(error, files);
-        if (Array.isArray(frames)) shownFrames = corrector.correct(frames, programLimit(Error.stackTraceLimit), captureStack);
+        if (Array.isArray(frames)) shownFrames = corrector.correct(frames, programLimit((owner ?? Error).stackTraceLimit), captureStack);
       });
-      return Reflect.apply(inner, Error, [error, shownFrames]);
+      return Reflect.apply(inner, owner ?? Error, [error, shownFrames]);
     };
   };
   // Until the program assigns a formatter, Node and the program can read the same value, and `isReadByNode` is not needed.
@@ -90,7 +92,19 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
       capture = undefined;
     }
   };
-  return { corrector, readWith };
+  return { corrector, readWith, correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)) };
+}
+
+/** If a context has no formatter, Node uses that of the main context. */
+function wrapContextFormatter(owner: ErrorConstructor, wrap: (format: unknown) => StackFormatter): void {
+  let assigned: unknown = owner.prepareStackTrace;
+  Object.defineProperty(owner, 'prepareStackTrace', {
+    get: () => (typeof assigned === 'function' && isReadByNode() ? wrap(assigned) : assigned),
+    set: (value: unknown) => {
+      assigned = value;
+    },
+    configurable: true,
+  });
 }
 
 function readFormatterGetter(): unknown {

@@ -5,32 +5,25 @@
 import Module from 'node:module';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import type { LoadTriggers } from './loadTriggers.ts';
 
 const compilers = /[\\/]node_modules[\\/](?:tsx|ts-node|esbuild-register|sucrase|pirates|@swc-node[\\/]register|@babel[\\/]register)[\\/]/;
 
-export class CompileHook {
-  readonly #instrument: (source: string, path: string) => string | undefined;
-  readonly #registerPatch: RegisterPatch;
-  #isInstalled = false;
-
-  /** @param instrument - instruments the JavaScript of a file; never throws */
-  constructor(instrument: (source: string, path: string) => string | undefined, registerPatch: RegisterPatch) {
-    this.#instrument = instrument;
-    this.#registerPatch = registerPatch;
-  }
-
-  /** To be called with the URL of every module before it is loaded. */
-  beforeLoad(url: string): void {
-    if (this.#isInstalled || !compilers.test(url)) return;
-    this.#isInstalled = true;
-    replaceFunction(Module.prototype, '_compile', this.#registerPatch, (original) => ({
+/** @param instrument - instruments the JavaScript of a file; never throws */
+export function installCompileHook(
+  triggers: LoadTriggers,
+  registerPatch: RegisterPatch,
+  instrument: (source: string, path: string) => string | undefined,
+): void {
+  triggers.add(compilers, () => {
+    replaceFunction(Module.prototype, '_compile', registerPatch, (original) => ({
       apply: (_target, self: unknown, args: unknown[]) => {
         const source = args[0];
         const path = args[1];
         const canInstrument = typeof source === 'string' && typeof path === 'string' && !source.includes(runtimeGlobal);
-        const code = canInstrument ? this.#instrument(source, path) : undefined;
+        const code = canInstrument ? instrument(source, path) : undefined;
         return Reflect.apply(original, self, [code ?? source, path].concat(args.slice(2)));
       },
     }));
-  }
+  });
 }

@@ -11,9 +11,9 @@ const probeSite = /__tc\$\.\w\((?:__tc\$c,)?(\d+)/;
 /** For each replacement, the original function. Weak, because some patched objects are short-lived. */
 export type Originals = WeakMap<object, object>;
 
-export function installFunctionText(files: LoadedSources, originals: Originals): void {
+export function installFunctionText(files: LoadedSources, originals: Originals, prototype: object = Function.prototype): void {
   const registerPatch = (replacement: object, original: object): void => void originals.set(replacement, original);
-  replaceFunction(Function.prototype, 'toString', registerPatch, (native) => ({
+  replaceFunction(prototype, 'toString', registerPatch, (native) => ({
     apply(_target, self: unknown, args: unknown[]) {
       const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
       const text: unknown = Reflect.apply(native, shown, args);

@@ -7,9 +7,10 @@ import { statSync } from '../originalFs.ts';
 import type { RegisterPatch } from '../patchMethod.ts';
 import type { EnableHook } from '../programHooks.ts';
 import { installCallSites } from './callSites.ts';
-import { CompileHook } from './compileHook.ts';
+import { installCompileHook } from './compileHook.ts';
 import { cacheTransform, type Transform } from './editCache.ts';
 import { type ErrorPlace, ErrorPlaces } from './errorPlaces.ts';
+import { installEvaluated } from './evaluated/installEvaluated.ts';
 import { installFatalExcerpt, type ReportedRejections } from './fatalExcerpt.ts';
 import { installFunctionText, type Originals } from './functionText.ts';
 import { HookFrames } from './hookFrames.ts';
@@ -25,6 +26,7 @@ import {
 import { type CompilerOptions, formatOf, jsxOptions } from './jsx.ts';
 import { LoadedSources } from './loadedSources.ts';
 import { createLoadHook, isUserFile } from './loadHook.ts';
+import { LoadTriggers } from './loadTriggers.ts';
 import { registerOutermostHooks } from './outermostHooks.ts';
 import { ImportResolution, installRequireResolution, type ResolveAsTypeScript } from './resolution.ts';
 import { skipInstrumentation } from './skipInstrumentation.ts';
@@ -81,6 +83,7 @@ interface Resolver {
 export function installLoading(dependencies: LoadingDependencies): Loading {
   const { cache, note, withoutRecording } = dependencies;
   const files = new LoadedSources();
+  const triggers = new LoadTriggers();
   const originals: Originals = new WeakMap();
   const registerPatch: RegisterPatch = (replacement, original) => void originals.set(replacement, originals.get(original) ?? original);
   const transformer = loadLazily<Transformer>(dependencies.transformer);
@@ -113,14 +116,14 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     if (!isInstrumenting && !tracerBundles.has(path)) attempt(() => withoutRecording(() => imports.prepareFor(source, path)));
   };
 
-  const compileHook = new CompileHook((source, path) => {
+  installCompileHook(triggers, registerPatch, (source, path) => {
     if (!isUserFile(path)) return undefined;
     return tryInstrument({ source, path, url: path, format: 'commonjs', typescript: false, isJavaScript: true })?.code;
-  }, registerPatch);
+  });
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording);
   unsettled.watchHooks(registerPatch);
   const beforeLoad = (url: string): void => {
-    compileHook.beforeLoad(url);
+    triggers.beforeLoad(url);
     unsettled.beforeLoad(url);
   };
 
@@ -141,6 +144,15 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     hideModule(tracerFile);
     installUtilCallSites(files, hookFrames, tracerFile, registerPatch);
   }
+  installEvaluated({
+    triggers,
+    registerPatch,
+    instrument: (request) => tryInstrument(request)?.code,
+    hideInstrumentation: (realm) => {
+      callSites?.correctContext(realm.Error);
+      installFunctionText(files, originals, realm.Function.prototype);
+    },
+  });
   const errorPlaces = callSites === undefined ? undefined : new ErrorPlaces(files, callSites);
   const reportedRejections: ReportedRejections = new WeakSet();
   installFatalExcerpt(files, reportedRejections, registerPatch);

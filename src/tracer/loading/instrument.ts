@@ -1,5 +1,6 @@
 // Instruments one source file: gets its edits, records its sites, and keeps the original source for stacks and function texts.
 
+import { dirname } from 'node:path';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/edits.ts';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { needsTransform } from '../../model/needsTransform.ts';
@@ -7,7 +8,7 @@ import type { Site } from '../../model/wire/records.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
-import { readSourceMap } from './sourceMap.ts';
+import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 
 export interface InstrumentRequest {
   readonly source: string;
@@ -19,6 +20,8 @@ export interface InstrumentRequest {
   readonly typescript: boolean;
   /** Whether the source has already been compiled to JavaScript, regardless of the extension. */
   readonly isJavaScript?: boolean;
+  /** JSON, if the source has a map but doesn't refer to it. */
+  readonly sourceMap?: string | undefined;
 }
 
 /** The output of a compiler, for instrumented source that Node can't run. */
@@ -59,7 +62,7 @@ export function instrument(
   const { sources, edits: ownEdits } = groupSitesBySource(
     path,
     transformed,
-    transformed.sites.length === 0 ? undefined : readSourceMap(source, path),
+    transformed.sites.length === 0 ? undefined : sourceMapOf(request),
   );
   const edits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
   let firstSite = 0;
@@ -73,6 +76,10 @@ export function instrument(
   const compiledMap = compiled === undefined ? {} : { compiledMap: compiled.map };
   files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, ...compiledMap });
   return { code: compiled?.code ?? edited, isCompiled: compiled !== undefined };
+}
+
+function sourceMapOf({ source, path, sourceMap }: InstrumentRequest): SourceMapLookup | undefined {
+  return sourceMap === undefined ? readSourceMap(source, path) : parseSourceMap(sourceMap, dirname(path));
 }
 
 const topLevelAwait = `${runtimeGlobal}.r(${runtimeGlobal}.m,`;

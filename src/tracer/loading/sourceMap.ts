@@ -26,11 +26,16 @@ export function readSourceMap(source: string, path: string, maxLength: number = 
   try {
     const mapFile = readMap(url, path, maxLength);
     if (mapFile.json.length > maxLength) return undefined;
-    const map = new SourceMap(JSON.parse(mapFile.json));
-    return { find: (line, column) => findEntry(map, mapFile.folder, line, column) };
+    return parseSourceMap(mapFile.json, mapFile.folder);
   } catch {
     return undefined;
   }
+}
+
+/** `folder`: the base of relative paths in the map. @throws SyntaxError if the JSON is invalid */
+export function parseSourceMap(json: string, folder: string): SourceMapLookup {
+  const map = new SourceMap(JSON.parse(json));
+  return { find: (line, column) => findEntry(map, folder, line, column) };
 }
 
 function readMap(url: string, path: string, maxLength: number): { readonly json: string; readonly folder: string } {

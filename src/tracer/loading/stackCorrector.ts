@@ -8,6 +8,7 @@ import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
 type Native = (...args: never[]) => unknown;
 const methodNames = [
   'getFileName',
+  'getScriptNameOrSourceURL',
   'getFunctionName',
   'getTypeName',
   'getLineNumber',
@@ -62,7 +63,7 @@ export class StackCorrector {
 
   /** Returns the original position of a call site; undefined if it has none, or is in the tracer. */
   locate(site: object): Frame | undefined {
-    const script = this.#call('getFileName', site);
+    const script = this.#scriptOf(site);
     const line = this.#call('getLineNumber', site);
     const column = this.#call('getColumnNumber', site);
     if (typeof script !== 'string' || script === this.tracerFile || typeof line !== 'number' || typeof column !== 'number')
@@ -105,12 +106,17 @@ export class StackCorrector {
     return [];
   }
 
+  /** Code from `eval` or a function constructor has no file name, but may have a `sourceURL` comment. */
+  #scriptOf(site: object): unknown {
+    return this.#call('getFileName', site) ?? this.#call('getScriptNameOrSourceURL', site);
+  }
+
   #describePosition(site: object): string {
     return `${this.#call('getFileName', site)}:${this.#call('getLineNumber', site)}:${this.#call('getColumnNumber', site)}`;
   }
 
   #correctCallSite(site: object, isCalledByTracer: boolean): void {
-    const file = this.#call('getFileName', site);
+    const file = this.#scriptOf(site);
     const name = typeof file === 'string' ? file : '';
     const loaded = this.#files.get(name);
     if (loaded !== undefined) this.#correctPosition(site, loaded);

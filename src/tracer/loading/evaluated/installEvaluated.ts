@@ -1,0 +1,76 @@
+// Installs the hooks for code that a tool evaluates itself, as soon as the program loads such a tool.
+//
+// Other programs don't get these patches. They would put the probes into the program's own contexts, and change the file that
+// `import()` resolves from in the result of `new AsyncFunction`.
+
+import vm from 'node:vm';
+import { runtimeGlobal } from '../../../model/launch.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../../patchMethod.ts';
+import type { InstrumentRequest } from '../instrument.ts';
+import type { LoadTriggers } from '../loadTriggers.ts';
+import { installAsyncFunctionHook } from './asyncFunctionHook.ts';
+import { type InstrumentEvaluated, toRequest } from './evaluatedSource.ts';
+import { installVmHook } from './vmHook.ts';
+
+/** The built-in objects of a context that reveal instrumentation. */
+export type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
+
+export interface EvaluatedDependencies {
+  readonly triggers: LoadTriggers;
+  readonly registerPatch: RegisterPatch;
+  instrument(request: InstrumentRequest): string | undefined;
+  /** Called once for each context in which instrumented code runs. */
+  hideInstrumentation(realm: Realm): void;
+}
+
+interface VitestGlobals {
+  readonly __vitest_worker__?: {
+    readonly evaluatedModules?: { getModuleById(id: unknown): { readonly meta?: { readonly sourceMap?: unknown } } | undefined };
+  };
+}
+
+const usesVm = /\/node_modules\/(?:vitest|vite-node|jest-runtime)\//;
+const usesAsyncFunction = /\/node_modules\/(?:rolldown-)?vite\//;
+
+export function installEvaluated(dependencies: EvaluatedDependencies): void {
+  const { triggers, registerPatch } = dependencies;
+  let newestContext: WeakRef<object> | undefined;
+  const instrument: InstrumentEvaluated = (source, scriptName, format) => {
+    let code: string | undefined;
+    guarded(() => {
+      const request = toRequest(source, scriptName, format);
+      if (request === undefined) return;
+      const sourceMap = findVitestMap(newestContext?.deref(), scriptName) ?? findVitestMap(globalThis, scriptName);
+      code = dependencies.instrument({ ...request, sourceMap });
+    });
+    return code;
+  };
+  triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, registerPatch));
+  triggers.add(usesVm, () => {
+    installVmHook({ instrument, registerPatch, prepareContext: createContextPreparer(dependencies) });
+    patchMethod(vm, 'createContext', registerPatch, (_self, _args, proceed) => {
+      const context = proceed() as object;
+      newestContext = new WeakRef(context);
+      return context;
+    });
+  });
+}
+
+function createContextPreparer({ hideInstrumentation }: EvaluatedDependencies): (context: unknown) => void {
+  const prepared = new WeakSet<object>();
+  return (context) => {
+    if (typeof context !== 'object' || context === null || prepared.has(context)) return;
+    prepared.add(context);
+    guarded(() => {
+      // Not configurable, because runners empty a context after its tests, while its timers may still fire.
+      Reflect.defineProperty(context, runtimeGlobal, { value: Reflect.get(globalThis, runtimeGlobal), configurable: false });
+      hideInstrumentation(vm.runInContext('({ Error, Function })', context));
+    });
+  };
+}
+
+/** Vitest 5 doesn't append the source map to the code. */
+function findVitestMap(globals: object | undefined, scriptName: unknown): string | undefined {
+  const map = (globals as VitestGlobals | undefined)?.__vitest_worker__?.evaluatedModules?.getModuleById(scriptName)?.meta?.sourceMap;
+  return typeof map === 'string' ? map : undefined;
+}

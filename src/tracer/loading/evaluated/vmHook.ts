@@ -1,0 +1,82 @@
+// Instruments modules that reach V8 through `node:vm`, as in Vitest and Jest.
+//
+// Cached data is dropped for instrumented code, because it was compiled from other source.
+
+import vm from 'node:vm';
+import { mimicOriginal, type RegisterPatch, replaceFunction } from '../../patchMethod.ts';
+import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.ts';
+
+export interface VmHookDependencies {
+  readonly instrument: InstrumentEvaluated;
+  readonly registerPatch: RegisterPatch;
+  /** Called before instrumented code runs, with its context as the program has passed it. Never throws. */
+  prepareContext(context: unknown): void;
+}
+
+type Class = new (...args: unknown[]) => object;
+
+export function installVmHook(dependencies: VmHookDependencies): void {
+  patchScript(dependencies);
+  patchCompileFunction(dependencies);
+  // Exists only with --experimental-vm-modules.
+  if (vm.SourceTextModule !== undefined) patchSourceTextModule(dependencies);
+}
+
+function patchScript({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
+  const instrumented = new WeakSet<object>();
+  const base = patchBaseClass(vm.Script, registerPatch, (args, construct) => {
+    // The arguments start with code, file name, line offset, column offset and cached data.
+    const code = instrumentWrapped(args[0], args[1], instrument);
+    if (code === undefined) return construct(args);
+    const script = construct(args.with(0, code).with(4, undefined));
+    instrumented.add(script);
+    return script;
+  });
+  replaceFunction(base.prototype, 'runInContext', registerPatch, (original) => ({
+    apply(_target, script: object, args: unknown[]) {
+      if (instrumented.has(script)) prepareContext(args[0]);
+      return Reflect.apply(original, script, args);
+    },
+  }));
+}
+
+function patchCompileFunction({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
+  replaceFunction(vm, 'compileFunction', registerPatch, (original) => ({
+    apply(_target, self: unknown, args: unknown[]) {
+      const options = args[2] as vm.CompileFunctionOptions | undefined;
+      const code = instrument(args[0], options?.filename, 'commonjs');
+      if (code === undefined) return Reflect.apply(original, self, args);
+      prepareContext(options?.parsingContext);
+      return Reflect.apply(original, self, [code, args[1], { ...options, cachedData: undefined }]);
+    },
+  }));
+}
+
+function patchSourceTextModule({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
+  patchBaseClass(vm.SourceTextModule, registerPatch, (args, construct) => {
+    const options = args[0] as vm.SourceTextModuleOptions & { readonly sourceText: unknown };
+    const code = instrument(options.sourceText, options.identifier, 'module');
+    if (code === undefined) return construct(args);
+    prepareContext(options.context);
+    return construct([{ ...options, sourceText: code, cachedData: undefined }]);
+  });
+}
+
+/**
+ * Intercepts the `super()` call of a class. Replacing the class itself would miss `vm.runInThisContext` and similar functions,
+ * which use Node's own reference to it.
+ * @returns the base class
+ */
+function patchBaseClass(
+  derived: object,
+  registerPatch: RegisterPatch,
+  intercept: (args: unknown[], construct: (args: unknown[]) => object) => object,
+): Class {
+  const base = Object.getPrototypeOf(derived) as Class;
+  const replacement = new Proxy(base, {
+    construct: (_target, args, newTarget) => intercept(args, (changed) => Reflect.construct(base, changed, newTarget)),
+  });
+  mimicOriginal(base, replacement, registerPatch);
+  Object.setPrototypeOf(derived, replacement);
+  return base;
+}

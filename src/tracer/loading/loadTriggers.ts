@@ -1,0 +1,19 @@
+// Defers patches until the program loads a module that needs them, so that other programs neither see them nor pay for them.
+
+import { guarded } from '../patchMethod.ts';
+
+export class LoadTriggers {
+  readonly #pending: { readonly pattern: RegExp; readonly install: () => void }[] = [];
+
+  /** Calls `install` once, before the first module whose URL matches `pattern` is loaded. */
+  add(pattern: RegExp, install: () => void): void {
+    this.#pending.push({ pattern, install });
+  }
+
+  /** To be called with the URL of every module before it is loaded. */
+  beforeLoad(url: string): void {
+    for (let index = this.#pending.length - 1; index >= 0; index--) {
+      if (this.#pending[index]?.pattern.test(url)) guarded(this.#pending.splice(index, 1)[0]!.install);
+    }
+  }
+}
