@@ -4,6 +4,7 @@ import { formatVersion } from '../model/container.ts';
 import type { EventIndex } from '../model/indexes.ts';
 import type { Trace, TraceHeader } from '../model/trace.ts';
 import {
+  activityOutcomes,
   aggregateModes,
   counterKinds,
   eventKinds,
@@ -136,8 +137,16 @@ function* spanLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   for (let span = 0; span < spans.count; span++) {
     yield `{"type":"span","id":"s${span}","kind":"${nameOf(spanKinds, spans.kind[span])}","thread":${text.threadLane(spans.thread[span])}` +
       `,"task":${text.task(spans.task[span])},"name":${text.string(spans.name[span])}` +
-      `,"startNs":${text.time(spans.startNs.at(span))},"endNs":${text.time(spans.endNs.at(span))}}\n`;
+      `,"startNs":${text.time(spans.startNs.at(span))},"endNs":${text.time(spans.endNs.at(span))}${activityFields(trace, span, text)}}\n`;
   }
+}
+
+function activityFields({ spans }: Trace, span: number, text: NdjsonText): string {
+  if (spans.lane[span] < 0) return '';
+  return (
+    `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
+    `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}`
+  );
 }
 
 function* counterLines(trace: Trace, text: NdjsonText): Generator<string, void> {

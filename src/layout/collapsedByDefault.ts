@@ -13,6 +13,8 @@ const maxPackedRows = 24;
 const maxCrowdedGroupRows = 3;
 /** Above this number of threads, all processes except the first are collapsed. */
 const maxThreadRows = 48;
+/** If a thread has more lanes of one kind of activity, they share one row. */
+const maxActivityLanes = 12;
 
 /** Returns the lanes that are collapsed by default. A collapsed group shows all its tasks on one row. */
 export function collapsedByDefault(index: TraceIndex): ReadonlySet<number> {
@@ -20,6 +22,7 @@ export function collapsedByDefault(index: TraceIndex): ReadonlySet<number> {
   const collapsed = new Set<number>();
   // Rows of machine metrics start collapsed.
   for (const [at, lane] of trace.lanes.entries()) if (lane.kind === 'system' && children[at].length > 0) collapsed.add(at);
+  for (const lane of index.activities.lanes.keys()) if (children[lane].length > maxActivityLanes) collapsed.add(lane);
   const processes = trace.laneOrder.filter((lane) => trace.lanes[lane].kind === 'process');
   if (trace.threads.length > maxThreadRows) for (const process of processes.slice(1)) collapsed.add(process);
   const uncrowded = Math.max(maxPackedRows, firstViewRows / Math.max(1, trace.threads.length));
@@ -40,10 +43,15 @@ export function collapsedByDefault(index: TraceIndex): ReadonlySet<number> {
       ) +
       tall.length;
     const isOnly = trace.threads.length === 1 && order === 0;
-    if (rows + needed > firstViewRows && !isOnly) collapsed.add(thread.lane);
+    if ((rows + needed > firstViewRows || isToolThread(index, thread.lane)) && !isOnly) collapsed.add(thread.lane);
     else rows += needed;
   }
   return collapsed;
+}
+
+/** In a run with activities, a thread without any and without user code belongs to a tool, such as a test runner. */
+function isToolThread({ trace: { lanes }, children, activities }: TraceIndex, thread: number): boolean {
+  return activities.lanes.size > 0 && children[thread].every((lane) => lanes[lane].kind !== 'activity' && lanes[lane].source === 0);
 }
 
 /** Number of rows that the packed groups need. Stops counting above `enough`. */

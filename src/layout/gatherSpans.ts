@@ -1,11 +1,12 @@
-// Collects the spans of a tile: garbage collection, stalls, measures and gaps, drawn over the row of their thread.
+// Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
 import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import { hasFailed } from './activityRows.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import { fairLimit } from './fairLimit.ts';
 import type { Tile } from './geometry.ts';
-import { type RowLayout, rowOfLane, rowOfThread } from './rows.ts';
+import { type RowLayout, rowOfLane, rowOfSpan, rowOfThread } from './rows.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
@@ -22,6 +23,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
     to: new FloatColumn(),
     row: new IntegerColumn(),
     kind: new IntegerColumn(),
+    outcome: new IntegerColumn(),
     span: new IntegerColumn(),
     name: new IntegerColumn(),
   };
@@ -36,6 +38,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
       columns.to.push(offsetIn(window, endOfSpan(index, span)));
       columns.row.push(row);
       columns.kind.push(spans.kind[span]);
+      columns.outcome.push(spans.outcome[span]);
       columns.span.push(span);
       columns.name.push(names.indexOf(index.trace.strings[spans.name[span]]));
     }
@@ -45,6 +48,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
     to: columns.to.take(),
     row: columns.row.take(),
     kind: columns.kind.takeBytes(),
+    outcome: columns.outcome.takeBytes(),
     span: columns.span.take(),
     name: columns.name.take(),
   };
@@ -54,20 +58,25 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
 function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): ReadonlyMap<number, readonly number[]> {
   const byRow = new Map<number, number[]>();
   const gcRows = new Map<number, number>();
+  const add = (row: number, span: SpanIndex): void => {
+    if (!isVisible(window, row)) return;
+    if (!byRow.has(row)) byRow.set(row, []);
+    byRow.get(row)!.push(span);
+  };
   for (const [thread, own] of index.spans.entries()) {
     if (own.items.length === 0) continue;
     const rows = rowsOfSpans(index, layout, thread, gcRows);
-    const visible = [...new Set([rows.own, rows.gc])].filter((row) => isVisible(window, row));
-    if (visible.length === 0) continue;
-    const found = longestPerPixel(index, window, own.items, own.firstEndingAfter(window.fromNs));
-    for (const row of visible) {
-      const shown = row === rows.own ? found : found.filter((span) => index.trace.spans.kind[span] === gc);
-      const list = byRow.get(row);
-      if (list === undefined) byRow.set(row, shown);
-      else for (const span of shown) list.push(span);
+    const { kind, lane } = index.trace.spans;
+    for (const span of own.items.subarray(own.firstEndingAfter(window.fromNs))) {
+      if (index.trace.spans.startNs.at(span) > window.toNs) break;
+      if (endOfSpan(index, span) < window.fromNs) continue;
+      const row = rowOfSpan(index, layout, span);
+      // On the row of a collapsed thread, activities would cover its slices.
+      if (lane[span] < 0 || row !== rows.own || hasFailed(index.trace, span)) add(row, span);
+      if (kind[span] === gc && rows.gc !== row) add(rows.gc, span);
     }
   }
-  return byRow;
+  return new Map(Array.from(byRow, ([row, spans]) => [row, longestPerPixel(index, window, spans)]));
 }
 
 /** Returns the `limit` longest spans, in their original order. */
@@ -109,17 +118,16 @@ export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
   return Number.isNaN(end) ? index.trace.header.durationNs : end;
 }
 
-function longestPerPixel(index: TraceIndex, window: TileWindow, items: Uint32Array, first: number): number[] {
-  const { startNs, kind } = index.trace.spans;
+function longestPerPixel(index: TraceIndex, window: TileWindow, spans: readonly SpanIndex[]): number[] {
+  const { startNs, kind, outcome } = index.trace.spans;
   const kept: number[] = [];
-  /** By kind: the pixel of the last span kept, and its position in `kept`. */
+  /** By kind and outcome: the pixel of the last span kept, and its position in `kept`. */
   const last = new Map<number, { readonly cell: number; readonly position: number }>();
-  for (let i = first; i < items.length && startNs.at(items[i]) <= window.toNs; i++) {
-    const span = items[i];
-    if (endOfSpan(index, span) < window.fromNs) continue;
+  for (const span of spans) {
+    const key = (kind[span] << 8) | outcome[span];
     const cell = Math.floor(startNs.at(span) / window.stepNs);
-    const before = last.get(kind[span]);
-    if (before?.cell !== cell) last.set(kind[span], { cell, position: kept.push(span) - 1 });
+    const before = last.get(key);
+    if (before?.cell !== cell) last.set(key, { cell, position: kept.push(span) - 1 });
     else if (lengthOf(index, span) > lengthOf(index, kept[before.position])) kept[before.position] = span;
   }
   return kept;

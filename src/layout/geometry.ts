@@ -9,7 +9,7 @@ import type { Nanoseconds } from '../model/units.ts';
  */
 export interface Row {
   /** `thread` rows show the thread's slices at depth 0. `tasks` rows show the tasks of one function. */
-  readonly kind: 'machine' | 'process' | 'thread' | 'tasks' | 'system';
+  readonly kind: 'machine' | 'process' | 'thread' | 'tasks' | 'system' | 'activity';
   readonly lane: LaneIndex;
   /** Index of the row within its task group; 0 has the label. */
   readonly rowInGroup: number;
@@ -96,6 +96,8 @@ export interface Tile {
     readonly to: Float32Array;
     readonly row: Uint32Array;
     readonly kind: Uint8Array;
+    /** Code in activityOutcomes. */
+    readonly outcome: Uint8Array;
     readonly span: Uint32Array;
     readonly name: Uint32Array;
   };

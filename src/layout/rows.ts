@@ -1,9 +1,10 @@
 // Builds the row list, depending on the lanes that are collapsed or hidden, and finds the rows of tasks and threads.
 
-import type { LaneIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import type { Lane } from '../model/trace.ts';
 import { formatCount } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
+import { activityFacts } from './activityRows.ts';
 import { collapsedByDefault } from './collapsedByDefault.ts';
 import { formatCounter } from './counterTracks.ts';
 import type { Row } from './geometry.ts';
@@ -60,6 +61,15 @@ export function rowOfThread(index: TraceIndex, layout: RowLayout, thread: Thread
   return rowOfLane(layout, index.trace.threads[thread].lane);
 }
 
+/** The row of an activity is in its own lane, that of any other span is the row of its thread. */
+export function rowOfSpan(index: TraceIndex, layout: RowLayout, span: SpanIndex): number {
+  const { lane, thread } = index.trace.spans;
+  if (lane[span] < 0) return rowOfThread(index, layout, thread[span]);
+  const first = rowOfLane(layout, lane[span]);
+  const row = first + index.activities.rowInLane[span];
+  return layout.rows[row]?.lane === lane[span] ? row : first;
+}
+
 class RowBuilder {
   readonly #index: TraceIndex;
   readonly #options: RowOptions;
@@ -110,6 +120,9 @@ class RowBuilder {
       { ...this.#rowOf(at, level), ...this.#factsOf(at, lane), collapsible: below.length > 0, collapsed: isCollapsed && below.length > 0 },
       this.#contentOf(at, isCollapsed),
     );
+    const rowCount = this.#index.activities.lanes.get(at)?.rowEnds.length ?? 1;
+    for (let rowInGroup = 1; rowInGroup < rowCount; rowInGroup++)
+      this.#addRow({ ...this.#rowOf(at, level), rowInGroup, label: '' }, 'nothing');
     for (const child of below) {
       if (isCollapsed) this.#hide(child, this.#rowOfLane[at]);
       else this.#add(child, level + 1);
@@ -166,11 +179,12 @@ class RowBuilder {
   }
 
   #factsOf(at: number, lane: Lane): Pick<Row, 'facts' | 'top'> {
+    if (lane.kind === 'activity') return { facts: activityFacts(this.#index, at) };
     const track = this.#index.counters.of(at);
     return track === undefined ? { facts: factsOf(lane) } : { facts: track.facts, top: formatCounter(track.unit, track.top) };
   }
 
-  /** User functions first, then tasks of the runtime, then machine metrics. */
+  /** Activities and user functions first, then tasks of the runtime, then machine metrics. */
   #childrenOf(at: number): readonly number[] {
     const { lanes } = this.#index.trace;
     const rank = (lane: LaneIndex): number =>
@@ -180,6 +194,7 @@ class RowBuilder {
 
   #hasRun(at: number): boolean {
     const lane = this.#index.trace.lanes[at];
+    if (lane.kind === 'activity') return true;
     if (lane.kind === 'thread') return this.#index.trackOfThread(lane.thread).items.length > 0;
     if (this.#index.counters.has(at))
       return (this.#index.counters.of(at)?.layers ?? []).some(({ steps }) => steps.value.some((value) => value > 0));

@@ -3,6 +3,7 @@
 import type { TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
+import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { CounterTracks } from './counterTracks.ts';
 import { GrowingTrack } from './growingTrack.ts';
 import { huesOf } from './hue.ts';
@@ -36,6 +37,7 @@ export class TraceIndex implements TaskIntervals {
   /** By thread. */
   readonly threads: readonly ThreadItems[];
   readonly spans: readonly ThreadSpans[];
+  readonly activities: ActivityRows;
   readonly messages: MessageLookup;
   readonly counters: CounterTracks;
 
@@ -58,6 +60,7 @@ export class TraceIndex implements TaskIntervals {
       ({ lane }) => base?.threads[base.trace.lanes[lane]?.thread] ?? { outermost: new GrowingTrack(), marks: new ThreadMarks() },
     );
     this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
+    this.activities = base?.trace.spans === trace.spans ? base.activities : arrangeActivities(trace, this.spans);
     this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(endpointsOf(trace), trace.threads.length);
     this.counters = base?.trace.counters === trace.counters ? base.counters : new CounterTracks(trace);
     this.#addTasks(base?.trace.tasks.count ?? 0);

@@ -258,4 +258,12 @@ export interface SpanTable {
   readonly delayed: Column<SpanIndex, TaskIndex>;
   /** For a stall: the part of its duration in which its thread waited for a CPU, because the machine was busy. */
   readonly waitedNs: Column<SpanIndex>;
+  /** For an activity, such as a test: the lane of all activities of its thread with the same kind and name. −1 for other spans. */
+  readonly lane: Column<SpanIndex, LaneIndex>;
+  /** Code in activityOutcomes. */
+  readonly outcome: Column<SpanIndex>;
+  /** For an activity: more about its outcome, such as the error. */
+  readonly detail: Column<SpanIndex, StringIndex>;
+  /** For an activity: where its error was created, or else where it is defined. */
+  readonly source: Column<SpanIndex, SourceIndex>;
 }

@@ -6,7 +6,7 @@ import { spanTraits } from './kinds/spanKinds.ts';
 import { type TaskRole, taskTraits } from './kinds/taskKinds.ts';
 import { transportTraits } from './kinds/transports.ts';
 
-export const laneKinds = ['machine', 'process', 'thread', 'taskGroup', 'system'] as const;
+export const laneKinds = ['machine', 'process', 'thread', 'taskGroup', 'system', 'activity'] as const;
 export type LaneKind = (typeof laneKinds)[number];
 
 export type TaskKind = keyof typeof taskTraits;
@@ -60,6 +60,15 @@ export const markKinds: readonly MarkKind[] = namesOf(markTraits);
 
 export type SpanKind = keyof typeof spanTraits;
 export const spanKinds: readonly SpanKind[] = namesOf(spanTraits);
+
+export const activityOutcomes = [
+  'unknown', // its end may be in a gap, or the span is not an activity
+  'unfinished', // it is still in progress, or its thread ended first
+  'succeeded',
+  'failed',
+  'skipped',
+] as const;
+export type ActivityOutcome = (typeof activityOutcomes)[number];
 
 /** Why records are not in a trace. */
 export const gapReasons = [

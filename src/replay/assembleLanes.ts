@@ -1,5 +1,6 @@
 // Creates the lanes of a trace: machine ▸ process ▸ thread ▸ task group, in the order of the timeline.
 
+import { spanTraits } from '../model/kinds/spanKinds.ts';
 import type { RunManifest } from '../model/launch.ts';
 import type { Lane } from '../model/trace.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
@@ -23,7 +24,7 @@ export interface AssembledLanes {
 
 const gcKind = codeOf(spanKinds, 'gc');
 
-/** O(lanes). */
+/** O(lanes + spans). */
 export function assembleLanes(
   manifest: RunManifest,
   processes: readonly KnownProcess[],
@@ -48,6 +49,7 @@ export function assembleLanes(
       const { threadId, startNs } = known.header;
       const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 }, startNs);
       threadLane.push(lane);
+      addActivityLanes(known, lane, { texts, laneList: list });
       for (const group of known.replay.state.groups.own)
         group.lane = list.setAt(group.lane, {
           kind: 'taskGroup',
@@ -64,6 +66,19 @@ export function assembleLanes(
   });
   for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });
   return { list, order: list.takeOrder(), threadLane };
+}
+
+/** Adds a lane for each kind of activity, and below it a lane for each name. */
+function addActivityLanes({ replay }: KnownThread, threadLane: number, { texts, laneList }: SharedLists): void {
+  const add = (parent: number, name: string): number =>
+    laneList.set(`activity ${parent} ${name}`, { ...laneList.lanes[threadLane], kind: 'activity', parent, name });
+  for (const [kind, ofKind] of Map.groupBy(replay.activities.list, (span) => span.kind)) {
+    const group = add(threadLane, spanTraits[spanKinds[kind]].group!);
+    for (const [name, named] of Map.groupBy(ofKind, (span) => span.name)) {
+      const lane = add(group, texts.strings[name]);
+      for (const { activity } of named) activity.lane = lane;
+    }
+  }
 }
 
 function processName(threads: readonly KnownThread[]): string {

@@ -76,7 +76,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
   for (const thread of seenToEnd)
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
-  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled });
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends });
   const gaps = describeGaps(
     manifest,
     known,
@@ -108,18 +108,20 @@ interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly seenToEnd: ReadonlySet<number>;
   readonly durationNs: number;
   readonly sampled: SampledThreads;
+  readonly ends: readonly number[];
 }
 
-function describeParts({ processes, known, seenToEnd, live, durationNs, sampled }: PartsInput): readonly ThreadPart[] {
+function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends }: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
   return known.map(({ replay }, thread) => {
     const own = sampled.of(known[thread]);
+    const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
     return {
       replay,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
-      spans: withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own),
+      spans: spans.concat(replay.activities.spansUntil(ends[thread])),
     };
   });
 }

@@ -24,5 +24,9 @@ export function assembleSpans(parts: readonly ThreadPart[], indexOf: Map<string,
     task: Int32Array.from(rows, ({ task }) => task),
     delayed: Int32Array.from(rows, ({ delayed }) => delayed),
     waitedNs: Float64Array.from(rows, ({ waitedNs }) => waitedNs),
+    lane: Int32Array.from(rows, ({ activity }) => activity?.lane ?? -1),
+    outcome: Uint8Array.from(rows, ({ activity }) => activity?.outcome ?? 0),
+    detail: Uint32Array.from(rows, ({ activity }) => activity?.detail ?? 0),
+    source: Uint32Array.from(rows, ({ activity }) => activity?.source ?? 0),
   };
 }

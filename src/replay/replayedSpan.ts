@@ -10,4 +10,15 @@ export interface ReplayedSpan {
   delayed: number;
   /** For a stall: see `SpanTable.waitedNs`. */
   readonly waitedNs: number;
+  readonly activity?: ReplayedActivity;
+}
+
+/** See the columns of `SpanTable`. */
+export interface ReplayedActivity {
+  readonly id: number;
+  /** Set for each snapshot. */
+  lane: number;
+  outcome: number;
+  detail: number;
+  source: number;
 }

@@ -6,6 +6,7 @@ import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/voca
 import { RecordReader } from '../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, type Site, unknownAwaited } from '../model/wire/records.ts';
 import { Aborts } from './aborts.ts';
+import { Activities } from './activities.ts';
 import { eventCode, outcomeCode, taskCode } from './codes.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
@@ -78,6 +79,7 @@ export class ThreadReplay implements Records {
   readonly spawns: Spawn[] = [];
   readonly childExits: ChildExit[] = [];
   readonly spans: ReplayedSpan[] = [];
+  readonly activities: Activities = new Activities();
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
   readonly messages: MessageOperationsBuilder;
@@ -340,6 +342,7 @@ export class ThreadReplay implements Records {
       delayed: -1,
       waitedNs: 0,
     });
+    this.activities.skipGap(state.nowNs, time);
     state.suspendAll();
     this.#settling.reaction = 0;
     this.#settling.forget();
@@ -349,6 +352,7 @@ export class ThreadReplay implements Records {
   gapStart(time: number, reason: number): void {
     this.state.nowNs = time;
     this.gaps.openGap(time, reason);
+    this.activities.skipGap(time, time);
   }
 
   buffering(bytes: number): void {
@@ -474,6 +478,17 @@ export class ThreadReplay implements Records {
     }
     this.#lastStallNs = endNs;
     this.#stalls.add(span, time, this.header?.threadId !== 0);
+  }
+
+  activityStart(time: number, id: number, kind: number, name: string, site: number): void {
+    this.state.nowNs = time;
+    this.activities.start(time, id, kind, this.state.texts.intern(name), this.#ids.sourceOf(site));
+  }
+
+  activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
+    const { texts } = this.state;
+    this.state.nowNs = time;
+    this.activities.end(time, id, kind, texts.intern(name), { outcome, detail: texts.intern(detail), source: this.#ids.sourceOf(site) });
   }
 
   sampler(headerJson: string): void {

@@ -2,7 +2,7 @@
 
 import type { RecordingLimits } from '../model/launch.ts';
 import { maskUrls } from '../model/secrets.ts';
-import { codeOf, markKinds } from '../model/vocabulary.ts';
+import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
 import type { Clock } from './clock.ts';
@@ -36,6 +36,7 @@ export class Recorder extends TaskRecorder {
   readonly #strings = new Map<string, number>();
   #sites = 0;
   #endpoints = 0;
+  #activities = 0;
   #flushedAt: number;
   #hasEnded = false;
 
@@ -139,6 +140,22 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
+  /** Starts a named interval, such as a test. `site`: where it is defined. @returns the function that ends it, to be called once */
+  startActivity(kind: SpanKind, name: string, site = 0): (result: ActivityResult) => void {
+    const id = ++this.#activities;
+    const code = codeOf(spanKinds, kind);
+    const short = truncate(name);
+    this.begin(short.length).activityStart(this.clock.read(), id, code, short, site);
+    this.requestFlush();
+    return (result) => {
+      const finalName = truncate(result.name ?? short);
+      const detail = truncate(result.detail ?? '');
+      const outcome = codeOf(activityOutcomes, result.outcome);
+      this.begin(finalName.length + detail.length).activityEnd(this.clock.read(), id, code, finalName, result.site ?? 0, outcome, detail);
+      this.requestFlush();
+    };
+  }
+
   /** Whether some records exist only in memory. */
   get hasUnwritten(): boolean {
     return this.#segments.hasUnwritten;
@@ -170,6 +187,14 @@ export class Recorder extends TaskRecorder {
     this.#flushedAt = this.clock.time;
     this.#segments.makeRoom(textBytes, this.clock.time);
   }
+}
+
+/** See `Records.activityEnd`. */
+export interface ActivityResult {
+  readonly outcome: ActivityOutcome;
+  readonly name?: string;
+  readonly detail?: string;
+  readonly site?: number;
 }
 
 function truncate(text: string): string {

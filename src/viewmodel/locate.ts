@@ -1,6 +1,7 @@
 // Finds the position of an item on the timeline: its time range, its row, and the collapsed lanes that hide the row.
 
-import { type RowLayout, rowOfLane, rowOfTask } from '../layout/rows.ts';
+import { endOfSpan } from '../layout/gatherSpans.ts';
+import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask } from '../layout/rows.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { endOf } from '../layout/track.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
@@ -21,7 +22,8 @@ export function locateSelection(index: TraceIndex, layout: RowLayout, selection:
   const { lane, task } = rowAnchorOf(index, selection);
   const [fromNs, toNs] = timeOf(index, selection);
   const lanes = collapsedAncestors(index, layout, lane);
-  const row = task < 0 ? rowOfLane(layout, lane) : rowOfTask(index, layout, task);
+  const anchorRow = task < 0 ? rowOfLane(layout, lane) : rowOfTask(index, layout, task);
+  const row = selection.kind === 'span' ? rowOfSpan(index, layout, selection.index) : anchorRow;
   return { fromNs, toNs, row: lanes.length > 0 ? -1 : row, lanes };
 }
 
@@ -41,7 +43,7 @@ export function timeOf(index: TraceIndex, selection: Selection): [Nanoseconds, N
     case 'message':
       return [index.messages.startOf(at), index.messages.endOf(at)];
     case 'span':
-      return [trace.spans.startNs.at(at), Number.isNaN(trace.spans.endNs.at(at)) ? trace.header.durationNs : trace.spans.endNs.at(at)];
+      return [trace.spans.startNs.at(at), endOfSpan(index, at)];
     case 'lane':
       return timeOfLane(index, at);
     case 'counter':
@@ -53,6 +55,9 @@ export function timeOf(index: TraceIndex, selection: Selection): [Nanoseconds, N
 
 function timeOfLane(index: TraceIndex, lane: LaneIndex): [Nanoseconds, Nanoseconds] {
   const { trace } = index;
+  const spans = index.activities.lanes.get(lane)?.spans;
+  if (spans !== undefined)
+    return [trace.spans.startNs.at(spans[0]), spans.reduce((end: number, span) => Math.max(end, endOfSpan(index, span)), 0)];
   const group = index.groups.get(lane);
   if (group === undefined) {
     const { thread } = trace.lanes[lane];
@@ -110,7 +115,8 @@ function eventOfMessage(index: TraceIndex, message: MessageIndex): EventIndex {
 function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
   const { trace } = index;
   if (selection.kind === 'lane' || selection.kind === 'counter') return { lane: selection.index, task: -1 };
-  // Marks and spans are shown on the row of their thread, even if they belong to a task.
+  if (selection.kind === 'span' && trace.spans.lane[selection.index] >= 0) return { lane: trace.spans.lane[selection.index], task: -1 };
+  // Marks and other spans are shown on the row of their thread, even if they belong to a task.
   const task = selection.kind === 'span' || selection.kind === 'event' ? -1 : taskOf(index, selection);
   return { lane: task >= 0 ? trace.tasks.group[task] : trace.threads[threadOf(index, selection)].lane, task };
 }

@@ -266,5 +266,9 @@ function spansOf(recording: Recording, name: number): Trace['spans'] {
     task: new Int32Array(count).fill(-1),
     delayed: new Int32Array(count).fill(-1),
     waitedNs: new Float64Array(count),
+    lane: new Int32Array(count).fill(-1),
+    outcome: new Uint8Array(count),
+    detail: new Uint32Array(count),
+    source: new Uint32Array(count),
   };
 }

@@ -1,13 +1,14 @@
-// Draws spans: a bracket for a measure, a bar for garbage collection, a red frame for a stall, and hatching for a gap.
+// Draws spans: a bracket for a measure, a bar for garbage collection, a red frame for a stall, hatching for a gap, a box for an activity.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
-import { nameOf, spanKinds } from '../../src/model/vocabulary.ts';
+import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
+import { fitText } from './drawSlices.ts';
 import { rowHeight, type Scale, sliceInset, yOf } from './scale.ts';
 
 export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
-  const { from, to, row, kind } = tile.spans;
+  const { from, to, row, kind, name, outcome } = tile.spans;
   const perNs = 1 / scale.nsPerPixel;
   const origin = (tile.originNs - scale.fromNs) * perNs;
   for (let i = 0; i < from.length; i++) {
@@ -15,7 +16,7 @@ export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
     const right = Math.min(origin + to[i] * perNs, scale.width + 4);
     const top = yOf(scale, row[i]);
     if (right < left || left > scale.width || top > scale.height || top < -rowHeight) continue;
-    const box = { left, top, width: Math.max(right - left, 1) };
+    const box = { left, top, width: Math.max(right - left, 1), name: tile.names[name[i]], outcome: activityOutcomes[outcome[i]] };
     painters[spanShape(kind[i])](ctx, box, theme, scale);
   }
 }
@@ -26,17 +27,51 @@ export function spanShape(code: number): SpanShape {
   return kind === 'unknown' ? 'bracket' : spanTraits[kind].shape;
 }
 
-const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale) => void>> = {
+const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: SpanBox, theme: Theme, scale: Scale) => void>> = {
   bracket: drawBracket,
   bar: drawBar,
   frame: drawFrame,
   hatching: drawHatching,
+  box: drawActivity,
 };
 
 interface Box {
   readonly left: number;
   readonly top: number;
   readonly width: number;
+}
+
+interface SpanBox extends Box {
+  readonly name: string;
+  readonly outcome: ActivityOutcome;
+}
+
+/** So that the outcome doesn't depend on color alone. */
+const outcomeSigns: Readonly<Record<ActivityOutcome, string>> = {
+  unknown: '?',
+  unfinished: '…',
+  succeeded: '✓',
+  failed: '✗',
+  skipped: '–',
+};
+const textPadding = 6;
+const minNamedWidth = 40;
+
+function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, name, outcome }: SpanBox, theme: Theme): void {
+  const color = outcome === 'failed' ? theme.alarm : theme.dim;
+  const height = rowHeight - sliceInset * 2;
+  ctx.fillStyle = color;
+  ctx.globalAlpha = 0.2;
+  ctx.fillRect(left, top + sliceInset, width, height);
+  ctx.globalAlpha = 1;
+  ctx.strokeStyle = color;
+  ctx.lineWidth = 1;
+  ctx.strokeRect(left, top + sliceInset + 0.5, width, height - 1);
+  if (width < minNamedWidth) return;
+  ctx.font = `11px ${theme.font}`;
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = theme.foreground;
+  ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + rowHeight / 2);
 }
 
 function drawFrame(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {

@@ -29,7 +29,7 @@ const empty: Tile = {
   slices: { from: f32(), to: f32(), row: u32(), hue: u8(), slice: u32(), name: u32(), flags: u8() },
   strips: { from: f32(), to: f32(), row: u32(), hue: u8(), busy: u8(), slice: u32(), count: u32() },
   waits: { from: f32(), to: f32(), row: u32(), hue: u8(), ready: u8(), wait: u32() },
-  spans: { from: f32(), to: f32(), row: u32(), kind: u8(), span: u32(), name: u32() },
+  spans: { from: f32(), to: f32(), row: u32(), kind: u8(), outcome: u8(), span: u32(), name: u32() },
   arrows: { from: f32(), fromRow: new Int32Array(), to: f32(), toRow: new Int32Array(), count: u32(), message: u32() },
   marks: { at: f32(), row: u32(), kind: u8(), count: u32(), event: u32(), name: u32() },
   counters: { from: f32(), to: f32(), row: u32(), lane: u32(), layer: u8(), base: f32(), mean: f32(), high: f32() },
@@ -52,7 +52,7 @@ function span(kind: (typeof spanKinds)[number]): Tile {
   return {
     ...empty,
     slices: slice(10, 110),
-    spans: { from: f32(24), to: f32(96), row: u32(0), kind: u8(spanKinds.indexOf(kind)), span: u32(0), name: u32(2) },
+    spans: { from: f32(24), to: f32(96), row: u32(0), kind: u8(spanKinds.indexOf(kind)), outcome: u8(0), span: u32(0), name: u32(2) },
   };
 }
 

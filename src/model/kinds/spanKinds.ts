@@ -1,13 +1,17 @@
 // The kinds of spans, and what differs between them.
 // The position of a row is its code in tables and files, so only append.
 
-export type SpanShape = 'bracket' | 'bar' | 'frame' | 'hatching';
+export type SpanShape = 'bracket' | 'bar' | 'frame' | 'hatching' | 'box';
 
 interface SpanKindTraits {
   /** The name that users see, in English. It is the key of the translations. */
   readonly label: string;
-  /** How the timeline draws it. Only a bracket has the span's name on it. */
+  /** How the timeline draws it. Brackets and boxes have the span's name on them. */
   readonly shape: SpanShape;
+  /**
+   * Only for activities, which are spans with an outcome and a lane for each name: the name of the lane that groups these lanes.
+   */
+  readonly group?: string;
 }
 
 const rows = {
@@ -18,6 +22,7 @@ const rows = {
   gap: { label: 'gap in the recording', shape: 'hatching' },
   /** A debugger holds the thread. */
   paused: { label: 'paused in the debugger', shape: 'hatching' },
+  test: { label: 'test', shape: 'box', group: 'tests' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

@@ -1,5 +1,6 @@
-// Describes a lane: a machine, a process, a thread or a function.
+// Describes a lane: a machine, a process, a thread, a function or activities.
 
+import { activityFacts } from '../../layout/activityRows.ts';
 import { countConcurrent } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
@@ -9,11 +10,14 @@ import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
+import { describeSpan } from './describeSpan.ts';
 import { type Description, noStory } from './description.ts';
 import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';
 
 export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
   const { lanes } = index.trace;
+  const spans = index.activities.lanes.get(lane)?.spans;
+  if (spans?.length === 1) return describeSpan(index, spans[0]);
   const kind = t(lanes[lane].kind === 'taskGroup' ? translatable('function') : lanes[lane].kind);
   return {
     title: lanes[lane].name,
@@ -31,6 +35,7 @@ function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   const lane = trace.lanes[at];
   const group = index.groups.get(at);
   if (group !== undefined) return groupFacts(index, at, group.tasks.length, countConcurrent(index.trace, group.tasks));
+  if (lane.kind === 'activity') return [{ name: t('outcome'), value: [{ text: activityFacts(index, at) }] }];
   if (lane.kind === 'thread') return threadFacts(index, lane.thread);
   if (lane.kind === 'process')
     return [

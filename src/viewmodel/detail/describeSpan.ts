@@ -1,12 +1,13 @@
-// Describes a span: garbage collection, a stall, a `performance.measure` or a gap in the recording.
+// Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
 import { endOfSpan } from '../../layout/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
+import { activityOutcomes } from '../../model/vocabulary.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
-import { taskPhrase, threadPhrase } from '../labels.ts';
+import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { type Description, noStory, sourceOrTask } from './description.ts';
 import { cpuFacts } from './machineFacts.ts';
 import { storyOfTask } from './story.ts';
@@ -18,8 +19,9 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   return {
     title: strings[spans.name[span]] || word,
     kind: t('selected · {0}', word),
-    source: sourceOrTask(index.trace, 0, task),
+    source: sourceOrTask(index.trace, spans.source[span], task),
     facts: [
+      ...activityFacts(index, span),
       {
         name: t('duration'),
         value: [
@@ -40,4 +42,12 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
     clockEvent: -1,
     messages: [],
   };
+}
+
+function activityFacts({ trace }: TraceIndex, span: SpanIndex): Description['facts'] {
+  const { lane, outcome, detail, source } = trace.spans;
+  if (lane[span] < 0) return [];
+  const text = [t(activityOutcomes[outcome[span]]), trace.strings[detail[span]]].filter(Boolean).join(' · ');
+  const location = sourcePhrases(trace, source[span], '');
+  return [{ name: t('outcome'), value: [{ text }] }, ...(location.length > 0 ? [{ name: t('source'), value: location }] : [])];
 }

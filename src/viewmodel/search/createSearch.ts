@@ -4,6 +4,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/track.ts';
 import type { Column, TaskIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
+import { activityOutcomes } from '../../model/vocabulary.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
@@ -70,6 +71,8 @@ function scanLanes({ index, query, lanes, found }: Scan): void {
     const lane = index.trace.lanes[at];
     const name = lane.name.toLowerCase();
     if (lanes[at] === 0 || !query.words.every((word) => name.includes(word)) || hasDurationFilter(query)) return;
+    // A lane with one activity would repeat the match of that activity.
+    if (query.kinds.includes('span') && index.activities.lanes.get(at)?.spans.length === 1) return;
     // Negative keys list lanes before all other matches.
     found.offer(position - index.trace.lanes.length, () => ({ kind: 'lane', index: at }));
   });
@@ -128,7 +131,8 @@ function scanMarks({ index, query, names, lanes, found }: Scan): void {
 function scanSpans({ index, query, names, lanes, found }: Scan): void {
   const { spans, threads } = index.trace;
   for (let span = 0; span < spans.count; span++) {
-    if (names[spans.name[span]] === 0 || lanes[threads[spans.thread[span]].lane] === 0) continue;
+    const lane = spans.lane[span] < 0 ? threads[spans.thread[span]].lane : spans.lane[span];
+    if (names[spans.name[span]] === 0 || lanes[lane] === 0) continue;
     if (hasDurationFilter(query) && !matchesDuration(query, lengthOf(index, { kind: 'span', index: span }))) continue;
     found.offer(spans.startNs.at(span), () => ({ kind: 'span', index: span }));
   }
@@ -163,7 +167,8 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
     }
     case 'span': {
       const kind = spanKindLabel(spans.kind[at]);
-      return { title: strings[spans.name[at]] || kind, facts: `${kind} · ${duration}` };
+      const outcome = spans.lane[at] < 0 ? '' : ` · ${t(activityOutcomes[spans.outcome[at]])}`;
+      return { title: strings[spans.name[at]] || kind, facts: `${kind}${outcome} · ${duration}` };
     }
     case 'counter':
       return { title: lanes[at].name, facts: t('counter') };

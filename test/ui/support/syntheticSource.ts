@@ -244,6 +244,7 @@ function makeTile(
       wait: Uint32Array.from(waits, ({ index }) => index),
     },
     spans: {
+      outcome: new Uint8Array(),
       from: new Float32Array([offset(durationNs * 0.3)]),
       to: new Float32Array([offset(durationNs * 0.42)]),
       row: new Uint32Array([rowOf.get(1) ?? 0]),

@@ -8,7 +8,7 @@ import { markTraits } from '../../../src/model/kinds/markKinds.ts';
 import { spanTraits } from '../../../src/model/kinds/spanKinds.ts';
 import { taskTraits } from '../../../src/model/kinds/taskKinds.ts';
 import { transportTraits } from '../../../src/model/kinds/transports.ts';
-import { laneKinds, outcomes } from '../../../src/model/vocabulary.ts';
+import { activityOutcomes, laneKinds, outcomes } from '../../../src/model/vocabulary.ts';
 
 const root = join(import.meta.dirname, '../../..');
 type Translations = Readonly<Record<string, string>>;
@@ -27,6 +27,7 @@ const calls = [
 const vocabulary = [
   ...laneKinds.filter((kind) => kind !== 'taskGroup'),
   ...outcomes,
+  ...activityOutcomes,
   ...[markTraits, spanTraits, taskTraits, transportTraits].flatMap((table) => Object.values(table).map(({ label }) => label)),
   ...Object.values(taskTraits).map(({ waits }) => waits),
   ...exportFormats.map(({ description }) => description),

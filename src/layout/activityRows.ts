@@ -1,0 +1,69 @@
+// Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
+
+import type { LaneIndex, SpanIndex } from '../model/indexes.ts';
+import type { Trace } from '../model/trace.ts';
+import { activityOutcomes } from '../model/vocabulary.ts';
+import { formatCount } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import type { ThreadSpans } from './threadSpans.ts';
+
+/** The last row shows all activities that don't fit into the others. */
+const maxRows = 8;
+
+interface ActivityLane {
+  /** By start. Includes the activities of the lanes below. */
+  readonly spans: SpanIndex[];
+  /** By row: the end of its last activity. Empty for a lane that only groups others. */
+  readonly rowEnds: number[];
+  failed: number;
+}
+
+export interface ActivityRows {
+  readonly lanes: ReadonlyMap<LaneIndex, ActivityLane>;
+  /** By span: its row within its lane. */
+  readonly rowInLane: Uint8Array;
+}
+
+/** O(spans). */
+export function arrangeActivities(trace: Trace, byThread: readonly ThreadSpans[]): ActivityRows {
+  const { spans } = trace;
+  const lanes = new Map<LaneIndex, ActivityLane>();
+  const rowInLane = new Uint8Array(spans.count);
+  const addTo = (lane: LaneIndex, span: SpanIndex): ActivityLane => {
+    const known = lanes.get(lane) ?? { spans: [], rowEnds: [], failed: 0 };
+    lanes.set(lane, known);
+    known.spans.push(span);
+    if (hasFailed(trace, span)) known.failed++;
+    return known;
+  };
+  for (const { items } of byThread) {
+    for (const span of items) {
+      if (spans.lane[span] < 0) continue;
+      addTo(trace.lanes[spans.lane[span]].parent, span);
+      rowInLane[span] = takeRow(addTo(spans.lane[span], span).rowEnds, spans.startNs.at(span), spans.endNs.at(span));
+    }
+  }
+  return { lanes, rowInLane };
+}
+
+/** A row with an open activity ends at NaN, so it is never free. */
+function takeRow(rowEnds: number[], startNs: number, endNs: number): number {
+  const free = rowEnds.findIndex((end) => end <= startNs);
+  const row = free >= 0 ? free : Math.min(rowEnds.length, maxRows - 1);
+  rowEnds[row] = Math.max(rowEnds[row] ?? 0, endNs);
+  return row;
+}
+
+export function hasFailed({ spans }: Trace, span: SpanIndex): boolean {
+  return activityOutcomes[spans.outcome[span]] === 'failed';
+}
+
+/** The outcome of a lane's only activity, or else their number. */
+export function activityFacts(
+  { trace, activities }: { readonly trace: Trace; readonly activities: ActivityRows },
+  lane: LaneIndex,
+): string {
+  const { spans = [], failed = 0 } = activities.lanes.get(lane) ?? {};
+  if (spans.length === 1) return t(activityOutcomes[trace.spans.outcome[spans[0]]]);
+  return failed === 0 ? `×${formatCount(spans.length)}` : t('×{0}, {1} failed', formatCount(spans.length), formatCount(failed));
+}

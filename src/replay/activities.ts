@@ -1,0 +1,60 @@
+// Replays the activities of one thread: named intervals with an outcome, such as tests. They may overlap.
+
+import { spanTraits } from '../model/kinds/spanKinds.ts';
+import { activityOutcomes, codeOf, spanKinds } from '../model/vocabulary.ts';
+import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
+
+interface ActivitySpan extends ReplayedSpan {
+  endNs: number;
+  name: number;
+  readonly activity: ReplayedActivity;
+}
+
+const unfinished = codeOf(activityOutcomes, 'unfinished');
+const unknown = codeOf(activityOutcomes, 'unknown');
+
+/** Names are indexes into strings. */
+export class Activities {
+  readonly list: ActivitySpan[] = [];
+  readonly #open = new Map<number, ActivitySpan>();
+  /** Those that have started since the last gap are at this position of the list and after it. */
+  #firstAfterGap = 0;
+  #gapEndNs = 0;
+
+  start(timeNs: number, id: number, kind: number, name: number, source: number): void {
+    if (spanTraits[spanKinds[kind]]?.group === undefined) return;
+    const activity = { id, lane: -1, outcome: unfinished, detail: 0, source };
+    const span = { kind, startNs: timeNs, endNs: Number.NaN, name, task: -1, delayed: -1, waitedNs: 0, activity };
+    this.list.push(span);
+    this.#open.set(id, span);
+  }
+
+  /** An activity whose start is in a gap starts at the end of that gap. */
+  end(timeNs: number, id: number, kind: number, name: number, result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'source'>): void {
+    if (!this.#open.has(id)) this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name, 0);
+    const span = this.#open.get(id);
+    if (span === undefined) return;
+    this.#open.delete(id);
+    span.endNs = timeNs;
+    span.name = name;
+    span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
+    span.activity.detail = result.detail;
+    span.activity.source = result.source || span.activity.source;
+  }
+
+  /** Open activities may end in a gap, so they count as ended unless their end follows. */
+  skipGap(fromNs: number, toNs: number): void {
+    for (const span of this.list.slice(this.#firstAfterGap)) {
+      if (!Number.isNaN(span.endNs)) continue;
+      span.endNs = fromNs;
+      span.activity.outcome = unknown;
+    }
+    this.#firstAfterGap = this.list.length;
+    this.#gapEndNs = toNs;
+  }
+
+  /** Unfinished activities last as long as their thread. `threadEndNs`: NaN while it runs. */
+  spansUntil(threadEndNs: number): readonly ReplayedSpan[] {
+    return this.list.map((span) => (Number.isNaN(span.endNs) ? { ...span, endNs: Math.max(span.startNs, threadEndNs) } : span));
+  }
+}
