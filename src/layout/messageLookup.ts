@@ -1,6 +1,7 @@
 // Indexes messages by sender and receiver thread, in the order of sending and of receipt.
 
-import { orderByTime } from '../analysis/orderByTime.ts';
+import { indexes, orderByTime } from '../analysis/orderByTime.ts';
+import { countBefore } from '../model/binarySearch.ts';
 import type { Column, EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import { Times } from '../model/times.ts';
@@ -57,11 +58,13 @@ export function endpointsOf(trace: Trace): MessageEndpoints {
   };
 }
 
+type MessagesOfEvent = (event: EventIndex) => readonly MessageIndex[];
+
 export class MessageLookup {
   readonly endpoints: MessageEndpoints;
   readonly pairs: readonly MessagePair[];
-  #bySend: Map<number, number[]> | undefined;
-  #byReceive: Map<number, number[]> | undefined;
+  #bySend: MessagesOfEvent | undefined;
+  #byReceive: MessagesOfEvent | undefined;
 
   /** O(messages); messages that are not in order of time are sorted. */
   constructor(endpoints: MessageEndpoints, threadCount: number) {
@@ -77,7 +80,7 @@ export class MessageLookup {
     this.pairs = Array.from(members, ([key, list]) => {
       const from = Math.floor(key / threads) - 1;
       const to = (key % threads) - 1;
-      const items = Uint32Array.from(list);
+      const items = new Uint32Array(list);
       const bySend = from < 0 ? new Uint32Array(0) : orderByTime(this.sentNs, items);
       return { from, to, bySend, byReceive: to < 0 ? new Uint32Array(0) : orderByTime(this.receivedNs, items) };
     });
@@ -93,13 +96,13 @@ export class MessageLookup {
 
   /** Messages that an event sent; a broadcast sends several. */
   sentBy(event: EventIndex): readonly number[] {
-    this.#bySend ??= messagesByEvent(this.endpoints.send);
-    return this.#bySend.get(event) ?? [];
+    this.#bySend ??= messagesByEvent(this.endpoints.send, this.endpoints.count);
+    return this.#bySend(event);
   }
 
   receivedBy(event: EventIndex): readonly number[] {
-    this.#byReceive ??= messagesByEvent(this.endpoints.receive);
-    return this.#byReceive.get(event) ?? [];
+    this.#byReceive ??= messagesByEvent(this.endpoints.receive, this.endpoints.count);
+    return this.#byReceive(event);
   }
 
   /** The send time; if unknown, the receive time. */
@@ -114,13 +117,9 @@ export class MessageLookup {
   }
 }
 
-/** O(messages). */
-function messagesByEvent(events: Column<MessageIndex, EventIndex>): Map<number, number[]> {
-  const byEvent = new Map<number, number[]>();
-  [...events].forEach((event, message) => {
-    const list = byEvent.get(event);
-    if (list !== undefined) list.push(message);
-    else if (event >= 0) byEvent.set(event, [message]);
-  });
-  return byEvent;
+/** O(messages), and O(log messages) for each lookup. */
+function messagesByEvent(events: Column<MessageIndex, EventIndex>, count: number): MessagesOfEvent {
+  const order = orderByTime({ at: (message) => events[message] }, indexes(0, count));
+  const startOf = (event: EventIndex): number => countBefore(count, (at) => events[order[at]] < event);
+  return (event) => (event < 0 ? [] : [...order.subarray(startOf(event), startOf(event + 1))]);
 }
