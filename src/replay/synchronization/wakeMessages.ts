@@ -11,11 +11,9 @@ export interface WakingThread extends SharingThread {
   readonly unknownFromNs: number;
 }
 
-/** `send` and `receive` are event indexes within their threads; −1 if unmatched. */
+/** `send` and `receive` are events; −1 if unmatched. */
 export interface WakeMessage {
-  readonly sendThread: number;
   readonly send: number;
-  readonly receiveThread: number;
   readonly receive: number;
   readonly reason: UnmatchedReason;
 }
@@ -23,7 +21,6 @@ export interface WakeMessage {
 export const atomicsTransport: number = codeOf(transports, 'atomics');
 
 interface Located<Of> {
-  readonly thread: number;
   readonly of: Of;
   readonly identity: number;
 }
@@ -57,7 +54,7 @@ function groupByLocation(threads: readonly WakingThread[], identities: BufferIde
     return known;
   };
   threads.forEach(({ sharing }, thread) => {
-    const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ thread, of, identity: identities[thread][of.buffer - 1] ?? 0 });
+    const at = <Of extends Sleep | Notify>(of: Of): Located<Of> => ({ of, identity: identities[thread][of.buffer - 1] ?? 0 });
     for (const sleep of sharing.sleeps) locationOf(thread, sleep).sleeps.push(at(sleep));
     for (const notify of sharing.notifies) locationOf(thread, notify).notifies.push(at(notify));
   });
@@ -74,23 +71,19 @@ function matchLocation({ sleeps, notifies }: WaitLocation, unknownFromNs: number
     },
   );
   const wakes: WakeMessage[] = [];
-  sleeps.forEach(({ thread, of: { event, endNs } }, sleep) => {
+  sleeps.forEach(({ of: { event, endNs } }, sleep) => {
     // If records are missing at this time, an unrecorded notify may have ended the sleep.
     const notify = endNs > unknownFromNs ? undefined : notifies[notifyOf[sleep]];
     if (event < 0) {
-      if (notify !== undefined) wakes.push(wake(notify.thread, notify.of.event, -1, -1, 'lost'));
+      if (notify !== undefined) wakes.push({ send: notify.of.event, receive: -1, reason: 'lost' });
       return;
     }
     const reason = notify !== undefined ? 'none' : isAmbiguous[sleep] ? 'ambiguous' : 'lost';
-    wakes.push(wake(notify?.thread ?? -1, notify?.of.event ?? -1, thread, event, reason));
+    wakes.push({ send: notify?.of.event ?? -1, receive: event, reason });
   });
   const someAreAmbiguous = isAmbiguous.includes(true);
-  notifies.forEach(({ thread, of: { event } }, notify) => {
-    if (missing[notify] > 0) wakes.push(wake(thread, event, -1, -1, someAreAmbiguous ? 'ambiguous' : 'lost'));
+  notifies.forEach(({ of: { event } }, notify) => {
+    if (missing[notify] > 0) wakes.push({ send: event, receive: -1, reason: someAreAmbiguous ? 'ambiguous' : 'lost' });
   });
   return wakes;
-}
-
-function wake(sendThread: number, send: number, receiveThread: number, receive: number, reason: UnmatchedReason): WakeMessage {
-  return { sendThread, send, receiveThread, receive, reason };
 }
