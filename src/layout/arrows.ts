@@ -57,19 +57,20 @@ function rangeIn(times: Times, items: Uint32Array, window: TileWindow): [number,
 }
 
 function exactArrows(index: TraceIndex, layout: RowLayout, window: TileWindow, ranges: readonly PairRange[]): Arrow[] {
-  const { sentNs, endpoints } = index.messages;
+  const { sentNs } = index.messages;
+  const { events, messages } = index.trace;
   const arrows: Arrow[] = [];
-  const add = (message: MessageIndex): void => {
-    const fromRow = rowOfEndpoint(index, layout, endpoints.from[message], endpoints.sendTask[message]);
-    const toRow = rowOfEndpoint(index, layout, endpoints.to[message], endpoints.receiveTask[message]);
+  const add = ({ from, to }: MessagePair, message: MessageIndex): void => {
+    const fromRow = rowOfEndpoint(index, layout, from, from < 0 ? -1 : events.task[messages.send[message]]);
+    const toRow = rowOfEndpoint(index, layout, to, to < 0 ? -1 : events.task[messages.receive[message]]);
     if (touchesRows(window, fromRow, toRow)) arrows.push({ fromRow, toRow, message, count: 1 });
   };
   for (const { pair, sent, received } of ranges) {
-    for (let i = sent[0]; i < sent[1]; i++) add(pair.bySend[i]);
+    for (let i = sent[0]; i < sent[1]; i++) add(pair, pair.bySend[i]);
     for (let i = received[0]; i < received[1]; i++) {
       const message = pair.byReceive[i];
       const sentInWindow = sentNs.at(message) >= window.fromNs && sentNs.at(message) < window.toNs;
-      if (!sentInWindow) add(message);
+      if (!sentInWindow) add(pair, message);
     }
   }
   return arrows;

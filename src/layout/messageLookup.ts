@@ -2,10 +2,10 @@
 
 import { indexes, orderByTime } from '../analysis/orderByTime.ts';
 import { countBefore } from '../model/binarySearch.ts';
-import type { Column, EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { Column, EventIndex, MessageIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import { Times } from '../model/times.ts';
-import type { Trace } from '../model/trace.ts';
+import type { MessageTable, Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 /** All messages from one thread to another. A thread is −1 if its endpoint was not traced. */
@@ -18,61 +18,28 @@ export interface MessagePair {
   readonly byReceive: Uint32Array;
 }
 
-/** Both endpoints of each message; −1 for an endpoint that was not traced. */
-export interface MessageEndpoints {
-  readonly count: number;
-  readonly send: Column<MessageIndex, EventIndex>;
-  readonly receive: Column<MessageIndex, EventIndex>;
-  readonly from: Column<MessageIndex, ThreadIndex>;
-  readonly to: Column<MessageIndex, ThreadIndex>;
-  /** The tasks that sent and received the message. */
-  readonly sendTask: Column<MessageIndex, TaskIndex>;
-  readonly receiveTask: Column<MessageIndex, TaskIndex>;
-  /** NaN if unknown. */
-  readonly sentNs: Times;
-  readonly receivedNs: Times;
-}
-
-/** O(messages log threads). */
-export function endpointsOf(trace: Trace): MessageEndpoints {
-  const { events, messages } = trace;
-  const { count, send, receive } = messages;
-  const threadOf = (event: EventIndex): number => (event < 0 ? -1 : threadOfEvent(trace, event));
-  const taskOf = (event: EventIndex): number => (event < 0 ? -1 : events.task[event]);
-  const timesOf = (endpoints: Column<MessageIndex, EventIndex>): Times => {
-    const times = new Float64Array(count);
-    for (let message = 0; message < count; message++)
-      times[message] = endpoints[message] < 0 ? Number.NaN : events.timeNs.at(endpoints[message]);
-    return Times.of(times);
-  };
-  return {
-    count,
-    send,
-    receive,
-    from: new Int32Array(send).map(threadOf),
-    to: new Int32Array(receive).map(threadOf),
-    sendTask: new Int32Array(send).map(taskOf),
-    receiveTask: new Int32Array(receive).map(taskOf),
-    sentNs: timesOf(send),
-    receivedNs: timesOf(receive),
-  };
-}
-
 type MessagesOfEvent = (event: EventIndex) => readonly MessageIndex[];
 
 export class MessageLookup {
-  readonly endpoints: MessageEndpoints;
+  /** By message; NaN if unknown. */
+  readonly sentNs: Times;
+  readonly receivedNs: Times;
   readonly pairs: readonly MessagePair[];
+  readonly #messages: MessageTable;
   #bySend: MessagesOfEvent | undefined;
   #byReceive: MessagesOfEvent | undefined;
 
-  /** O(messages); messages that are not in order of time are sorted. */
-  constructor(endpoints: MessageEndpoints, threadCount: number) {
-    this.endpoints = endpoints;
+  /** O(messages log ranges); messages that are not in order of time are sorted. */
+  constructor(trace: Trace) {
+    const { count, send, receive } = trace.messages;
+    this.#messages = trace.messages;
+    this.sentNs = timesOf(trace, send);
+    this.receivedNs = timesOf(trace, receive);
+    const threadOf = (event: EventIndex): number => (event < 0 ? -1 : threadOfEvent(trace, event));
     const members = new Map<number, number[]>();
-    const threads = threadCount + 1;
-    for (let message = 0; message < endpoints.count; message++) {
-      const key = (endpoints.from[message] + 1) * threads + endpoints.to[message] + 1;
+    const threads = trace.threads.length + 1;
+    for (let message = 0; message < count; message++) {
+      const key = (threadOf(send[message]) + 1) * threads + threadOf(receive[message]) + 1;
       const list = members.get(key);
       if (list === undefined) members.set(key, [message]);
       else list.push(message);
@@ -86,22 +53,14 @@ export class MessageLookup {
     });
   }
 
-  get sentNs(): Times {
-    return this.endpoints.sentNs;
-  }
-
-  get receivedNs(): Times {
-    return this.endpoints.receivedNs;
-  }
-
   /** Messages that an event sent; a broadcast sends several. */
   sentBy(event: EventIndex): readonly number[] {
-    this.#bySend ??= messagesByEvent(this.endpoints.send, this.endpoints.count);
+    this.#bySend ??= messagesByEvent(this.#messages.send, this.#messages.count);
     return this.#bySend(event);
   }
 
   receivedBy(event: EventIndex): readonly number[] {
-    this.#byReceive ??= messagesByEvent(this.endpoints.receive, this.endpoints.count);
+    this.#byReceive ??= messagesByEvent(this.#messages.receive, this.#messages.count);
     return this.#byReceive(event);
   }
 
@@ -115,6 +74,13 @@ export class MessageLookup {
     const received = this.receivedNs.at(message);
     return Number.isNaN(received) ? this.sentNs.at(message) : received;
   }
+}
+
+function timesOf({ events, messages }: Trace, endpoints: Column<MessageIndex, EventIndex>): Times {
+  const times = new Float64Array(messages.count);
+  for (let message = 0; message < messages.count; message++)
+    times[message] = endpoints[message] < 0 ? Number.NaN : events.timeNs.at(endpoints[message]);
+  return Times.of(times);
 }
 
 /** O(messages), and O(log messages) for each lookup. */

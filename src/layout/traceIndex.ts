@@ -7,7 +7,7 @@ import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { CounterTracks } from './counterTracks.ts';
 import { GrowingTrack } from './growingTrack.ts';
 import { huesOf } from './hue.ts';
-import { endpointsOf, MessageLookup } from './messageLookup.ts';
+import { MessageLookup } from './messageLookup.ts';
 import type { TaskIntervals } from './taskGroup.ts';
 import { TaskGroup } from './taskGroup.ts';
 import { isPointEvent, ThreadMarks } from './threadMarks.ts';
@@ -61,7 +61,7 @@ export class TraceIndex implements TaskIntervals {
     );
     this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
     this.activities = base?.trace.spans === trace.spans ? base.activities : arrangeActivities(trace, this.spans);
-    this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(endpointsOf(trace), trace.threads.length);
+    this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(trace);
     this.counters = base?.trace.counters === trace.counters ? base.counters : new CounterTracks(trace);
     this.#addTasks(base?.trace.tasks.count ?? 0);
     this.#addOutermost(base?.trace.slices.count ?? 0);
