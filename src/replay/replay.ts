@@ -3,6 +3,7 @@
 import type { RunManifest } from '../model/launch.ts';
 import type { Frame } from '../model/segment.ts';
 import type { Trace } from '../model/trace.ts';
+import { replayUntilDamage } from './replayUntilDamage.ts';
 import type { SegmentReplay } from './segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
@@ -26,11 +27,15 @@ export function replay(manifest: RunManifest, segments: readonly SegmentInput[],
   const builder = new TraceBuilder(manifest);
   for (const { frames, cutBytes } of segments) {
     let segment: SegmentReplay | undefined;
-    for (const { payload } of frames) {
-      segment ??= builder.addSegment(payload);
-      segment.cutBytes = cutBytes;
-      segment.push(payload);
-    }
+    const damage = replayUntilDamage(() => {
+      for (const { payload } of frames) {
+        segment ??= builder.addSegment(payload);
+        segment.push(payload);
+      }
+    });
+    segment ??= builder.addSegment(undefined);
+    segment.damage ??= damage;
+    segment.cutBytes = cutBytes;
   }
   return builder.snapshot(live ? 'running' : 'ended');
 }

@@ -4,6 +4,7 @@ import type { RunManifest } from '../model/launch.ts';
 import type { Frame } from '../model/segment.ts';
 import type { Trace } from '../model/trace.ts';
 import { compactTrace } from './compactTrace.ts';
+import { replayUntilDamage } from './replayUntilDamage.ts';
 import type { SegmentReplay } from './segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
@@ -53,17 +54,18 @@ class SegmentReader {
   readonly records: number;
   readonly #segment: SegmentReplay;
   readonly #frames: readonly Frame[];
-  /** Index of the frame to read next; `#at` is the offset in it. */
-  #next = 0;
+  /** Index of the current frame; `#at` is the offset in it. */
+  #current = -1;
   #at = 0;
   /** Its payload, which takes time to read. */
   #payload: Uint8Array | undefined;
 
   constructor({ frames, cutBytes }: RecordedSegment, builder: TraceBuilder) {
-    this.#payload = frames[0]?.payload;
-    this.#segment = builder.addSegment(this.#payload);
-    this.#segment.cutBytes = cutBytes;
     this.#frames = frames;
+    const damage = this.#readNext();
+    this.#segment = builder.addSegment(this.#payload);
+    this.#segment.damage = damage;
+    this.#segment.cutBytes = cutBytes;
     this.records = frames.reduce((sum, { records }) => sum + records, 0);
   }
 
@@ -76,8 +78,17 @@ class SegmentReader {
       const missing = Math.ceil(until - replay.records);
       this.#at = this.#segment.push(this.#payload, this.#at, Math.min(this.#payload.length, this.#at + missing));
       if (this.#at < this.#payload.length) continue;
-      this.#at = 0;
-      this.#payload = this.#frames[++this.#next]?.payload;
+      const damage = this.#readNext();
+      this.#segment.damage ??= damage;
     }
+  }
+
+  /** Returns the damage if the frame's checksum is wrong. */
+  #readNext(): string | null {
+    this.#at = 0;
+    this.#payload = undefined;
+    return replayUntilDamage(() => {
+      this.#payload = this.#frames[++this.#current]?.payload;
+    });
   }
 }

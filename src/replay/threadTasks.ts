@@ -1,4 +1,5 @@
 // The state of a thread's tasks: created, running on the stack, waiting or settled. Each change adds events, slices or waits.
+// All transitions between these states are here, hence its length.
 
 import { TraceFormatError } from '../model/errors.ts';
 import { eventCode, outcomeCode, reasonCode, taskCode } from './codes.ts';

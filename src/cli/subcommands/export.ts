@@ -2,7 +2,9 @@
 
 import { loadTrace } from '../../host/loadTrace.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
-import { type ExportFormat, exportFormats } from '../../interchange/exportFormats.ts';
+import type { ExportFormatName } from '../../interchange/exportFormats.ts';
+import { exportFormats } from '../../interchange/exportFormats.ts';
+import { exportNdjson } from '../../interchange/ndjson.ts';
 import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/excerpt.ts';
 import { countRecords } from '../../model/recordedRun.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -26,20 +28,27 @@ export const exportSubcommand: Subcommand = {
   run: exportTrace,
 };
 
+type Exporter = (path: string, range: TimeRange, installation: Installation) => Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+
+const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
+  html: pageParts,
+  ndjson: (path, range) => convertedParts(path, range, exportNdjson),
+};
+
 async function exportTrace(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const trace = traceArgument(parsed.positionals);
-  const { content } = parseFormat(parsed.values.get('format'));
+  const format = parseFormat(parsed.values.get('format'));
   const out = parsed.values.get('out');
   if (out === undefined) throw new UsageError('expected an output file: -o FILE, or -o - for stdout');
   const range = parseTimeRange(parsed);
-  await writeOutput(out, content === 'timelinePage' ? pageParts(trace, range, installation) : convertedParts(trace, range, content));
+  await writeOutput(out, exporters[format](trace, range, installation));
 }
 
-function parseFormat(name: string | undefined): ExportFormat {
+function parseFormat(name: string | undefined): ExportFormatName {
   const names = exportFormats.map((known) => known.name);
   if (name === undefined) throw new UsageError(`expected a format: --format ${names.join('|')}`);
   const format = exportFormats.find((known) => known.name === name);
-  if (format !== undefined) return format;
+  if (format !== undefined) return format.name;
   const near = suggest(name, names);
   throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(' or ')}` : `; did you mean ${near}?`}`);
 }

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { TraceFormatError } from '../../../src/model/errors.ts';
 import type { Frame } from '../../../src/model/segment.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
@@ -44,6 +45,20 @@ describe('RunReplay', () => {
     run.replayTo(0.5);
     expect(run.firstPart().header).toMatchObject({ durationNs: 9_000, lostAtMost: 0, gaps: [] });
     expect(run.finish().header.lostAtMost).toBe(1024);
+  });
+
+  it.each([0, 1])('reads up to frame %i, whose checksum is wrong', (damaged) => {
+    const frames = framesOf([[{ kind: 0, passed: 5, a: 0, b: 0 }], [{ kind: 0, passed: 5, a: 0, b: 0 }]]);
+    Object.defineProperty(frames[damaged], 'payload', {
+      get() {
+        throw new TraceFormatError('TRACE_DAMAGED', 'wrong checksum');
+      },
+    });
+    const segments = [{ frames, cutBytes: 0 }];
+    for (const { header, threads } of [new RunReplay(testManifest, segments).finish(), replay(testManifest, segments)]) {
+      expect(threads).toHaveLength(damaged);
+      expect(header.gaps.join()).toContain('wrong checksum');
+    }
   });
 
   it('stops in the middle of a large frame', () => {
