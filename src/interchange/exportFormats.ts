@@ -1,3 +1,5 @@
+// The list of export formats, from which the command line, its help and the editor's picker are derived.
+
 interface ExportFormat {
   readonly label: string;
   /** The file extension, without the dot. */
