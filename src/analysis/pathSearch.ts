@@ -8,7 +8,7 @@ import { lastSliceBy, lastWaitEndedBy } from '../model/taskHistory.ts';
 import { adjacentEvent, countEventsBefore, eventAt } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, eventKinds, nameOf, taskKinds, transports } from '../model/vocabulary.ts';
+import { codeOf, eventKinds, nameOf, taskKinds, transports, waitReasons } from '../model/vocabulary.ts';
 import { type EndedWait, PathSteps, threadTitle } from './pathSteps.ts';
 import { actorOf } from './waits.ts';
 
@@ -28,6 +28,7 @@ const rootKind = codeOf(taskKinds, 'root');
 const exitKind = codeOf(eventKinds, 'exit');
 const joinKind = codeOf(eventKinds, 'join');
 const receiveKind = codeOf(eventKinds, 'receive');
+const debuggerReason = codeOf(waitReasons, 'debugger');
 const wakeKind = codeOf(eventKinds, 'wake');
 
 export class PathSearch {
@@ -61,6 +62,8 @@ export class PathSearch {
     const sender = this.#senderOf(position, wait < 0 ? tasks.createdNs.at(task) : waits.startNs.at(wait), ended);
     if (sender !== null) return sender;
     this.steps.add('ran', task, tasks.source[task], ended, atNs - startNs);
+    // A pause in a debugger is not a step.
+    if (wait >= 0 && waits.reason[wait] === debuggerReason) return { ...position, atNs: Math.min(waits.startNs.at(wait), startNs - 1), ended };
     return wait < 0 ? this.#callerOf(task, startNs, ended) : this.#wakerOf(wait, ended);
   }
 

@@ -20,7 +20,7 @@ export interface TaskAddress {
 
 export interface DebugPosition extends TaskAddress {
   readonly runId: string;
-  /** When the thread stopped; the current time if it runs. */
+  /** When the thread stopped; the time of its last record if it runs. */
   readonly timeNs: Nanoseconds;
 }
 

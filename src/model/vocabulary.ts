@@ -39,6 +39,7 @@ export const waitReasons = [
   'start', // a new task has not run yet: the delay of a timer, an I/O operation, a queued reaction
   'next', // an interval or socket waits for its next callback
   'Atomics.wait', // the thread sleeps, with all tasks on its stack
+  'debugger', // a debugger holds the thread, with all tasks on its stack
 ] as const;
 export type WaitReason = (typeof waitReasons)[number];
 

@@ -69,7 +69,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const joins = joinThreads(processes);
   const untraced = findUntraced(manifest, joins, known);
   const lanes = assembleLanes(manifest, processes, untraced, lists);
-  const lastNs = known.reduce((last, { replay }) => Math.max(last, replay.state.nowNs), 0);
+  const lastNs = latestTime(inputs.map(({ replay }) => replay));
   const durationNs = Math.max(lastNs, (live ? manifest.excerpt?.toNs : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
   const sampled = new SampledThreads(samplers);
@@ -104,6 +104,13 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   };
 }
 
+/** The time of the last record of any thread. A paused thread writes none, so the launcher's samples then show that time passes. */
+export function latestTime(replays: readonly ThreadReplay[]): number {
+  const isPaused = replays.some(({ pauses }) => pauses.isOpen);
+  const counted = replays.filter(({ header, sampling }) => header !== null || (isPaused && sampling !== null));
+  return counted.reduce((last, { state }) => Math.max(last, state.nowNs), 0);
+}
+
 interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly seenToEnd: ReadonlySet<number>;
   readonly durationNs: number;
@@ -116,12 +123,13 @@ function describeParts({ processes, known, seenToEnd, live, durationNs, sampled,
   return known.map(({ replay }, thread) => {
     const own = sampled.of(known[thread]);
     const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
+    const openPause = replay.pauses.openUntil(Math.min(ends[thread] || durationNs, durationNs));
     return {
       replay,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
-      spans: spans.concat(replay.activities.spansUntil(ends[thread])),
+      spans: spans.concat(replay.activities.spansUntil(ends[thread]), openPause),
     };
   });
 }

@@ -12,6 +12,7 @@ import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
 import { broadcastName } from './matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts';
+import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
@@ -68,6 +69,7 @@ export class ThreadReplay implements Records {
   /** Total size of all frames that were read, including the current one. */
   bytes = 0;
   readonly gaps: ThreadGaps;
+  readonly pauses: Pauses;
   /** Maximum size of the records that are lost if the thread is killed. */
   bufferBytes = 0;
   /** Set if the thread closed its segment properly. */
@@ -112,6 +114,7 @@ export class ThreadReplay implements Records {
     this.#coroutines = new Coroutines(state, this.#settling);
     this.#reactions = new Reactions(state, this.#settling);
     this.#resources = new Resources(state, this.#settling, this.#stalls);
+    this.pauses = new Pauses(state, this.spans);
     this.#aborts = new Aborts(state);
     this.#memory = new SharedMemory(state);
     this.sharing = this.#memory.sharing;
@@ -343,6 +346,7 @@ export class ThreadReplay implements Records {
       waitedNs: 0,
     });
     this.activities.skipGap(state.nowNs, time);
+    this.pauses.end(state.nowNs);
     state.suspendAll();
     this.#settling.reaction = 0;
     this.#settling.forget();
@@ -489,6 +493,14 @@ export class ThreadReplay implements Records {
     const { texts } = this.state;
     this.state.nowNs = time;
     this.activities.end(time, id, kind, texts.intern(name), { outcome, detail: texts.intern(detail), source: this.#ids.sourceOf(site) });
+  }
+
+  pauseStart(time: number): void {
+    this.pauses.start(time);
+  }
+
+  pauseEnd(time: number): void {
+    this.pauses.end(time);
   }
 
   sampler(headerJson: string): void {

@@ -39,8 +39,10 @@ export class ThreadTasks {
   nowNs = 0;
   /** By task that waits in a `for await`: the {@link StackFrame.awaitCandidates}. */
   readonly #possiblyAwaited = new Map<number, readonly number[]>();
-  /** The task that called `Atomics.wait`, while the thread sleeps; otherwise −1. */
+  /** The task that is on top of the stack while the thread sleeps or is paused; otherwise −1. */
   #sleepingTask = -1;
+  /** Depth of the stack at which a debugger has paused the thread; otherwise −1. */
+  #pausedDepth = -1;
   /** Whether the wakers and ready times of waits are recorded. At the light level, only those of `Atomics.wait` are. */
   readonly hasWakers: boolean;
   /** The task of the top-level code; −1 before the thread's header. */
@@ -213,7 +215,21 @@ export class ThreadTasks {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
     const frame = this.stack.pop();
     if (frame !== undefined) this.slices.end(frame.slice, this.nowNs);
+    // A function that the debugger has called returns.
+    if (this.stack.depth === this.#pausedDepth) this.#holdStack(reasonCode.debugger, 0);
     return frame;
+  }
+
+  /** A debugger stops the thread: all tasks on the stack wait. Adds no events, because a pause causes nothing. */
+  beginPause(): void {
+    this.endSleep(-1);
+    this.#pausedDepth = this.stack.depth;
+    this.#holdStack(reasonCode.debugger, 0);
+  }
+
+  endPause(): void {
+    this.endSleep(-1);
+    this.#pausedDepth = -1;
   }
 
   /**
@@ -222,8 +238,12 @@ export class ThreadTasks {
    */
   beginSleep(source: number): void {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
+    if (this.stack.depth === 0) this.#beginUnknownReaction(source);
+    this.#holdStack(reasonCode['Atomics.wait'], source);
+  }
+
+  #holdStack(reason: number, source: number): void {
     const { stack } = this;
-    if (stack.depth === 0) this.#beginUnknownReaction(source);
     this.waits.sleepCount += stack.depth;
     const maxWaits = minSleepWaits + maxWaitsPerEvent * this.events.length;
     if (this.waits.sleepCount > maxWaits)
@@ -234,8 +254,8 @@ export class ThreadTasks {
     for (let at = 0; at < stack.depth; at++) {
       const { task, slice } = stack.frameAt(at);
       this.slices.end(slice, this.nowNs);
-      if (at < stack.depth - 1) this.openWait(task, this.nowNs, reasonCode['Atomics.wait'], 0);
-      else this.block(task, reasonCode['Atomics.wait'], source, 0);
+      if (at < stack.depth - 1 || reason === reasonCode.debugger) this.openWait(task, this.nowNs, reason, 0);
+      else this.block(task, reason, source, 0);
     }
     this.#sleepingTask = stack.task;
   }
@@ -262,7 +282,7 @@ export class ThreadTasks {
         this.#endWait(frame.task, wait);
       }
       frame.slice = this.#startSlice(frame.task, at);
-      if (at < stack.depth - 1) continue;
+      if (at < stack.depth - 1 || waits.reason[wait] === reasonCode.debugger) continue;
       const source = wait < 0 ? 0 : waits.source[wait];
       frame.event = this.events.add(this.nowNs, eventCode.wake, frame.task, source, wokenBy, result);
     }

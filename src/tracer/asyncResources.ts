@@ -61,6 +61,8 @@ export class RecordedResources implements AsyncResources {
   #timer: object | undefined;
   /** Async id of that timer. Changes whenever it is restarted after it has fired. */
   #timerId = 0;
+  /** Async id of the tracer's inspector session, if it has one. */
+  #sessionId = -1;
   #depth = 0;
   #includesPromises = false;
   /** Wrappers around the callbacks of the program's own async hooks. */
@@ -98,14 +100,14 @@ export class RecordedResources implements AsyncResources {
     else hook.enable();
   }
 
-  /** Wraps the callbacks of one of the program's async hooks, so that it doesn't see the tracer's timer. */
+  /** Wraps the callbacks of one of the program's async hooks, so that it doesn't see the tracer's timer and inspector session. */
   hideTimerFrom(hook: object): void {
     for (const name of ['before', 'after']) {
       const symbol = Object.getOwnPropertySymbols(hook).find(({ description }) => description === name);
       const callback: unknown = symbol === undefined ? undefined : Reflect.get(hook, symbol);
       if (symbol === undefined || typeof callback !== 'function' || this.#filters.has(callback)) continue;
       const filter = (...args: readonly unknown[]): void => {
-        if (args[0] !== this.#timerId) Reflect.apply(callback, hook, args);
+        if (args[0] !== this.#timerId && args[0] !== this.#sessionId) Reflect.apply(callback, hook, args);
       };
       this.#filters.add(filter);
       Reflect.set(hook, symbol, filter);
@@ -147,6 +149,7 @@ export class RecordedResources implements AsyncResources {
     }
     const recorder = this.#recorder;
     if (recorder.isSuppressed) {
+      if (type === 'INSPECTORJSBINDING') this.#sessionId = asyncId;
       this.#suppressedIds.add(asyncId);
       return;
     }

@@ -71,7 +71,7 @@ export function createFullProbes(recorder: Recorder, promises: Promises, topLeve
       recorder.creationSite = site;
       return value;
     },
-    p<T>(site: number, members: T, mode: number): T {
+    p<T>(site: number, mode: number, members: T): T {
       recorder.creationSite = site;
       aggregates.begin(members, mode);
       return members;

@@ -67,7 +67,7 @@ export function createLightProbes(
       if (resourceSites.has(site)) recorder.creationSite = site;
       return value;
     },
-    p<T>(_site: number, members: T): T {
+    p<T>(_site: number, _mode: number, members: T): T {
       return members;
     },
     a<T>(promise: T): T {

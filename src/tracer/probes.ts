@@ -34,7 +34,7 @@ export interface Probes {
   /** The next call may create a promise or an async resource. */
   k<T>(site: number, value: T): T;
   /** The next call combines `members` into one promise, as `Promise.all` does. `mode`: code in `aggregateModes`. */
-  p<T>(site: number, members: T, mode: number): T;
+  p<T>(site: number, mode: number, members: T): T;
   /** The call announced by {@link p} has returned `promise`. */
   a<T>(promise: T): T;
   /** Task id of the thread's top-level code, which has no variable for it. */

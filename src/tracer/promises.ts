@@ -57,9 +57,7 @@ export class Promises {
       onAfter(callbacks.after),
       onSettled(callbacks.settled),
     ] as (() => void)[];
-    this.#recorder.onEnded = () => {
-      for (let index = 0; index < stops.length; index++) stops[index]!();
-    };
+    this.#recorder.afterEnd.push(...stops);
   }
 
   /**

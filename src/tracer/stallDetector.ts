@@ -25,11 +25,16 @@ export class StallDetector {
     this.#recorder = recorder;
   }
 
+  /** Excludes a time in which a debugger held the thread: the parts of the turn before and after it count separately. */
+  skip(from: number, to: number): void {
+    if (this.#start !== 0) this.startTurn(from, to, 0);
+  }
+
   /**
    * Starts a turn at `time`. `lastActive`: time of the last event in the previous turn. The event loop may have waited before that
    * event, because Node.js creates some resources, such as accepted sockets, before it calls back. That time is not part of a stall.
    */
-  startTurn(lastActive: number, time: number): void {
+  startTurn(lastActive: number, time: number, idleSinceNs: number = time - lastActive): void {
     const start = this.#start;
     this.#start = time;
     if (time - this.#idleReadAt < idleIntervalNs) return;
@@ -37,7 +42,7 @@ export class StallDetector {
     this.#idleNs = idleMs() * 1e6;
     this.#idleReadAt = time;
     if (start === 0 || lastActive - start <= stallNs) return;
-    const waitedNs = Math.max(0, this.#idleNs - idleBefore - (time - lastActive));
+    const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
     const blockedNs = lastActive - start - waitedNs;
     if (blockedNs > stallNs) this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
   }

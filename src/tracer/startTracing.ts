@@ -9,6 +9,7 @@ import { maskText } from '../model/secrets.ts';
 import { RecordedResources } from './asyncResources.ts';
 import { installChildProcesses } from './childProcesses.ts';
 import { Clock } from './clock.ts';
+import { createDebugging, isInspectorOpen } from './debugging/createDebugging.ts';
 import { installExit } from './exit.ts';
 import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
 import { startFlushTimer } from './flushTimer.ts';
@@ -45,7 +46,7 @@ const reusedReadingNs = 50_000;
 
 export function startTracing(launch: Launch): void {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
-  const contract = { ...launch.contract, externalPipes };
+  const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpen() };
   const clock = new Clock(BigInt(contract.origin));
   const location = { folder: contract.folder, runId: contract.runId, pid: process.pid, startNs: clock.time, threadId };
   const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;
@@ -80,7 +81,9 @@ export function startTracing(launch: Launch): void {
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
   const light = (): Probes => createLightProbes(recorder, resourceSites, suspended);
-  installProbes(promises === undefined ? light() : createFullProbes(recorder, promises, suspended));
+  const probes = promises === undefined ? light() : createFullProbes(recorder, promises, suspended);
+  const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
+  installProbes(debugging?.probes ?? probes);
   const { handover } = launch;
   if (handover !== undefined) attempt('functions', () => loading?.acceptHandover(handover));
   const registerPatch = loading?.registerPatch ?? (() => {});
@@ -115,6 +118,7 @@ export function startTracing(launch: Launch): void {
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => resources.install());
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
+  attempt('pauses in the debugger', () => debugging?.install());
   attempt('promises', () => promises?.install());
 }
 
@@ -140,6 +144,7 @@ function load(recorder: Recorder, resourceSites: ResourceSites, contract: Launch
     transformer: join(bundles, 'transform.cjs'),
     resolver: join(bundles, 'resolve.cjs'),
     cache: contract.cache,
+    isDebugged: contract.isDebugged === true,
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);
       if (contract.level === 'light') resourceSites.add(first, sites);

@@ -1,10 +1,9 @@
 // Probes of calls that create a task, combine promises, or use `Atomics`: they report the call's site just before the call runs.
 
-import { runtimeGlobal as G } from '../model/launch.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { lastSegment, type NamedPart } from './names.ts';
-import { type CallNode, is, type Node } from './syntax.ts';
-import type { Scope, Walk } from './walk.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { openProbe, type Scope, type Walk } from './walk.ts';
 
 const functions: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask']);
 const methods: ReadonlySet<string> = new Set([...functions, 'nextTick', 'then', 'catch', 'finally']);
@@ -21,7 +20,10 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
   for (const argument of node.arguments) {
     if (callee === null || argument !== last) walk.visit(argument, node, scope);
     else {
-      walk.edits.insert(argument.start, `${G}.k(\0,`, walk.edits.site('call', callee.name, callee.at));
+      const probe = walk.probes.open('k', '\0');
+      // V8 would give a name to an anonymous function that is assigned.
+      const text = walk.isDebugged && isFunction(unwrap(argument)) ? `(${probe}0)?0:` : probe;
+      walk.edits.insert(argument.start, text, walk.edits.site('call', callee.name, callee.at));
       walk.visit(argument, node, scope);
       walk.edits.insert(argument.end, ')');
     }
@@ -37,14 +39,14 @@ function aggregateMode({ type, callee, arguments: args }: CallNode): number {
   return callee.object.name === 'Promise' ? (aggregateModes as readonly string[]).indexOf(name) : -1;
 }
 
-/** `Promise.all(X)` → `a(Promise.all(p(site,X,mode)))` */
+/** `Promise.all(X)` → `a(Promise.all(p(site,mode,X)))` */
 function visitAggregate(node: CallNode, mode: number, scope: Scope, walk: Walk): void {
   const { edits } = walk;
   const members = node.arguments[0]!;
-  edits.insert(node.start, `${G}.a(`);
-  edits.insert(members.start, `${G}.p(\0,`, edits.site('call', `Promise.${aggregateModes[mode]!}`, node.callee));
+  openProbe(node, walk.probes.open('a'), walk);
+  edits.insert(members.start, walk.probes.open('p', '\0', mode), edits.site('call', `Promise.${aggregateModes[mode]!}`, node.callee));
   walk.visit(members, node, scope);
-  edits.insert(members.end, `,${mode})`);
+  edits.insert(members.end, ')');
   edits.insert(node.end, ')');
 }
 

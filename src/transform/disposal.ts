@@ -19,10 +19,15 @@ export function hasAwaitUsing(block: NodeOf<'BlockStatement'>): boolean {
   return block.body.some(isAwaitUsing);
 }
 
+export function hasUsing(block: NodeOf<'BlockStatement'>): boolean {
+  return block.body.some((node) => is(node, 'VariableDeclaration') && node.kind.endsWith('using'));
+}
+
 export function visitVariables(node: NodeOf<'VariableDeclaration'>, parent: Node, scope: Scope, walk: Walk): void {
   walk.visitChildren(node, scope);
   if (scope.task === null || !isAwaitUsing(node) || !is(parent, 'BlockStatement', 'Program')) return;
   const site = walk.edits.site('await', scope.name, node);
-  walk.edits.insert(node.end, `;using ${G}u\0={[Symbol.dispose](){${G}.r(${scope.task});${G}.s(${scope.task},\0)}};`, site, site);
+  const suspend = `${walk.probes.statement('r', scope.task)};${walk.probes.statement('s', scope.task, '\0')}`;
+  walk.edits.insert(node.end, `;using ${G}u\0={[Symbol.dispose](){${suspend}}};`, site, site);
   scope.suspensions++;
 }

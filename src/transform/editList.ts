@@ -26,6 +26,7 @@ export class EditList {
 
   /** Each `\0` in `text` is a placeholder for the number of the next of `sites`. */
   insert(at: number, text: string, ...sites: readonly number[]): void {
+    if (text === '') return;
     // Minified source contains `await(0,f)()` and `return[x]`: the text must not join the keyword.
     const separated = /^[\w$]/.test(text) && /[\w$]/.test(this.#source.charAt(at - 1)) ? ` ${text}` : text;
     this.#edits.push(sites.length === 0 ? { at, remove: 0, text: separated } : { at, remove: 0, text: separated, sites });

@@ -3,13 +3,15 @@
 //   async function f(x) {                        body                                                   }
 //                        const task=e(site);try{      }catch(error){c(task);throw error}finally{x(task)}
 
+import { taskVariable as c } from '../model/debugging.ts';
 import { runtimeGlobal as G } from '../model/launch.ts';
+import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
 import { hasAwaitUsing } from './disposal.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { functionName } from './names.ts';
 import { type FunctionParts, is, type Node, type NodeOf } from './syntax.ts';
-import { taskVariable as c, plainScope, type Scope, taskScope, type Walk } from './walk.ts';
+import { plainScope, type Scope, taskScope, type Walk } from './walk.ts';
 
 type FunctionNode = Node & FunctionParts;
 
@@ -25,6 +27,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const name = functionName(node, parent, scope.className, walk.source);
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);
   const task = taskScope(name, node.generator);
+  if (walk.isDebugged) return wrapDebuggedBody(node, node.body, site, task, walk);
   if (!node.generator) findInstantProbes(node.body, node, walk.knownFunctions, walk.instantProbes);
   if (is(node.body, 'BlockStatement')) wrapBlock(node.body, node, site, task, walk);
   else wrapExpression(node.body, node, site, task, walk);

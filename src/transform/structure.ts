@@ -1,7 +1,7 @@
 // Visitors of classes, properties, identifiers and blocks: they maintain names and scopes for the other visitors.
 
-import { runtimeGlobal as G } from '../model/launch.ts';
-import { hasAwaitUsing } from './disposal.ts';
+import { resumeAfter } from './cleanups.ts';
+import { hasAwaitUsing, hasUsing } from './disposal.ts';
 import { nameOf } from './names.ts';
 import { is, isErased, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { collectMergedDeclarations } from './typescript/mergedDeclarations.ts';
@@ -10,12 +10,11 @@ import { classScope, type Scope, type Walk } from './walk.ts';
 
 export function visitStatements(node: NodeOf<'BlockStatement' | 'Program'>, parent: Node, scope: Scope, walk: Walk): void {
   if (walk.desugar) collectMergedDeclarations(node.body, walk.mergedDeclarations);
-  const c = scope.task;
   // The body of a function is wrapped by `visitFunction`, and nothing runs after the end of a module.
-  const isProbed = c !== null && is(node, 'BlockStatement') && !isFunction(parent) && hasAwaitUsing(node);
-  if (isProbed) walk.edits.insert(node.start + 1, 'try{');
-  walk.visitChildren(node, scope);
-  if (isProbed) walk.edits.insert(node.end - 1, `}finally{${G}.r(${c})}`);
+  const isInnerBlock = scope.task !== null && is(node, 'BlockStatement') && !isFunction(parent);
+  const isProbed = isInnerBlock && (walk.isDebugged && scope.isAsyncFunction ? hasUsing(node) : hasAwaitUsing(node));
+  if (isProbed) resumeAfter(node, scope, walk, () => walk.visitChildren(node, scope));
+  else walk.visitChildren(node, scope);
 }
 
 export function visitClass(node: NodeOf<'ClassDeclaration' | 'ClassExpression'>, parent: Node, scope: Scope, walk: Walk): void {

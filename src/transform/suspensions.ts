@@ -1,10 +1,11 @@
 // Probes where a task suspends and resumes: `await`, `yield`, `for await`, `return`, `catch` and `finally`.
 
-import { runtimeGlobal as G } from '../model/launch.ts';
+import { beginCleanup, resumeAfter } from './cleanups.ts';
+import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { isAwaitUsing } from './disposal.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { is, type Node, type NodeOf } from './syntax.ts';
-import type { Scope, Walk } from './walk.ts';
+import { openProbe, type Scope, type Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
 export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope: Scope, walk: Walk): void {
@@ -12,9 +13,9 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope
   const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const site = walk.edits.site('await', scope.name, node);
-  walk.edits.insert(node.start, `${G}.${walk.instantProbes.has(node) ? 'q' : 'r'}(${scope.task},`);
+  openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);
-  walk.edits.insert(node.argument.start, `${G}.${isKnown ? 'w' : 's'}(${scope.task},\0,`, site);
+  walk.edits.insert(node.argument.start, walk.probes.open(isKnown ? 'w' : 's', scope.task, '\0'), site);
   walk.visit(node.argument, node, scope);
   walk.edits.insert(node.end, '))');
   scope.suspensions++;
@@ -23,14 +24,16 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope
 /** `yield X` → `y(c,yield s(c,site,X))`; `yield* X`, which waits for all values of `X` → `r(c,yield* f(c,site,X))` */
 export function visitYield(node: NodeOf<'YieldExpression'>, _parent: Node, scope: Scope, walk: Walk): void {
   if (scope.task === null || !scope.isGenerator) return walk.visitChildren(node, scope);
-  const { edits } = walk;
+  const { edits, probes } = walk;
   const site = edits.site('yield', scope.name, node);
-  edits.insert(node.start, `${G}.${node.delegate ? 'r' : 'y'}(${scope.task},`);
+  const [before, after, end] = walk.isDebugged ? [probes.open('g', scope.task), probes.open('h', scope.task), '))))'] : ['', '', '))'];
+  const suspend = before + probes.open(node.delegate ? 'f' : 's', scope.task, '\0');
+  openProbe(node, after + probes.open(node.delegate ? 'r' : 'y', scope.task), walk);
   if (node.argument) {
-    edits.insert(node.argument.start, `${G}.${node.delegate ? 'f' : 's'}(${scope.task},\0,`, site);
+    edits.insert(node.argument.start, suspend, site);
     walk.visit(node.argument, node, scope);
-    edits.insert(node.end, '))');
-  } else edits.insert(node.end, ` ${G}.s(${scope.task},\0))`, site);
+  } else edits.insert(node.end, ` ${suspend}void 0`, site);
+  edits.insert(node.end, end);
   scope.suspensions++;
 }
 
@@ -40,14 +43,17 @@ export function visitYield(node: NodeOf<'YieldExpression'>, _parent: Node, scope
  */
 export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope: Scope, walk: Walk): void {
   const { argument } = node;
-  const isReturnAwait = is(argument, 'AwaitExpression') && !scope.isGenerator;
-  if (!argument || !scope.isAsyncFunction || isReturnAwait) return walk.visitChildren(node, scope);
-  const list = argument.type === 'SequenceExpression' ? (['(', '))'] as const) : (['', ')'] as const);
-  if (scope.isGenerator)
-    walk.edits.insert(argument.start, `${G}.s(${scope.task},\0,${list[0]}`, walk.edits.site('await', scope.name, node));
-  else walk.edits.insert(argument.start, `${G}.t(${scope.task},${list[0]}`);
+  const { task, isGenerator } = scope;
+  const { edits, probes, isDebugged } = walk;
+  if (task === null || !scope.isAsyncFunction) return walk.visitChildren(node, scope);
+  if (!argument) return isDebugged ? probeEmptyReturn(node, scope, walk) : undefined;
+  const opened = isDebugged ? [probes.open(isGenerator ? 'v' : 'u', task, scope.cleanup)] : [];
+  if (isGenerator) opened.push(probes.open('s', task, '\0'));
+  else if (!isDebugged && argument.type !== 'AwaitExpression') opened.push(probes.open('t', task));
+  if (argument.type === 'SequenceExpression') opened.push('(');
+  edits.insert(argument.start, opened.join(''), ...(isGenerator ? [edits.site('await', scope.name, node)] : []));
   walk.visit(argument, parent, scope);
-  walk.edits.insert(argument.end, list[1]);
+  edits.insert(argument.end, ')'.repeat(opened.length));
   if (scope.isGenerator) scope.suspensions++;
 }
 
@@ -59,23 +65,26 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
  */
 export function visitForOf(node: NodeOf<'ForOfStatement'>, parent: Node, scope: Scope, walk: Walk): void {
   if (!(node.await || isAwaitUsing(node.left)) || scope.task === null) return walk.visitChildren(node, scope);
-  const { edits } = walk;
   const c = scope.task;
+  if (is(parent, 'LabeledStatement')) probeLoop(node, c, scope, walk);
+  else resumeAfter(node, scope, walk, () => probeLoop(node, c, scope, walk));
+}
+
+function probeLoop(node: NodeOf<'ForOfStatement'>, c: string, scope: Scope, walk: Walk): void {
+  const { edits, probes } = walk;
   const site = edits.site('for await', scope.name, node);
-  const isLabeled = is(parent, 'LabeledStatement');
-  if (!isLabeled) edits.insert(node.start, 'try{');
+  const resume = `${probes.statement('r', c)};`;
   walk.visit(node.left, node, scope);
-  edits.insert(node.right.start, `${G}.f(${c},\0,`, site);
+  edits.insert(node.right.start, probes.open('f', c, '\0'), site);
   walk.visit(node.right, node, scope);
   edits.insert(node.right.end, ')');
   const suspensions = ++scope.suspensions;
   const isBlock = is(node.body, 'BlockStatement');
-  edits.insert(node.body.start, `{${G}.r(${c});try${isBlock ? '' : '{'}`);
+  edits.insert(node.body.start, `{${resume}try${isBlock ? '' : '{'}`);
   walk.visit(node.body, node, scope);
   // If an `await` in the body throws, its resume probe doesn't run.
-  const resumed = scope.suspensions === suspensions ? '' : `${G}.r(${c});`;
-  edits.insert(node.body.end, `${isBlock ? '' : '}'}finally{${resumed}${G}.f(${c},\0)}}`, site);
-  if (!isLabeled) edits.insert(node.end, `}finally{${G}.r(${c})}`);
+  const resumed = scope.suspensions === suspensions ? '' : resume;
+  edits.insert(node.body.end, `${isBlock ? '' : '}'}finally{${resumed}${probes.statement('f', c, '\0')}}}`, site);
 }
 
 /** A label must directly precede its loop, so the code around a `for await` loop is inserted around its labels. */
@@ -83,9 +92,8 @@ export function visitLabeled(node: NodeOf<'LabeledStatement'>, parent: Node, sco
   const loop = unwrapLabels(node);
   const isOutermost = !is(parent, 'LabeledStatement');
   const isProbed = isOutermost && is(loop, 'ForOfStatement') && (loop.await || isAwaitUsing(loop.left)) && scope.task !== null;
-  if (isProbed) walk.edits.insert(node.start, 'try{');
-  walk.visit(node.body, node, scope);
-  if (isProbed) walk.edits.insert(node.end, `}finally{${G}.r(${scope.task})}`);
+  if (isProbed) resumeAfter(node, scope, walk, () => walk.visit(node.body, node, scope));
+  else walk.visit(node.body, node, scope);
 }
 
 function unwrapLabels(node: NodeOf<'LabeledStatement'>): Node {
@@ -97,6 +105,8 @@ function unwrapLabels(node: NodeOf<'LabeledStatement'>): Node {
 /** If an `await` throws, its resume probe doesn't run: so `catch` and `finally` start with one. */
 export function visitTry(node: NodeOf<'TryStatement'>, _parent: Node, scope: Scope, walk: Walk): void {
   const before = scope.suspensions;
+  const cleanup = node.finalizer ? beginCleanup(node, scope, walk) : null;
+  walk.edits.insert(node.block.start + 1, cleanup?.start ?? '');
   walk.visit(node.block, node, scope);
   if (is(node.handler, 'CatchClause')) {
     const { param, body } = node.handler;
@@ -105,11 +115,13 @@ export function visitTry(node: NodeOf<'TryStatement'>, _parent: Node, scope: Sco
     walk.visit(body, node.handler, scope);
   }
   if (!node.finalizer) return;
+  const end = cleanup?.end() ?? '';
   insertResumeProbe(node.finalizer, before, scope, walk);
   walk.visit(node.finalizer, node, scope);
+  walk.edits.insert(node.finalizer.end - 1, end);
 }
 
 function insertResumeProbe(handler: Node, suspensionsBefore: number, scope: Scope, walk: Walk): void {
   if (scope.task === null || scope.suspensions === suspensionsBefore) return;
-  walk.edits.insert(handler.start + 1, `${G}.r(${scope.task});`);
+  walk.edits.insert(handler.start + 1, `${walk.probes.statement('r', scope.task)};`);
 }

@@ -2,6 +2,7 @@
 
 import type { Instrumentation } from '../model/edits.ts';
 import { needsTransform } from '../model/needsTransform.ts';
+import { callSyntax, debugSyntax } from '../model/probeSyntax.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { parse, type SourceFormat } from './parse.ts';
@@ -22,6 +23,8 @@ export interface TransformRequest {
   readonly format: SourceFormat;
   /** Node.js will strip the types of the result, so syntax that can't be stripped (such as enums) is rewritten. */
   readonly typescript: boolean;
+  /** Whether to insert slower probes that don't change where a debugger stops. */
+  readonly isDebugged?: boolean;
 }
 
 export interface Transformed extends Instrumentation {
@@ -34,12 +37,12 @@ export interface Transformed extends Instrumentation {
  * @returns null if the file needs no edits
  * @throws SyntaxError if the source does not parse. Then run it unchanged, so that Node.js reports the error.
  */
-export function transform({ source, fileName, format, typescript }: TransformRequest): Transformed | null {
+export function transform({ source, fileName, format, typescript, isDebugged = false }: TransformRequest): Transformed | null {
   if (!needsTransform(source, typescript)) return null;
   const program = parse(source, fileName, format);
   const usedFeatures = { decorators: false };
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
-  const walk = createWalk(program, { source, desugar: typescript, isModule }, usedFeatures);
+  const walk = createWalk(program, { source, desugar: typescript, isModule, isDebugged }, usedFeatures);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.
@@ -56,23 +59,26 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
   });
 }
 
-type Settings = Pick<Walk, 'source' | 'desugar' | 'isModule'>;
+type Settings = Pick<Walk, 'source' | 'desugar' | 'isModule' | 'isDebugged'>;
 
 function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures: { decorators: boolean }): Walk {
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
   const walk: Walk = {
     ...settings,
     edits: new EditList(settings.source),
+    probes: settings.isDebugged ? debugSyntax : callSyntax,
+    statementStart: -1,
     usedNames: new Set(),
     prefixes: hasMembers ? findMemberPrefixes(program) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
-    knownFunctions: findKnownFunctions(program),
+    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program),
     instantProbes: new Set(),
     imports: [],
     visit(node, parent, scope) {
       if (!existsAtRuntime(node)) return;
       if (node.type === 'Decorator' || node.type === 'ClassAccessorProperty') usedFeatures.decorators = true;
+      if (node.type === 'ExpressionStatement') walk.statementStart = node.start;
       const visitor = visitorOf(node);
       if (visitor === undefined) walk.visitChildren(node, scope);
       else visitor(node, parent, scope, walk);

@@ -1,6 +1,8 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
+import { taskVariable } from '../model/debugging.ts';
 import { runtimeGlobal as G } from '../model/launch.ts';
+import type { ProbeSyntax } from '../model/probeSyntax.ts';
 import type { EditList } from './editList.ts';
 import type { Node, NodeOf } from './syntax.ts';
 
@@ -21,6 +23,8 @@ export interface Scope {
   readonly namespace: string | null;
   /** The number of suspension points visited so far in this function. */
   suspensions: number;
+  /** Id of the innermost cleanup around the node in this function; 0 if there is none. See cleanups.ts. */
+  cleanup: number;
 }
 
 /** `import X = …`. It is rewritten after the walk, when it is known whether X is used as a value. */
@@ -36,6 +40,10 @@ export interface Walk {
   /** Whether to rewrite TypeScript syntax that can't be stripped, such as enums. */
   readonly desugar: boolean;
   readonly isModule: boolean;
+  readonly isDebugged: boolean;
+  readonly probes: ProbeSyntax;
+  /** Offset of the last expression statement. */
+  statementStart: number;
   /** Names used as values so far. */
   readonly usedNames: Set<string>;
   /** The text to insert before each identifier that refers to a member of a namespace or enum. */
@@ -54,10 +62,12 @@ export interface Walk {
 
 export type Visitor<N extends Node> = (node: N, parent: Node, scope: Scope, walk: Walk) => void;
 
-/** The variable in an async function's body that contains the task's id. */
-export const taskVariable: string = `${G}c`;
+/** Inserts the start of a probe around `node`. At the start of a statement, a parenthesis could continue the line before. */
+export function openProbe(node: Node, text: string, walk: Walk): void {
+  walk.edits.insert(node.start, node.start === walk.statementStart && text.startsWith('(') ? `0?0:${text}` : text);
+}
 
-const plain = { task: null, isAsyncFunction: false, isGenerator: false, name: '', className: '', outside: null, namespace: null };
+const plain = { task: null, isAsyncFunction: false, isGenerator: false, name: '', className: '', outside: null, namespace: null, cleanup: 0 };
 
 export function moduleScope(): Scope {
   return { ...plain, task: `${G}.m`, name: '<module>', suspensions: 0 };

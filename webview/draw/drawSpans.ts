@@ -1,4 +1,4 @@
-// Draws spans: a bracket for a measure, a bar for garbage collection, a red frame for a stall, hatching for a gap, a box for an activity.
+// Draws spans, each in the shape of its kind.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
@@ -32,6 +32,7 @@ const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: 
   bar: drawBar,
   frame: drawFrame,
   hatching: drawHatching,
+  shade: drawShade,
   box: drawActivity,
 };
 
@@ -83,6 +84,15 @@ function drawFrame(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void 
 function drawBar(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.fillStyle = theme.foreground;
   ctx.fillRect(box.left, box.top + rowHeight - 5, box.width, 3);
+}
+
+function drawShade(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+  ctx.save();
+  ctx.fillStyle = theme.foreground;
+  ctx.fillRect(box.left, box.top, 1, rowHeight);
+  ctx.globalAlpha = 0.2;
+  ctx.fillRect(box.left, box.top, box.width, rowHeight);
+  ctx.restore();
 }
 
 function drawHatching(ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale): void {

@@ -120,6 +120,7 @@ const entries: readonly LegendEntry[] = [
   { meaning: translatable('Garbage collection.'), tile: span('gc') },
   { meaning: translatable('Event loop blocked: nothing else could run on this thread.'), tile: span('stall') },
   { meaning: translatable('Gap: records were dropped or lost here.'), tile: span('gap') },
+  { meaning: translatable('Paused in the debugger: not counted as running time.'), tile: { ...empty, spans: span('paused').spans } },
   { meaning: translatable('Counter, such as CPU usage. Hatched: waiting for a CPU, or queued.'), tile: { ...empty, counters } },
 ];
 

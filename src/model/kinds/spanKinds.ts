@@ -1,7 +1,7 @@
 // The kinds of spans, and what differs between them.
 // The position of a row is its code in tables and files, so only append.
 
-export type SpanShape = 'bracket' | 'bar' | 'frame' | 'hatching' | 'box';
+export type SpanShape = 'bracket' | 'bar' | 'frame' | 'hatching' | 'shade' | 'box';
 
 interface SpanKindTraits {
   /** The name that users see, in English. It is the key of the translations. */
@@ -21,7 +21,7 @@ const rows = {
   /** The thread has no records for this time. */
   gap: { label: 'gap in the recording', shape: 'hatching' },
   /** A debugger holds the thread. */
-  paused: { label: 'paused in the debugger', shape: 'hatching' },
+  paused: { label: 'paused in the debugger', shape: 'shade' },
   test: { label: 'test', shape: 'box', group: 'tests' },
 } as const;
 

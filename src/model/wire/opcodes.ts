@@ -57,6 +57,8 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   endpointSnapshot: { opcode: 91, fields: ['unsigned', 'byte', 'text', 'unsigned', 'unsigned'] },
   buffering: { opcode: 92, fields: ['unsigned'] },
   gapStart: { opcode: 93, fields: ['time', 'byte'] },
+  pauseStart: { opcode: 94, fields: ['time'] },
+  pauseEnd: { opcode: 95, fields: ['time'] },
 };
 
 /** Records with their own code in the writer and the reader, because they are frequent or depend on earlier records. */

@@ -16,6 +16,7 @@ export interface TransformRequest {
   readonly fileName: string;
   readonly format: SourceFormat;
   readonly typescript: boolean;
+  readonly isDebugged?: boolean;
 }
 /** Null if the file needs no edits. */
 type Transformed = (Instrumentation & { readonly decorators: boolean }) | null;
@@ -23,7 +24,7 @@ export type Transform = (request: TransformRequest) => Transformed;
 
 /**
  * Returns `transform` with its results cached in `folder`. If the folder can't be read or written, nothing is cached.
- * @param version - identifies the build of the transformer: another one may return different edits for the same source
+ * @param version - identifies the build and the mode of the transformer: another one may return different edits for the same source
  */
 export function cacheTransform(transform: Transform, folder: string, version: string): Transform {
   return (request) => {

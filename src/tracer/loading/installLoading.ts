@@ -1,6 +1,7 @@
 // Instruments modules while they are loaded, and hides the instrumentation in stacks, error excerpts and function texts.
 
 import Module, { createRequire } from 'node:module';
+import type { ColumnEdits } from '../../model/columnEdits.ts';
 import type { JsxOptions } from '../../model/jsxOptions.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { statSync } from '../originalFs.ts';
@@ -42,6 +43,7 @@ export interface LoadingDependencies {
   readonly resolver: string;
   /** Absolute path of the folder that caches edit lists. */
   readonly cache: string;
+  readonly isDebugged?: boolean;
   /** @returns the first site's id */
   defineSourceFile(path: string, sites: readonly Site[]): number;
   /** Adds a note to the trace about something that is not recorded. */
@@ -60,6 +62,8 @@ export interface Loading {
   rejectionReported(reason: unknown): void;
   /** Returns the source location where an error was created; undefined if unknown. */
   placeOf(error: unknown, recordsMessages: boolean): ErrorPlace | undefined;
+  /** Undefined unless the file with this path or URL runs as its edited source. */
+  columnEditsOf(name: string): ColumnEdits | undefined;
   /** Instruments source that another thread will evaluate. Returns undefined if it needs no edits or does not parse. */
   instrumentForThread(source: string): Handover | undefined;
   /** Starts to keep track of async hooks. To be called after the tracer has enabled its own. */
@@ -81,14 +85,15 @@ interface Resolver {
 
 /** To be called once per thread, before any code of the program runs. */
 export function installLoading(dependencies: LoadingDependencies): Loading {
-  const { cache, note, withoutRecording } = dependencies;
+  const { cache, note, withoutRecording, isDebugged = false } = dependencies;
   const files = new LoadedSources();
   const triggers = new LoadTriggers();
   const originals: Originals = new WeakMap();
   const registerPatch: RegisterPatch = (replacement, original) => void originals.set(replacement, originals.get(original) ?? original);
   const transformer = loadLazily<Transformer>(dependencies.transformer);
   const resolver = loadLazily<Resolver>(dependencies.resolver);
-  const cachedTransform = cacheTransform((request) => transformer().transform(request), cache, versionOf(dependencies.transformer));
+  const version = `${versionOf(dependencies.transformer)} ${isDebugged}`;
+  const cachedTransform = cacheTransform((request) => transformer().transform({ ...request, isDebugged }), cache, version);
   const transform = skipInstrumentation(cachedTransform, note);
   const compile = createCompile(transformer, resolver, note);
   const tracerBundles: ReadonlySet<string> = new Set([dependencies.transformer, dependencies.resolver]);
@@ -163,6 +168,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       if (typeof reason === 'object' && reason !== null) reportedRejections.add(reason);
     },
     placeOf: (error, recordsMessages) => errorPlaces?.find(error, recordsMessages),
+    columnEditsOf: (name) => (files.get(name)?.isCompiled ? undefined : files.get(name)?.columnEdits),
     instrumentForThread: (source) => attempt(() => withoutRecording(() => instrumentForThread(source, { transform }))),
     hasProgramHooks: () => hookFrames.hasProgramHooks,
     watchHooks: (enable) => hookFrames.watch(registerPatch, enable),

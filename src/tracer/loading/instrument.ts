@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/edits.ts';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { needsTransform } from '../../model/needsTransform.ts';
+import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import type { Site } from '../../model/wire/records.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -82,14 +83,14 @@ function sourceMapOf({ source, path, sourceMap }: InstrumentRequest): SourceMapL
   return sourceMap === undefined ? readSourceMap(source, path) : parseSourceMap(sourceMap, dirname(path));
 }
 
-const topLevelAwait = `${runtimeGlobal}.r(${runtimeGlobal}.m,`;
+const topLevelAwait = [callSyntax, debugSyntax].map(({ open }) => open('r', `${runtimeGlobal}.m`));
 
 /**
  * Node first compiles a file without a declared format as CommonJS, and recognizes a module by the resulting error. A top-level
  * `await` statement causes such an error, but an `await` in the arguments of a probe doesn't. Inserting `export{}` does.
  */
 function keepDetectable(source: string, edits: readonly Edit[]): readonly Edit[] {
-  if (!edits.some(({ text }) => text.includes(topLevelAwait))) return edits;
+  if (!edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)))) return edits;
   const at = /^#!.*(?:\r\n|[\n\r\u2028\u2029])/.exec(source)?.[0].length ?? 0;
   const first = edits[0]!;
   const joined = first.at === at ? { ...first, text: `export{};${first.text}` } : { at, remove: 0, text: 'export{};' };

@@ -2,8 +2,9 @@
 
 import { findSourceMap, SourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { type ColumnEdits, originalColumn } from '../../model/columnEdits.ts';
 import { applyEdits, type Edit } from '../../model/edits.ts';
-import { EditedColumns } from './editedColumns.ts';
+import { columnEditsOf } from './editedColumns.ts';
 
 export interface Position {
   /** From 1. */
@@ -28,7 +29,7 @@ export class LoadedFile {
   /** The file's name in V8 if it is an ES module. */
   readonly url: string;
   readonly loaded: LoadedSource;
-  #columns: EditedColumns | undefined;
+  #columns: ColumnEdits | undefined;
   #map: SourceMap | undefined;
 
   constructor(url: string, loaded: LoadedSource) {
@@ -52,18 +53,18 @@ export class LoadedFile {
 
   /** Whether that line of the original source was changed. */
   isEdited(line: number): boolean {
-    return this.isCompiled || this.#editedColumns().isEdited(line);
+    return this.isCompiled || line in this.columnEdits;
   }
 
   /** Maps a position in the running script to the original source. */
   originalPosition(position: Position): Position {
     const { line, column } = this.#beforeCompiler(position);
-    return { line, column: this.#editedColumns().originalColumn(line, column) };
+    return { line, column: originalColumn(this.columnEdits, line, column) };
   }
 
-  #editedColumns(): EditedColumns {
+  get columnEdits(): ColumnEdits {
     const { source, edits, firstSite } = this.loaded;
-    this.#columns ??= new EditedColumns(source, edits, firstSite);
+    this.#columns ??= columnEditsOf(source, edits, firstSite);
     return this.#columns;
   }
 

@@ -6,6 +6,7 @@
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { runtimeGlobal } from '../../model/launch.ts';
+import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import { realpathSync, writeSync } from '../originalFs.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
 import { excerptAt } from './fatalExcerpt.ts';
@@ -147,8 +148,9 @@ function findSettled(urls: readonly string[]): ReadonlySet<string> {
 
 function formatWarning({ file, site }: UnsettledAwait, files: LoadedSources): string | undefined {
   const { code } = file;
-  const awaited = `await ${runtimeGlobal}.s(${runtimeGlobal}.m,${site},`;
-  const iterated = ` of ${runtimeGlobal}.f(${runtimeGlobal}.m,${site},`;
+  const { open } = code.includes(`${runtimeGlobal}.d.`) ? debugSyntax : callSyntax;
+  const awaited = `await ${open('s', `${runtimeGlobal}.m`, site)}`;
+  const iterated = ` of ${open('f', `${runtimeGlobal}.m`, site)}`;
   const at = code.includes(awaited) ? code.indexOf(awaited) : findLoopVariable(code, code.indexOf(iterated));
   const excerpt = at < 0 ? undefined : excerptAt(file, positionOf(code, at), files);
   return excerpt === undefined ? undefined : `Warning: Detected unsettled top-level await at ${excerpt}\n\n\n`;

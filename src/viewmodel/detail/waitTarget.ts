@@ -33,6 +33,7 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
   const { trace } = index;
   const { reason, awaited, task } = trace.waits;
   if (waitReasons[reason[wait]] === 'Atomics.wait') return atomicsWaitPhrases(index, wait);
+  if (waitReasons[reason[wait]] === 'debugger') return [{ text: t('in the debugger') }];
   const aggregate = aggregateOfWait(trace, wait);
   if (aggregate >= 0) return aggregatePhrases(index, aggregate);
   const message = messageThatWoke(index, wait);

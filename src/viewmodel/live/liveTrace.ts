@@ -5,6 +5,7 @@ import type { RecordedRun } from '../../model/recordedRun.ts';
 import type { Frame } from '../../model/segment.ts';
 import { forwardSource } from '../../protocol/forward.ts';
 import type { LiveSource, TraceChange } from '../../protocol/liveSource.ts';
+import { latestTime } from '../../replay/assembleMetadata.ts';
 import { countEvents } from '../../replay/rows/eventRows.ts';
 import { TraceBuilder } from '../../replay/traceBuilder.ts';
 import { createTimelineSource } from '../createTimelineSource.ts';
@@ -151,7 +152,7 @@ export class LiveTrace {
     const endNs = this.#live ? 0 : (this.#manifest.ended?.atNs ?? 0);
     return {
       generation: this.#replayedGeneration,
-      durationNs: threads.reduce((last, { state }) => Math.max(last, state.nowNs), endNs),
+      durationNs: Math.max(latestTime(this.#segments.replays), endNs),
       events: threads.reduce((sum, { eventRanges }) => sum + countEvents(eventRanges), 0),
       live: this.#live,
     };

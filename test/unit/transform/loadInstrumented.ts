@@ -34,7 +34,7 @@ const runtime = {
   y: same,
   t: same,
   k: same,
-  p: same,
+  p: second,
   a: (promise: unknown): unknown => promise,
 };
 Object.defineProperty(globalThis, runtimeGlobal, { value: runtime });

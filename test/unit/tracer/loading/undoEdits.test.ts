@@ -3,7 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyEdits, type Edit } from '../../../../src/model/edits.ts';
-import { EditedColumns } from '../../../../src/tracer/loading/editedColumns.ts';
+import { originalColumn } from '../../../../src/model/columnEdits.ts';
+import { columnEditsOf } from '../../../../src/tracer/loading/editedColumns.ts';
 import { lineStarts } from '../../../../src/tracer/loading/lines.ts';
 import { undoEdits } from '../../../../src/tracer/loading/undoEdits.ts';
 
@@ -74,12 +75,12 @@ describe('undoEdits', () => {
   });
 });
 
-describe('EditedColumns', () => {
+describe('originalColumn', () => {
   it('property: restores the line and column of every original position', () => {
     fc.assert(
       fc.property(edited, ({ source, edits, firstSite }) => {
         const code = applyEdits(source, edits, firstSite);
-        const columns = new EditedColumns(source, edits, firstSite);
+        const columns = columnEditsOf(source, edits, firstSite);
         const position = (text: string, offset: number): readonly [number, number] => {
           const starts = lineStarts(text);
           const line = starts.findLastIndex((start) => start <= offset);
@@ -87,13 +88,13 @@ describe('EditedColumns', () => {
         };
         const inCode = [...code.matchAll(/\./g)].map(({ index }) => position(code, index));
         const inSource = [...source.matchAll(/\./g)].map(({ index }) => position(source, index));
-        expect(inCode.map(([line, column]) => [line, columns.originalColumn(line, column)])).toEqual(inSource);
+        expect(inCode.map(([line, column]) => [line, originalColumn(columns, line, column)])).toEqual(inSource);
       }),
     );
   });
 
   it('maps inserted text to the position where it was inserted', () => {
-    const columns = new EditedColumns('ab', [{ at: 1, remove: 0, text: 'XYZ' }], 1);
-    expect([1, 2, 3, 4, 5, 6].map((column) => columns.originalColumn(1, column))).toEqual([1, 2, 2, 2, 2, 3]);
+    const columns = columnEditsOf('ab', [{ at: 1, remove: 0, text: 'XYZ' }], 1);
+    expect([1, 2, 3, 4, 5, 6].map((column) => originalColumn(columns, 1, column))).toEqual([1, 2, 2, 2, 2, 3]);
   });
 });

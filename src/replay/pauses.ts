@@ -1,0 +1,42 @@
+// Replays the times in which a debugger holds a thread.
+
+import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+const pausedKind = codeOf(spanKinds, 'paused');
+
+export class Pauses {
+  readonly #thread: ThreadTasks;
+  readonly #spans: ReplayedSpan[];
+  #open: Omit<ReplayedSpan, 'endNs'> | null = null;
+
+  /** @param spans - the list to add pauses to when they end */
+  constructor(thread: ThreadTasks, spans: ReplayedSpan[]) {
+    this.#thread = thread;
+    this.#spans = spans;
+  }
+
+  get isOpen(): boolean {
+    return this.#open !== null;
+  }
+
+  /** The pause that has not ended, if any. */
+  openUntil(endNs: number): readonly ReplayedSpan[] {
+    return this.#open === null ? [] : [{ ...this.#open, endNs }];
+  }
+
+  start(timeNs: number): void {
+    this.end(timeNs);
+    this.#open = { kind: pausedKind, startNs: timeNs, name: 0, task: this.#thread.stack.task, delayed: -1, waitedNs: 0 };
+    this.#thread.beginPause();
+  }
+
+  end(timeNs: number): void {
+    this.#thread.nowNs = timeNs;
+    if (this.#open === null) return;
+    this.#spans.push(...this.openUntil(timeNs));
+    this.#open = null;
+    this.#thread.endPause();
+  }
+}

@@ -1,0 +1,64 @@
+// The probes of code that was instrumented for a debugger, which runs them by assignments instead of calls (see `debugSyntax`).
+
+import type { Probes } from '../probes.ts';
+import type { DebuggedTasks } from './debuggedTasks.ts';
+
+/** Those without a comment mean the same as in {@link Probes}. */
+export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object {
+  const suspending = (probe: Probes['s']): object =>
+    byId((task) =>
+      onAssign((site, value) => {
+        tasks.suspend(task);
+        probe(task, site, value);
+      }),
+    );
+  const resuming = (probe: Probes['r']): object =>
+    onAssign((task, value) => {
+      tasks.resume(task);
+      probe(task, value);
+    });
+  return Object.freeze({
+    e: byId((site) => tasks.enter(site, true)),
+    /** As `e`, for a body that ends with `c`. */
+    b: byId((site) => tasks.enter(site, false)),
+    /** The body is left. */
+    c: onAssign((task) => tasks.abort(task)),
+    s: suspending(probes.s),
+    f: suspending(probes.f),
+    r: resuming(probes.r),
+    y: resuming(probes.y),
+    /** Before and after a `yield`. */
+    g: onAssign((task) => tasks.countYields(task, 1)),
+    h: onAssign((task) => tasks.countYields(task, -1)),
+    /** A `return`, and one with a value in a generator. */
+    u: byId((task) => onAssign((cleanup, value) => tasks.returnAfter(task, cleanup, value))),
+    v: byId((task) => onAssign((cleanup, value) => tasks.returnFromGenerator(task, cleanup, value))),
+    /** The start of code with a cleanup, and the end of that cleanup. */
+    o: byId((task) => onAssign((cleanup) => tasks.beginCleanup(task, cleanup))),
+    z: byId((task) => byId((cleanup) => onAssign((outer) => tasks.endCleanup(task, cleanup, outer)))),
+    k: onAssign(probes.k),
+    p: byId((site) => onAssign((mode, members) => probes.p(site, mode, members))),
+    set a(promise: unknown) {
+      probes.a(promise);
+    },
+  });
+}
+
+/** `result[id]` calls `read(id)`. */
+function byId(read: (id: number) => unknown): object {
+  return new Proxy({}, { get: (_target, key) => (isId(key) ? read(Number(key)) : undefined) });
+}
+
+/** `result[id] = value` calls `probe(id, value)`. */
+function onAssign(probe: (id: number, value: unknown) => void): object {
+  const set = (_target: object, key: string | symbol, value: unknown): boolean => {
+    probe(Number(key), value);
+    return true;
+  };
+  return new Proxy({}, { set });
+}
+
+/** Code that inspects the global object reads other keys. */
+function isId(key: string | symbol): boolean {
+  return typeof key === 'string' && Number(key) >= 0;
+}

@@ -1,0 +1,34 @@
+// Remembers the last message that the thread received, for breakpoint conditions.
+
+import type { DebugQueries } from '../../model/debugging.ts';
+import { httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
+import type { Records } from '../../model/wire/records.ts';
+
+/** Observes the writer, so that runs without a debugger pay nothing for it. */
+export function watchMessages(writer: Records): DebugQueries['hasReceived'] {
+  /** By endpoint id. */
+  const transportOf: (Transport | undefined)[] = [undefined];
+  let last: { readonly transport: Transport | undefined; readonly httpName?: string } | undefined;
+  const observe = <Name extends keyof Records>(name: Name, listener: Records[Name]): void => {
+    const write = writer[name];
+    writer[name] = (...values: unknown[]): void => {
+      Reflect.apply(listener, undefined, values);
+      Reflect.apply(write, writer, values);
+    };
+  };
+  const receive = (_time: number, endpoint: number): void => {
+    last = { transport: transportOf[endpoint] };
+  };
+  observe('endpoint', (transport) => transportOf.push(transports[transport]));
+  observe('receive', receive);
+  observe('read', receive);
+  observe('http', (_time, endpoint, mark, _offset, httpName) => {
+    if (httpName.startsWith('101 websocket ')) transportOf[endpoint] = 'websocket';
+    if (httpMarks[mark]?.endsWith('Received')) last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+  });
+  return (transport, name) => {
+    const matches = last?.transport === transport && (last.httpName ?? name) === name;
+    if (matches) last = undefined;
+    return matches;
+  };
+}
