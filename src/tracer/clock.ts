@@ -6,8 +6,13 @@ import { performance } from 'node:perf_hooks';
  * Captured at startup, because the program may replace it, for example by fake timers. Uses the getter of `nodeTiming.duration`,
  * because `performance.now` also validates its receiver, which takes a tenth of its time.
  */
-const elapsedMs: () => number =
+const fastElapsedMs: () => number =
   Object.getOwnPropertyDescriptor(performance.nodeTiming, 'duration')?.get ?? performance.now.bind(performance);
+
+const { uptime } = process;
+
+/** The same clock without JavaScript of Node.js, into which a debugger would step from every probe. Slower. */
+export const nativeElapsedMs = (): number => uptime() * 1000;
 
 /** Number of attempts to measure the offset between the two clocks. The most precise one is used. */
 const alignmentRounds = 16;
@@ -41,11 +46,13 @@ export class Clock {
   ran: RanSinceReading = ranSinceReading.program;
   /** Maximum difference between {@link read} and `process.hrtime`. */
   readonly alignmentErrorNs: number;
+  readonly #elapsedMs: () => number;
   #offset = 0;
   #reuses = 0;
 
   /** @param origin - `process.hrtime` at the start of the run, in nanoseconds */
-  constructor(origin: bigint) {
+  constructor(origin: bigint, elapsedMs: () => number = fastElapsedMs) {
+    this.#elapsedMs = elapsedMs;
     let smallestSpread = Number.POSITIVE_INFINITY;
     for (let round = 0; round < alignmentRounds; round++) {
       const before = process.hrtime.bigint();
@@ -63,7 +70,7 @@ export class Clock {
   read(): number {
     this.ran = ranSinceReading.program;
     this.#reuses = 0;
-    this.time = elapsedMs() * 1e6 + this.#offset;
+    this.time = this.#elapsedMs() * 1e6 + this.#offset;
     return this.time;
   }
 

@@ -2,6 +2,7 @@
 
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
+import type { PromiseHooks } from './promiseHooks.ts';
 import { PromiseStamp } from './promiseStamp.ts';
 import type { Recorder } from './recorder.ts';
 import type { StallDetector } from './stallDetector.ts';
@@ -32,9 +33,8 @@ export class Promises {
     this.#stallDetector = stallDetector;
   }
 
-  /** Installs the promise hooks. */
-  install(): void {
-    const callbacks = {
+  get hooks(): PromiseHooks {
+    return {
       init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => this.#init(promise, parent),
       before: (promise: Promise<unknown>) => this.#before(promise),
       after: (promise: Promise<unknown>) => this.#after(promise),
@@ -48,16 +48,6 @@ export class Promises {
         }
       },
     };
-    // Loaded only here, because the light level doesn't need the module.
-    // Not `createHook`: the function that it returns uses the array iterator, which the program may have replaced.
-    const { onInit, onBefore, onAfter, onSettled } = process.getBuiltinModule('node:v8').promiseHooks;
-    const stops = [
-      onInit(callbacks.init),
-      onBefore(callbacks.before),
-      onAfter(callbacks.after),
-      onSettled(callbacks.settled),
-    ] as (() => void)[];
-    this.#recorder.afterEnd.push(...stops);
   }
 
   /**

@@ -30,7 +30,7 @@ export class Recorder extends TaskRecorder {
    * for example that of the flush timer. If a hook is called then, V8 throws, which aborts the process under
    * `--abort-on-uncaught-exception`.
    */
-  readonly afterEnd: (() => void)[] = [];
+  onEnded: () => void = () => {};
 
   readonly #segments: SegmentWriter;
   readonly #strings = new Map<string, number>();
@@ -180,7 +180,7 @@ export class Recorder extends TaskRecorder {
     this.begin();
     this.#hasEnded = true;
     this.#segments.end(this.clock.time, exitCode);
-    for (let index = 0; index < this.afterEnd.length; index++) this.afterEnd[index]!();
+    this.onEnded();
   }
 
   protected override makeRoom(textBytes: number): void {

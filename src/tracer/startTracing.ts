@@ -8,7 +8,7 @@ import type { LaunchContract, ThreadHeader } from '../model/launch.ts';
 import { maskText } from '../model/secrets.ts';
 import { RecordedResources } from './asyncResources.ts';
 import { installChildProcesses } from './childProcesses.ts';
-import { Clock } from './clock.ts';
+import { Clock, nativeElapsedMs } from './clock.ts';
 import { createDebugging, isInspectorOpen } from './debugging/createDebugging.ts';
 import { installExit } from './exit.ts';
 import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
@@ -27,6 +27,7 @@ import { guarded } from './patchMethod.ts';
 import { installPerformanceMarks } from './performanceMarks.ts';
 import { installProbes, type Probes } from './probes.ts';
 import { createHookEnabler } from './programHooks.ts';
+import { installPromiseHooks } from './promiseHooks.ts';
 import { Promises } from './promises.ts';
 import { Recorder } from './recorder.ts';
 import { loadMapping } from './recording/mapping.ts';
@@ -47,7 +48,7 @@ const reusedReadingNs = 50_000;
 export function startTracing(launch: Launch): void {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpen() };
-  const clock = new Clock(BigInt(contract.origin));
+  const clock = new Clock(BigInt(contract.origin), contract.isDebugged ? nativeElapsedMs : undefined);
   const location = { folder: contract.folder, runId: contract.runId, pid: process.pid, startNs: clock.time, threadId };
   const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;
   const shared = launch.segment === undefined ? undefined : new WorkerSegment(launch.segment);
@@ -118,8 +119,9 @@ export function startTracing(launch: Launch): void {
   // Installed last: these hooks attribute everything that happens afterwards to the program.
   attempt('callbacks', () => resources.install());
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
-  attempt('pauses in the debugger', () => debugging?.install());
-  attempt('promises', () => promises?.install());
+  attempt('pauses in the debugger', () => debugging?.installPauses());
+  const promiseHooks = debugging?.extendHooks(promises?.hooks) ?? promises?.hooks;
+  if (promiseHooks !== undefined) attempt('promises', () => installPromiseHooks(promiseHooks, recorder));
 }
 
 /** Used if shared memory can't be traced. */

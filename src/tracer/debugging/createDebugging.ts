@@ -20,10 +20,10 @@ interface Dependencies {
   readonly loading: Loading | undefined;
 }
 
-interface Debugging {
+interface Debugging extends Pick<DebuggedTasks, 'extendHooks'> {
   readonly probes: Probes;
-  /** To be called after the async hooks are installed, and before the promise hooks. */
-  install(): void;
+  /** To be called after the async hooks are installed. */
+  installPauses(): void;
 }
 
 export function createDebugging({ contract, recorder, stallDetector, probes, loading }: Dependencies): Debugging {
@@ -45,10 +45,8 @@ export function createDebugging({ contract, recorder, stallDetector, probes, loa
   };
   return {
     probes: Object.freeze({ ...probes, d: createDebugProbes(probes, tasks), debug }),
-    install: () => {
-      tasks.install();
-      pauses.install(contract.preload);
-    },
+    extendHooks: (hooks) => tasks.extendHooks(hooks),
+    installPauses: () => pauses.install(contract.preload),
   };
 }
 

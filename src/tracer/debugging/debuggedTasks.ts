@@ -2,6 +2,7 @@
 
 import { util } from '../nodeUtil.ts';
 import type { Probes } from '../probes.ts';
+import type { PromiseHooks } from '../promiseHooks.ts';
 import type { Recorder } from '../recorder.ts';
 
 interface Task {
@@ -27,17 +28,20 @@ export class DebuggedTasks {
     this.#recorder = recorder;
   }
 
-  /** Must precede the hooks that record promises, because a task ends before its promise settles. */
-  install(): void {
-    const { onInit, onSettled } = process.getBuiltinModule('node:v8').promiseHooks;
-    const stopInit = onInit((promise) => {
-      this.#lastPromise = promise;
-    });
-    const stopSettled = onSettled((promise) => {
-      if (promise === this.#lastPromise) this.#lastPromise = undefined;
-      this.abort(this.#owners.get(promise) ?? 0);
-    });
-    this.#recorder.afterEnd.push(stopInit as () => void, stopSettled as () => void);
+  /** Not a second set of hooks: Node.js would call both from a function of its own, into which a debugger steps. */
+  extendHooks(hooks: PromiseHooks | undefined): PromiseHooks {
+    return {
+      ...hooks,
+      init: (promise, parent) => {
+        this.#lastPromise = promise;
+        hooks?.init(promise, parent);
+      },
+      settled: (promise) => {
+        if (promise === this.#lastPromise) this.#lastPromise = undefined;
+        this.abort(this.#owners.get(promise) ?? 0);
+        hooks?.settled(promise);
+      },
+    };
   }
 
   /** Id of the innermost coroutine that runs; 0 if there is none. */

@@ -50,8 +50,12 @@ export class Debuggee {
   /** Lets the thread run. Resolves with false if it ends instead of stopping. */
   async run(command: 'start' | 'resume' | 'stepOver' | 'stepInto' | 'stepOut'): Promise<boolean> {
     await this.send(command === 'start' ? 'Runtime.runIfWaitingForDebugger' : `Debugger.${command}`);
-    this.frames = (await this.#stops.next()).value?.[0].callFrames ?? [];
-    return this.frames.length > 0;
+    const stop = (await this.#stops.next()).value?.[0];
+    this.frames = stop?.callFrames ?? [];
+    if (stop === undefined) return false;
+    // V8 can't skip the scripts in Node's startup snapshot. VS Code leaves them like this.
+    if (!this.script.url.startsWith('node:') || stop.data?.uncaught) return true;
+    return this.run(stop.data?.uncaught === false ? 'resume' : 'stepOut');
   }
 
   async evaluate<Value = string>(expression: string, frame = 0): Promise<Value> {
