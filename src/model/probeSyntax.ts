@@ -28,7 +28,11 @@ export function debugProbe(name: string, ids: readonly (string | number)[]): str
   return `${G}.d.${name}${ids.map((id) => `[${id}]`).join('')}`;
 }
 
-/** A statement that evaluates an expression whose value is null. V8 stops at other statements, but not at a class declaration. */
+/**
+ * A statement that evaluates an expression whose value is null. V8 stops at other statements, but not at a class declaration.
+ * A default constructor would attract the breakpoints of its line. This one, which never runs, has no place to stop there: it doesn't
+ * return, and V8 puts an optional chain at offset 0 of the script.
+ */
 export function withoutStop(expression: string): string {
-  return `{class ${G}_ extends(${expression}){}}`;
+  return `{class ${G}_ extends(${expression}){constructor(){for(;;)while(${G}?.d);}}}`;
 }

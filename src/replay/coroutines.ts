@@ -193,7 +193,11 @@ export class Coroutines {
 
   throwing(id: number): void {
     const task = this.#bringToTop(id);
-    if (task >= 0) this.#thread.setFlag(task, taskFlags.threw);
+    if (task < 0) return;
+    const { promises, tasks } = this.#thread;
+    this.#thread.setFlag(task, taskFlags.threw);
+    // A `finally` block can throw after a promise was returned.
+    promises.follows[tasks.promise[task]] = 0;
   }
 
   returnPromise(id: number, promise: number): void {

@@ -1,8 +1,9 @@
 // Probes of calls that create a task, combine promises, or use `Atomics`: they report the call's site just before the call runs.
 
+import { debugProbe } from '../model/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { lastSegment, type NamedPart } from './names.ts';
-import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type CallNode, is, type Node } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
 const functions: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask']);
@@ -19,15 +20,17 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
   walk.visit(node.callee, node, scope);
   for (const argument of node.arguments) {
     if (callee === null || argument !== last) walk.visit(argument, node, scope);
-    else {
-      const probe = walk.probes.open('k', '\0');
-      // V8 would give a name to an anonymous function that is assigned.
-      const text = walk.isDebugged && isFunction(unwrap(argument)) ? `(${probe}0)?0:` : probe;
-      walk.edits.insert(argument.start, text, walk.edits.site('call', callee.name, callee.at));
-      walk.visit(argument, node, scope);
-      walk.edits.insert(argument.end, ')');
-    }
+    else probeArgument(argument, node, walk.edits.site('call', callee.name, callee.at), scope, walk);
   }
+}
+
+/** Under a debugger `[X,k[site]][0]`, because after an assignment V8 would name the anonymous functions among the arguments. */
+function probeArgument(argument: Node, call: Node, site: number, scope: Scope, walk: Walk): void {
+  if (walk.isDebugged) walk.edits.insert(argument.start, '[');
+  else walk.edits.insert(argument.start, walk.probes.open('k', '\0'), site);
+  walk.visit(argument, call, scope);
+  if (walk.isDebugged) walk.edits.insert(argument.end, `,${debugProbe('k', ['\0'])}][0]`, site);
+  else walk.edits.insert(argument.end, ')');
 }
 
 /** The code in `aggregateModes` of `Promise.all(…)` and similar calls with one argument; −1 for any other call. */

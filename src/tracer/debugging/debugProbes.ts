@@ -36,7 +36,7 @@ export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object 
     /** The start of code with a cleanup, and the end of that cleanup. */
     o: byId((task) => onAssign((cleanup) => tasks.beginCleanup(task, cleanup))),
     z: byId((task) => byId((cleanup) => onAssign((outer) => tasks.endCleanup(task, cleanup, outer)))),
-    k: onAssign(probes.k),
+    k: byId((site) => probes.k(site, undefined)),
     p: byId((site) => onAssign((mode, members) => probes.p(site, mode, members))),
     set a(promise: unknown) {
       probes.a(promise);

@@ -3,6 +3,7 @@
 import type { DebugQueries } from '../../model/debugging.ts';
 import { httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
+import { subscribeToHeaders } from '../messages/httpNames.ts';
 
 /** Observes the writer, so that runs without a debugger pay nothing for it. */
 export function watchMessages(writer: Records): DebugQueries['hasReceived'] {
@@ -24,7 +25,12 @@ export function watchMessages(writer: Records): DebugQueries['hasReceived'] {
   observe('read', receive);
   observe('http', (_time, endpoint, mark, _offset, httpName) => {
     if (httpName.startsWith('101 websocket ')) transportOf[endpoint] = 'websocket';
-    if (httpMarks[mark]?.endsWith('Received')) last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+    // The names of node:http are recorded too late, when the program has already handled the message.
+    const isNew = last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');
+    if (isNew && httpMarks[mark]?.endsWith('Received')) last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+  });
+  subscribeToHeaders((httpName) => {
+    last = { transport: 'http', httpName };
   });
   return (transport, name) => {
     const matches = last?.transport === transport && (last.httpName ?? name) === name;

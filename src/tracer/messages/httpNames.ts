@@ -112,6 +112,18 @@ export class HttpNames implements StreamListener {
   }
 }
 
+/** Calls `listener` with the name of each request and response that node:http receives, before the program sees it. */
+export function subscribeToHeaders(listener: (name: string) => void): void {
+  subscribe('http.server.request.start', ({ response }) => {
+    const { req } = response as OutgoingMessage;
+    listener(`${req?.method} ${withoutSecrets(urlOf(req))}`);
+  });
+  subscribe('http.client.response.finish', ({ request }) => {
+    const { method, path, res } = request as OutgoingMessage;
+    listener(responseName(res?.statusCode ?? 0, `${method} ${withoutSecrets(path)}`));
+  });
+}
+
 function addressOf(host: string | undefined, port: number | undefined): string {
   return `${host}:${port}`;
 }

@@ -54,7 +54,7 @@ export class Debuggee {
     this.frames = stop?.callFrames ?? [];
     if (stop === undefined) return false;
     // V8 can't skip the scripts in Node's startup snapshot. VS Code leaves them like this.
-    if (!this.script.url.startsWith('node:') || stop.data?.uncaught) return true;
+    if (this.#scripts.get(this.frames[0].location.scriptId)?.url.startsWith('node:') === false || stop.data?.uncaught) return true;
     return this.run(stop.data?.uncaught === false ? 'resume' : 'stepOut');
   }
 

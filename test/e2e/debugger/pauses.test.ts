@@ -1,0 +1,107 @@
+// The trace of a program that a debugger holds, and the expressions that the debugger evaluates in it.
+
+import { setTimeout } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+import { indexes } from '../../../src/analysis/orderByTime.ts';
+import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { anotherCallWaitsCondition, type DebugPosition, inTaskCondition, positionExpression, receivedCondition } from '../../../src/model/debugging.ts';
+import type { Trace } from '../../../src/model/trace.ts';
+import { outcomes, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
+import { addressOf, asyncStackOf, findTask } from '../../../src/viewmodel/debugTasks.ts';
+import { nodes } from '../../support/nodes.ts';
+import { checkTrace } from '../../support/traceInvariants.ts';
+import type { Debuggee } from './debuggee.ts';
+import { launch } from './launch.ts';
+
+const source = `import { createServer, get } from 'node:http'; debugger;
+async function load(name) {
+  await null;
+  return name;
+}
+async function main() {
+  await Promise.all([load('a'), load('b'), load('c')]);
+  await load('d');
+}
+await new Promise((done) => setTimeout(() => {
+  main().then(done);
+}));
+const server = createServer(({ url: name }, response) => {
+  response.end();
+}).listen(0, '127.0.0.1', async () => {
+  for (const path of ['/a', '/b', '/c']) await new Promise((done) => get({ host: '127.0.0.1', port: server.address().port, path, agent: false }, done));
+  server.close();
+});
+process.on('exit', () => {
+  process.nextTick(console.log, 'too late');
+  queueMicrotask(() => console.log('microtask'));
+  console.log('done');
+});`;
+
+const positionOf = async (debuggee: Debuggee): Promise<DebugPosition> => JSON.parse(await debuggee.evaluate(positionExpression));
+const spansOf = ({ spans }: Trace, kind: SpanKind): (readonly [number, number])[] =>
+  [...indexes(0, spans.count)].filter((span) => spanKinds[spans.kind[span]] === kind).map((span) => [spans.startNs.at(span), spans.endNs.at(span)]);
+
+async function remainingStops(debuggee: Debuggee): Promise<string[]> {
+  const stops: string[] = [];
+  while (await debuggee.run('resume')) stops.push(`${debuggee.frames[0].location.lineNumber + 1} ${await debuggee.evaluate('name')}`);
+  return stops;
+}
+
+describe.each(nodes)('under Node $version', ({ path }) => {
+  async function stopAt(line: number, condition = '', isTraced = true) {
+    const program = launch(path, source, isTraced);
+    const debuggee = await program.attach();
+    await debuggee.run('start');
+    await debuggee.setBreakpoint(line, 1, condition);
+    await debuggee.run('resume');
+    return { debuggee, detach: program.detach, read: () => loadTrace(program.folder).trace };
+  }
+
+  it('the trace has the stopped task and its callers while the thread is held', async () => {
+    const { debuggee, read } = await stopAt(4, 'name === "b"');
+    const position = await positionOf(debuggee);
+    const trace = read();
+    const task = findTask(trace, position)!;
+    expect(addressOf(trace, task)).toEqual({ pid: position.pid, threadId: 0, taskId: 4 });
+    expect(findTask(trace, { ...position, taskId: 0 })).toEqual(task);
+    const stack = asyncStackOf(trace, task).map(({ relation, name, source }) => `${relation} ${name} ${source?.line}`);
+    expect(stack.slice(0, 2)).toEqual(['awaiter main 7', 'creator setTimeout 10']);
+  });
+
+  it('a pause is neither running time nor a stall', async () => {
+    const { detach, read } = await stopAt(3);
+    await setTimeout(100);
+    await detach();
+    const trace = read();
+    const { slices } = trace;
+    const [from, to] = spansOf(trace, 'paused')[1];
+    const running = Array.from(indexes(0, slices.count), (slice) => [slices.startNs.at(slice), slices.endNs.at(slice)]);
+    const middle = (from + to) / 2;
+    expect([...running, ...spansOf(trace, 'stall')].filter(([start, end]) => start < middle && middle < end)).toEqual([]);
+  });
+
+  it('functions that the debugger calls are tasks like any other', async () => {
+    const { debuggee, detach, read } = await stopAt(3);
+    const position = await positionOf(debuggee);
+    await debuggee.evaluate('void load("x").then(() => setImmediate(String))');
+    expect(await positionOf(debuggee)).toEqual(position);
+    await detach();
+    const trace = read();
+    const calls = [...indexes(0, trace.tasks.count)].filter((task) => trace.strings[trace.tasks.name[task]] === 'load');
+    expect(calls.map((task) => outcomes[trace.tasks.outcome[task]])).toEqual(Array(5).fill('fulfilled'));
+    expect(checkTrace(trace)).toEqual([]);
+  });
+
+  it('generated conditions stop only for their task, overlapping call or message', async () => {
+    const { debuggee } = await stopAt(11);
+    await debuggee.setBreakpoint(3, 1, anotherCallWaitsCondition);
+    await debuggee.setBreakpoint(4, 1, inTaskCondition({ ...(await positionOf(debuggee)), taskId: 3 }));
+    await debuggee.setBreakpoint(14, 1, receivedCondition({ transport: 'http', name: 'GET /b' }));
+    expect(await remainingStops(debuggee)).toEqual(['3 b', '3 c', '4 a', '14 /b']);
+  });
+
+  it('a stop in an exit listener runs no queued callbacks', async () => {
+    const [plain, traced] = await Promise.all([false, true].map(async (isTraced) => (await stopAt(22, '', isTraced)).detach()));
+    expect(traced).toBe(plain);
+  });
+});
