@@ -9,7 +9,7 @@ import { maskText } from '../model/secrets.ts';
 import { RecordedResources } from './asyncResources.ts';
 import { installChildProcesses } from './childProcesses.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
-import { createDebugging, isInspectorOpen } from './debugging/createDebugging.ts';
+import { createDebugging, isInspectorOpenAtStart } from './debugging/createDebugging.ts';
 import { installExit } from './exit.ts';
 import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
 import { startFlushTimer } from './flushTimer.ts';
@@ -47,7 +47,7 @@ const reusedReadingNs = 50_000;
 
 export function startTracing(launch: Launch): void {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
-  const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpen() };
+  const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
   const clock = new Clock(BigInt(contract.origin), contract.isDebugged ? nativeElapsedMs : undefined);
   const location = { folder: contract.folder, runId: contract.runId, pid: process.pid, startNs: clock.time, threadId };
   const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;

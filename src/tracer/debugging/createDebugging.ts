@@ -1,5 +1,6 @@
 // Creates the parts of the tracer that exist only under a debugger.
 
+import { performance } from 'node:perf_hooks';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { DebugQueries } from '../../model/debugging.ts';
 import type { LaunchContract } from '../../model/launch.ts';
@@ -51,8 +52,9 @@ export function createDebugging({ contract, recorder, stallDetector, probes, loa
 }
 
 /** Loads `node:inspector` only if an option or an earlier preload may have opened it. Workers get the answer from their creator. */
-export function isInspectorOpen(): boolean {
+export function isInspectorOpenAtStart(): boolean {
+  if (!isMainThread || performance.nodeTiming.loopStart >= 0) return false;
   const { moduleLoadList = [] } = process as { readonly moduleLoadList?: readonly string[] };
   const mayBeOpen = `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes('--inspect') || moduleLoadList.includes('NativeModule inspector');
-  return isMainThread && mayBeOpen && process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
+  return mayBeOpen && process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
 }

@@ -62,7 +62,7 @@ export interface Loading {
   rejectionReported(reason: unknown): void;
   /** Returns the source location where an error was created; undefined if unknown. */
   placeOf(error: unknown, recordsMessages: boolean): ErrorPlace | undefined;
-  /** Undefined unless the file with this path or URL runs as its edited source. */
+  /** Undefined unless the file with this path or URL runs as its edited source, and no source map covers the edits. */
   columnEditsOf(name: string): ColumnEdits | undefined;
   /** Instruments source that another thread will evaluate. Returns undefined if it needs no edits or does not parse. */
   instrumentForThread(source: string): Handover | undefined;
@@ -168,7 +168,10 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       if (typeof reason === 'object' && reason !== null) reportedRejections.add(reason);
     },
     placeOf: (error, recordsMessages) => errorPlaces?.find(error, recordsMessages),
-    columnEditsOf: (name) => (files.get(name)?.isCompiled ? undefined : files.get(name)?.columnEdits),
+    columnEditsOf: (name) => {
+ const file = files.get(name);
+ return file?.isCompiled || file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;
+},
     instrumentForThread: (source) => attempt(() => withoutRecording(() => instrumentForThread(source, { transform }))),
     hasProgramHooks: () => hookFrames.hasProgramHooks,
     watchHooks: (enable) => hookFrames.watch(registerPatch, enable),

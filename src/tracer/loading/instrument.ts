@@ -6,6 +6,8 @@ import { runtimeGlobal } from '../../model/launch.ts';
 import { needsTransform } from '../../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import type { Site } from '../../model/wire/records.ts';
+import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
+import { columnEditsOf } from './editedColumns.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
@@ -38,6 +40,7 @@ export interface InstrumentDependencies {
   readonly transform: Transform;
   readonly files: LoadedSources;
   readonly compile: Compile;
+  readonly isDebugged?: boolean;
   defineSourceFile(path: string, sites: readonly Site[]): number;
 }
 
@@ -53,7 +56,7 @@ export interface Instrumented {
  */
 export function instrument(
   request: InstrumentRequest,
-  { transform, files, compile, defineSourceFile }: InstrumentDependencies,
+  { transform, files, compile, defineSourceFile, isDebugged }: InstrumentDependencies,
 ): Instrumented | undefined {
   const { source, path, url, format, typescript, isJavaScript = false } = request;
   const previous = files.findUnchanged(url ?? path, source);
@@ -65,17 +68,19 @@ export function instrument(
     transformed,
     transformed.sites.length === 0 ? undefined : sourceMapOf(request),
   );
-  const edits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
+  const codeEdits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
   let firstSite = 0;
   sources.forEach(({ path: file, sites }, index) => {
     const first = sites.length === 0 ? 0 : defineSourceFile(file, sites);
     if (index === 0) firstSite = first;
   });
+  const mapEdit = isDebugged && codeEdits.length > 0 ? shiftSourceMap(source, columnEditsOf(source, codeEdits, firstSite)) : undefined;
+  const edits = codeEdits.concat(mapEdit ?? []);
   const edited = applyEdits(source, edits, firstSite);
   const compiled = isJavaScript ? undefined : compile(edited, request, transformed.decorators);
   if (edits.length === 0 && compiled === undefined) return undefined;
   const compiledMap = compiled === undefined ? {} : { compiledMap: compiled.map };
-  files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, ...compiledMap });
+  files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined, ...compiledMap });
   return { code: compiled?.code ?? edited, isCompiled: compiled !== undefined };
 }
 

@@ -20,6 +20,8 @@ export interface LoadedSource {
   readonly sites: number;
   /** Whether Node strips the file's types. */
   readonly typescript: boolean;
+  /** Whether the edits adapt the file's source map to the instrumented text. */
+  readonly hasShiftedMap?: boolean;
   /** The source map of a compiler that ran after the edits; undefined if Node runs the instrumented text itself. */
   readonly compiledMap?: string;
 }
@@ -49,6 +51,11 @@ export class LoadedFile {
   /** Whether the original source is itself compiled, and has a source map. */
   get hasSourceMap(): boolean {
     return this.loaded.source.includes('sourceMappingURL=');
+  }
+
+  /** Whether Node maps the positions of the instrumented text to the right source, so that they must not be corrected. */
+  get isMappedByNode(): boolean {
+    return this.loaded.hasShiftedMap === true && process.sourceMapsEnabled && findSourceMap(this.url) !== undefined;
   }
 
   /** Whether that line of the original source was changed. */

@@ -128,7 +128,7 @@ export class StackCorrector {
   #correctPosition(site: object, loaded: LoadedFile): void {
     const line = this.#call('getLineNumber', site);
     const column = this.#call('getColumnNumber', site);
-    if (typeof line !== 'number' || typeof column !== 'number') return;
+    if (typeof line !== 'number' || typeof column !== 'number' || loaded.isMappedByNode) return;
     const original = loaded.originalPosition({ line, column });
     const enclosingLine = this.#call('getEnclosingLineNumber', site);
     const enclosingColumn = this.#call('getEnclosingColumnNumber', site);

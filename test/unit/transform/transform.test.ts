@@ -22,8 +22,8 @@ describe('transform, for probes', () => {
       'try { __tc$.r(__tc$.m,await __tc$.s(__tc$.m,1,x)) } catch {__tc$.r(__tc$.m);} finally {__tc$.r(__tc$.m);}',
     ],
     ['setTimeout(f, 5)', 'setTimeout(f, __tc$.k(1,5))'],
-    ['Promise.all(a).then(f)', '__tc$.a(Promise.all(__tc$.p(1,a,0))).then(__tc$.k(2,f))'],
-    ['Promise.race([Promise.any(a)])', '__tc$.a(Promise.race(__tc$.p(1,[__tc$.a(Promise.any(__tc$.p(2,a,2)))],3)))'],
+    ['Promise.all(a).then(f)', '__tc$.a(Promise.all(__tc$.p(1,0,a))).then(__tc$.k(2,f))'],
+    ['Promise.race([Promise.any(a)])', '__tc$.a(Promise.race(__tc$.p(1,3,[__tc$.a(Promise.any(__tc$.p(2,2,a)))])))'],
     ['Atomics.wait(a, 0, 1)', 'Atomics.wait(a, 0, __tc$.k(1,1))'],
   ])('instruments: %s', (source, expected) => {
     expect(instrument(source)).toBe(expected);
