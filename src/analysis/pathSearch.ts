@@ -63,7 +63,8 @@ export class PathSearch {
     if (sender !== null) return sender;
     this.steps.add('ran', task, tasks.source[task], ended, atNs - startNs);
     // A pause in a debugger is not a step.
-    if (wait >= 0 && waits.reason[wait] === debuggerReason) return { ...position, atNs: Math.min(waits.startNs.at(wait), startNs - 1), ended };
+    if (wait >= 0 && waits.reason[wait] === debuggerReason)
+      return { ...position, atNs: Math.min(waits.startNs.at(wait), startNs - 1), ended };
     return wait < 0 ? this.#callerOf(task, startNs, ended) : this.#wakerOf(wait, ended);
   }
 

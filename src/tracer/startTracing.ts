@@ -95,7 +95,8 @@ export function startTracing(launch: Launch): void {
   attempt('failures', () =>
     installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading), contract.recordsOutput),
   );
-  attempt('garbage collections', () => installGcSpans(recorder));
+  // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
+  if (!contract.isDebugged) attempt('garbage collections', () => installGcSpans(recorder));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));
   const memory = attempt('shared memory', () =>
     installSynchronization({ recorder, resources, promises, flag: launch.memoryFlag, registerPatch, ownFolders: tracerFolders(contract) }),

@@ -67,7 +67,16 @@ export function openProbe(node: Node, text: string, walk: Walk): void {
   walk.edits.insert(node.start, node.start === walk.statementStart && text.startsWith('(') ? `0?0:${text}` : text);
 }
 
-const plain = { task: null, isAsyncFunction: false, isGenerator: false, name: '', className: '', outside: null, namespace: null, cleanup: 0 };
+const plain = {
+  task: null,
+  isAsyncFunction: false,
+  isGenerator: false,
+  name: '',
+  className: '',
+  outside: null,
+  namespace: null,
+  cleanup: 0,
+};
 
 export function moduleScope(): Scope {
   return { ...plain, task: `${G}.m`, name: '<module>', suspensions: 0 };

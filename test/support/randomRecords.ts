@@ -13,7 +13,7 @@ export interface RandomRecord {
 }
 
 export const randomRecords: fc.Arbitrary<readonly RandomRecord[]> = fc.array(
-  fc.record({ kind: fc.nat(35), passed: fc.oneof(fc.constant(0), fc.nat(50)), a: fc.nat(12), b: fc.nat(12) }),
+  fc.record({ kind: fc.nat(37), passed: fc.oneof(fc.constant(0), fc.nat(50)), a: fc.nat(12), b: fc.nat(12) }),
   { maxLength: 120 },
 );
 
@@ -70,6 +70,8 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
     () => records.spawnThread(time, a, 'worker'),
     () => records.suspend(time, task, a % 3 === 0 ? 4 : 2, unknownAwaited),
     () => records.returnPromise(task, 0),
+    () => records.pauseStart(time),
+    () => records.pauseEnd(time),
     () => records.sleep(time, 1, b),
     () => records.awake(time, a % 3),
     () => records.notify(time, b, 1, a, 1),

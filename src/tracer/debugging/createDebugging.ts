@@ -55,6 +55,7 @@ export function createDebugging({ contract, recorder, stallDetector, probes, loa
 export function isInspectorOpenAtStart(): boolean {
   if (!isMainThread || performance.nodeTiming.loopStart >= 0) return false;
   const { moduleLoadList = [] } = process as { readonly moduleLoadList?: readonly string[] };
-  const mayBeOpen = `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes('--inspect') || moduleLoadList.includes('NativeModule inspector');
+  const mayBeOpen =
+    `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes('--inspect') || moduleLoadList.includes('NativeModule inspector');
   return mayBeOpen && process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
 }

@@ -26,8 +26,10 @@ export function watchMessages(writer: Records): DebugQueries['hasReceived'] {
   observe('http', (_time, endpoint, mark, _offset, httpName) => {
     if (httpName.startsWith('101 websocket ')) transportOf[endpoint] = 'websocket';
     // The names of node:http are recorded too late, when the program has already handled the message.
-    const isNew = last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');
-    if (isNew && httpMarks[mark]?.endsWith('Received')) last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+    const isNew =
+      last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');
+    if (isNew && httpMarks[mark]?.endsWith('Received'))
+      last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
   });
   subscribeToHeaders((httpName) => {
     last = { transport: 'http', httpName };

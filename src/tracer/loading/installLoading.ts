@@ -169,9 +169,9 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     },
     placeOf: (error, recordsMessages) => errorPlaces?.find(error, recordsMessages),
     columnEditsOf: (name) => {
- const file = files.get(name);
- return file?.isCompiled || file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;
-},
+      const file = files.get(name);
+      return file?.isCompiled || file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;
+    },
     instrumentForThread: (source) => attempt(() => withoutRecording(() => instrumentForThread(source, { transform }))),
     hasProgramHooks: () => hookFrames.hasProgramHooks,
     watchHooks: (enable) => hookFrames.watch(registerPatch, enable),

@@ -7,8 +7,8 @@ import { needsTransform } from '../../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
-import { columnEditsOf } from './editedColumns.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
+import { columnEditsOf } from './editedColumns.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
@@ -80,7 +80,15 @@ export function instrument(
   const compiled = isJavaScript ? undefined : compile(edited, request, transformed.decorators);
   if (edits.length === 0 && compiled === undefined) return undefined;
   const compiledMap = compiled === undefined ? {} : { compiledMap: compiled.map };
-  files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined, ...compiledMap });
+  files.add(path, url, {
+    source,
+    edits,
+    firstSite,
+    sites: transformed.sites.length,
+    typescript,
+    hasShiftedMap: mapEdit !== undefined,
+    ...compiledMap,
+  });
   return { code: compiled?.code ?? edited, isCompiled: compiled !== undefined };
 }
 

@@ -46,7 +46,9 @@ export function launch(node: string, source: string, isTraced: boolean, file = '
   const folder = makeFolder();
   const program = join(makeFolder(), file);
   writeFileSync(program, source);
-  const child = spawn(node, ['--inspect-wait=127.0.0.1:0', '--enable-source-maps', program], { env: isTraced ? tracedEnvironment(folder) : process.env });
+  const child = spawn(node, ['--inspect-wait=127.0.0.1:0', '--enable-source-maps', program], {
+    env: isTraced ? tracedEnvironment(folder) : process.env,
+  });
   const output = child.stdout.toArray();
   const errorLines = createInterface(child.stderr)[Symbol.asyncIterator]();
   const sockets: WebSocket[] = [];

@@ -4,7 +4,13 @@ import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { indexes } from '../../../src/analysis/orderByTime.ts';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
-import { anotherCallWaitsCondition, type DebugPosition, inTaskCondition, positionExpression, receivedCondition } from '../../../src/model/debugging.ts';
+import {
+  anotherCallWaitsCondition,
+  type DebugPosition,
+  inTaskCondition,
+  positionExpression,
+  receivedCondition,
+} from '../../../src/model/debugging.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { outcomes, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
 import { addressOf, asyncStackOf, findTask } from '../../../src/viewmodel/debugTasks.ts';
@@ -39,7 +45,9 @@ process.on('exit', () => {
 
 const positionOf = async (debuggee: Debuggee): Promise<DebugPosition> => JSON.parse(await debuggee.evaluate(positionExpression));
 const spansOf = ({ spans }: Trace, kind: SpanKind): (readonly [number, number])[] =>
-  [...indexes(0, spans.count)].filter((span) => spanKinds[spans.kind[span]] === kind).map((span) => [spans.startNs.at(span), spans.endNs.at(span)]);
+  [...indexes(0, spans.count)]
+    .filter((span) => spanKinds[spans.kind[span]] === kind)
+    .map((span) => [spans.startNs.at(span), spans.endNs.at(span)]);
 
 async function remainingStops(debuggee: Debuggee): Promise<string[]> {
   const stops: string[] = [];

@@ -20,43 +20,101 @@ const main = (...body: string[]): string[] => [
 ];
 const awaits = [...inner, ...main('const a = await inner(1); //!', 'await inner(a)', 'await inner(await inner(a));', 'return a;')];
 const loop = [...values, ...main('let sum = 0; //!', 'for await (const v of values()) {', '  sum += v;', '}', 'return sum;')];
-const caught = [...fail, ...main('try {', '  await fail(); //!', '} catch (error) {', '  String(error);', '} finally {', '  Date.now();', '}')];
+const caught = [
+  ...fail,
+  ...main('try {', '  await fail(); //!', '} catch (error) {', '  String(error);', '} finally {', '  Date.now();', '}'),
+];
 
 export const steppingCases: Readonly<Record<string, SteppingCase>> = {
   'stepping over awaits': { step: 'stepOver', code: awaits },
   'stepping into awaits': { step: 'stepInto', code: awaits },
   'stepping out after an await': { step: 'stepOut', code: main('await null;', 'return 1; //!') },
   'stepping out before an await': { step: 'stepOut', code: main('await null; //!', 'return 1;') },
-  'stepping out of an awaited synchronous call': { step: 'stepOut', code: ['function f() {', 'return 1; //!', '}', ...main('await f();', 'return f();')] },
+  'stepping out of an awaited synchronous call': {
+    step: 'stepOut',
+    code: ['function f() {', 'return 1; //!', '}', ...main('await f();', 'return f();')],
+  },
   'stepping over the end of a body': { step: 'stepOver', code: main('await null; //!', 'Date.now();') },
   'stepping over an empty return': { step: 'stepOver', code: main('await null; //!', 'if (main) return', 'Date.now();') },
   'stepping into a returned promise': { step: 'stepInto', code: [...inner, ...main('await null; //!', 'return inner(1);')] },
-  'stepping over a return in try and finally': { step: 'stepOver', code: main('try {', 'return await 1; //!', '} finally {', 'await null;', '}') },
+  'stepping over a return in try and finally': {
+    step: 'stepOver',
+    code: main('try {', 'return await 1; //!', '} finally {', 'await null;', '}'),
+  },
   'stepping into catch and finally': { step: 'stepInto', code: caught },
   'stepping over for await': { step: 'stepOver', code: loop },
   'stepping into a generator': { step: 'stepInto', code: loop },
-  'stepping over a break in for await': { step: 'stepOver', code: [...values, ...main('for await (const v of values()) {', 'if (v) break; //!', '}', 'return 1;')] },
+  'stepping over a break in for await': {
+    step: 'stepOver',
+    code: [...values, ...main('for await (const v of values()) {', 'if (v) break; //!', '}', 'return 1;')],
+  },
   'stepping into arrow functions': { step: 'stepInto', code: [...inner, 'const f = async (n) => inner(n);', ...main('await f(1); //!')] },
-  'stepping into a method': { step: 'stepInto', code: ['class A {', 'async run(n = 1) {', 'await n;', '}', '}', ...main('await new A().run(); //!')] },
+  'stepping into a method': {
+    step: 'stepInto',
+    code: ['class A {', 'async run(n = 1) {', 'await n;', '}', '}', ...main('await new A().run(); //!')],
+  },
   'stepping into Promise.all': { step: 'stepInto', code: [...inner, ...main('await Promise.all([inner(1), inner(2)]); //!', 'return 1;')] },
-  'stepping into timers and output': { step: 'stepInto', code: main('console.log(1); //!', 'await new Promise((done) => setTimeout(done, 1));', 'return 1;') },
-  'stepping over top-level awaits': { step: 'stepOver', code: [...inner, 'await inner(1); //!', 'const a = await inner(2);', 'String(a);'] },
-  'stepping in TypeScript': { step: 'stepInto', file: 'program.mts', code: [...inner, ...main('const a: number = await inner(1 as number); //!', 'return a;')] },
+  'stepping into timers and output': {
+    step: 'stepInto',
+    code: main('console.log(1); //!', 'await new Promise((done) => setTimeout(done, 1));', 'return 1;'),
+  },
+  'stepping over top-level awaits': {
+    step: 'stepOver',
+    code: [...inner, 'await inner(1); //!', 'const a = await inner(2);', 'String(a);'],
+  },
+  'stepping in TypeScript': {
+    step: 'stepInto',
+    file: 'program.mts',
+    code: [...inner, ...main('const a: number = await inner(1 as number); //!', 'return a;')],
+  },
   'stepping in CommonJS': { step: 'stepInto', file: 'program.cjs', code: awaits },
   'stepping in a worker': { step: 'stepInto', thread: 'worker', code: awaits },
   'stepping in a child process': { step: 'stepInto', thread: 'child', code: awaits },
-  'breakpoints on lines with only braces or a header': { step: 'resume', code: ['async function f() { //!', 'Date.now();', 'try { //!', 'await null;', '} finally { //!', 'Date.now();', '}', '} //!', 'f();'] },
-  'breakpoints in callbacks': { step: 'resume', code: [...inner, 'inner(1).then(', '  (n) => String(n), //!', ');', 'Promise.all(', '  [1].map(inner), //!', ');'] },
-  'breakpoints in functions on one line': { step: 'resume', code: ['async function f() { await 1; } //!', 'f().then(', '  async (n) => String(n), //!', ');'] },
-  'column breakpoints': { step: 'resume', code: [...inner, ...main('const a = [await inner(1), await @inner(2), await @inner(3)]; @return a;')] },
+  'breakpoints on lines with only braces or a header': {
+    step: 'resume',
+    code: ['async function f() { //!', 'Date.now();', 'try { //!', 'await null;', '} finally { //!', 'Date.now();', '}', '} //!', 'f();'],
+  },
+  'breakpoints in callbacks': {
+    step: 'resume',
+    code: [...inner, 'inner(1).then(', '  (n) => String(n), //!', ');', 'Promise.all(', '  [1].map(inner), //!', ');'],
+  },
+  'breakpoints in functions on one line': {
+    step: 'resume',
+    code: ['async function f() { await 1; } //!', 'f().then(', '  async (n) => String(n), //!', ');'],
+  },
+  'column breakpoints': {
+    step: 'resume',
+    code: [...inner, ...main('const a = [await inner(1), await @inner(2), await @inner(3)]; @return a;')],
+  },
   'a conditional breakpoint': { step: 'resume', code: main('for (let i = 0; i < 5; i++) {', 'await i; //! i % 2 === 1', '}') },
   'an uncaught exception after an await': { step: 'resume', exceptions: 'uncaught', code: [...fail, ...main('await fail();')] },
-  'an uncaught exception before an await': { step: 'resume', exceptions: 'uncaught', code: ['setImmediate(async () => {', 'null.property;', '});'] },
-  'an uncaught exception in a generator': { step: 'resume', exceptions: 'uncaught', code: ['async function* g() {', 'yield 1;', 'throw new Error();', '}', ...main('for await (const v of g()) String(v); //!')] },
-  'an uncaught exception in for await': { step: 'resume', exceptions: 'uncaught', code: main('for await (const v of [1]) { //!', 'throw new Error();', '}') },
+  'an uncaught exception before an await': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    code: ['setImmediate(async () => {', 'null.property;', '});'],
+  },
+  'an uncaught exception in a generator': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    code: ['async function* g() {', 'yield 1;', 'throw new Error();', '}', ...main('for await (const v of g()) String(v); //!')],
+  },
+  'an uncaught exception in for await': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    code: main('for await (const v of [1]) { //!', 'throw new Error();', '}'),
+  },
   'an uncaught exception in a timer': { step: 'resume', exceptions: 'uncaught', code: ['setTimeout(() => { throw new Error(); }, 1);'] },
-  'an uncaught exception in top-level code': { step: 'resume', exceptions: 'uncaught', file: 'program.cjs', code: [...inner, 'throw new Error();'] },
-  'an uncaught exception in a listener': { step: 'resume', exceptions: 'uncaught', code: ['process.on("exit", () => { throw new Error(); });'] },
+  'an uncaught exception in top-level code': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    file: 'program.cjs',
+    code: [...inner, 'throw new Error();'],
+  },
+  'an uncaught exception in a listener': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    code: ['process.on("exit", () => { throw new Error(); });'],
+  },
   'a caught exception, if only uncaught ones stop': { step: 'resume', exceptions: 'uncaught', code: caught },
   'a caught exception': { step: 'resume', exceptions: 'all', code: caught },
   'a fatal exception, if all stop': { step: 'resume', exceptions: 'all', code: [...fail, ...main('await fail();')] },

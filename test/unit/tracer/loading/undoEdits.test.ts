@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyEdits, type Edit } from '../../../../src/model/edits.ts';
 import { originalColumn } from '../../../../src/model/columnEdits.ts';
+import { applyEdits, type Edit } from '../../../../src/model/edits.ts';
 import { columnEditsOf } from '../../../../src/tracer/loading/editedColumns.ts';
 import { lineStarts } from '../../../../src/tracer/loading/lines.ts';
 import { undoEdits } from '../../../../src/tracer/loading/undoEdits.ts';
