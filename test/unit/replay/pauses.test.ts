@@ -7,7 +7,7 @@ import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
-it('a pause is left out of running times and the critical path, except for a function that the debugger calls', () => {
+it('a pause is omitted from running times and the critical path, except for a function that the debugger calls', () => {
   const [stopped, evaluated] = [2, 3];
   const segment = segmentOf({}, (records) => {
     records.sourceFile('/app/app.ts', [site('async function', 'f', 1)]);
