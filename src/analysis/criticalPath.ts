@@ -14,7 +14,7 @@ const minPart = 1 / 1000;
 /** In the order of time. Empty if the program still runs or was stopped by a signal. O(tasks + steps × log waits of a task). */
 export function criticalPath(trace: Trace): readonly PathStep[] {
   const { ended, durationNs } = trace.header;
-  if (ended === null || ended.signal !== null) return [];
+  if (ended === null || ended.code === null) return [];
   const search = new PathSearch(trace);
   let position = lastPosition(trace);
   for (let step = 0; position !== null && step < maxSteps && !search.isExhausted; step++) position = search.stepBack(position);

@@ -12,6 +12,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   COMMAND_NOT_FOUND: exitCodes.wrongUsage,
   INSTALL_FAILED: exitCodes.wrongUsage,
   NODE_NOT_USABLE: exitCodes.cannotStart,
+  ATTACH_FAILED: exitCodes.cannotStart,
   TRACER_MISSING: exitCodes.cannotStart,
 };
 

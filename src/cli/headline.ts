@@ -2,6 +2,7 @@
 
 import { longestPart } from '../analysis/criticalPath.ts';
 import type { PathStep } from '../analysis/pathSteps.ts';
+import { isDetached, unknownSignal } from '../model/launch.ts';
 import { shortLocation } from '../model/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace.ts';
 import { formatDuration } from '../text/format.ts';
@@ -21,6 +22,8 @@ export function headlineOf({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'd
 /** `Exit code 1` */
 export function endOf(ended: TraceHeader['ended']): string {
   if (ended === null) return 'No exit status';
+  if (isDetached(ended)) return 'Detached';
+  if (ended.signal === unknownSignal) return 'Stopped by a signal';
   return ended.signal === null ? `Exit code ${ended.code}` : `Killed by ${ended.signal}`;
 }
 

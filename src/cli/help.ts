@@ -16,6 +16,7 @@ async tasks with the messages between them.
 
 Commands
   run        Run a program and record it
+  attach     Record a process that is already running
   info       Show what a trace contains
   check      Report problems, and where the time went
   export     Convert a trace to another format
@@ -75,6 +76,23 @@ Limits for long or busy programs
 Dropped records are counted, and the timeline shows each gap.
 If child processes outlive the program, "run" waits up to half a second for
 them. Their later records are missing from the trace.
+`;
+
+export const attachHelp: string = `Usage: trace-concurrency attach [options] PID
+
+Records a running Node.js process from now on, until it ends or you press
+Ctrl+C. The process then keeps running. Linux only, and once per process.
+
+Sends SIGUSR1 to open the inspector of the process, loads the tracer, and closes
+the inspector again. Meanwhile, other users of this machine can connect to it.
+
+Options
+  --out FILE      Write the trace to FILE
+  --no-live-edit  Do not add probes to functions that are already loaded, which
+                  can block the process for a few seconds
+
+--level, --no-output, --write-mode, --keep, --limit, --rate and --paused work as
+for "run".
 `;
 
 export const infoHelp: string = `Usage: trace-concurrency info TRACE [--json]

@@ -7,6 +7,7 @@ import { installationIn } from './installation.ts';
 import { parseOptions } from './options.ts';
 import { printable } from './printable.ts';
 import type { Subcommand } from './subcommand.ts';
+import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { infoSubcommand } from './subcommands/info.ts';
@@ -18,6 +19,7 @@ import { UsageError } from './usageError.ts';
 
 const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['run', runSubcommand],
+  ['attach', attachSubcommand],
   ['info', infoSubcommand],
   ['check', checkSubcommand],
   ['export', exportSubcommand],

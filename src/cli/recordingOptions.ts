@@ -1,4 +1,4 @@
-// The options of `run` for what a recording contains, its limits, and how it is written.
+// The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
 
 import type { RunRequest } from '../host/runTraced.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../model/launch.ts';
@@ -7,6 +7,7 @@ import type { OptionKinds, ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 
 export const recordingOptions: OptionKinds = {
+  level: 'value',
   'write-mode': 'value',
   keep: 'value',
   limit: 'value',
@@ -19,7 +20,9 @@ export const recordingOptions: OptionKinds = {
 export function readRecordingOptions({
   values,
   flags,
-}: ParsedOptions): Pick<RunRequest, 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
+}: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
+  const level = values.get('level') ?? 'full';
+  if (level !== 'light' && level !== 'full') throw new UsageError(`unknown level "${level}", expected light or full`);
   const quantity = (option: 'keep' | 'limit' | 'rate', parse: (text: string) => number | null, expected: string): number | null => {
     const text = values.get(option);
     if (text === undefined) return null;
@@ -33,6 +36,7 @@ export function readRecordingOptions({
     recordsPerSecond: quantity('rate', parseCount, 'a number such as 50000 or 200k'),
   };
   return {
+    level,
     writeMode: parseWriteMode(values.get('write-mode')),
     limits,
     startPaused: flags.has('paused'),

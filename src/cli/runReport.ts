@@ -3,8 +3,9 @@
 import { statSync } from 'node:fs';
 import { summarize } from '../analysis/summary.ts';
 import { loadTotals, loadTrace } from '../host/loadTrace.ts';
-import type { RunResult } from '../host/runTraced.ts';
+import type { PackedRun } from '../host/superviseRun.ts';
 import { endOfRun } from '../model/excerpt.ts';
+import { isDetached } from '../model/launch.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { TraceHeader } from '../model/trace.ts';
 import { formatBytes, formatCount, formatDuration } from '../text/format.ts';
@@ -25,10 +26,10 @@ const otherLines = 17;
 const minFindingLines = 5;
 const maxMissing = 2;
 
-export type RunWithTrace = RunResult & { readonly trace: string };
+export type RunWithTrace = PackedRun & { readonly trace: string };
 
 /** False if the program has deleted the folder of the run. */
-export function hasTrace(result: RunResult): result is RunWithTrace {
+export function hasTrace(result: PackedRun): result is RunWithTrace {
   return result.trace !== null;
 }
 
@@ -70,7 +71,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
 function headlineLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
   const [first, ...more] = wrap(printable(report.headline), width);
   const end = endOf(header.ended);
-  return [`${colors[header.ended?.code === 0 ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
+  return [`${colors[header.ended?.code === 0 || isDetached(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
 }
 
 function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextStyle): readonly string[] {

@@ -10,6 +10,7 @@ import type {
   TransportSummary,
 } from '../analysis/summary.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
+import { isDetached } from '../model/launch.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../text/format.ts';
 import type { Colors } from './colors.ts';
 import { endOf } from './headline.ts';
@@ -69,7 +70,7 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
 function exitText({ ended, durationNs }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
-  return `${colors[ended.code === 0 ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
+  return `${colors[ended.code === 0 || isDetached(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
 }
 
 function threadSection(threads: readonly ThreadSummary[], style: TextStyle): readonly string[] {

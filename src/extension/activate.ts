@@ -17,6 +17,7 @@ import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';
 import { RunsView, runsViewId } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
+import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
 
 /** Called once by VS Code, on the first use of a command, a view or a `.ctrace` file. */
 export function activate(context: vscode.ExtensionContext): void {
@@ -47,6 +48,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerRunLenses(),
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
+    registerTerminalRecording(context, autoRuns),
     vscode.window.registerTreeDataProvider(runsViewId, view),
     vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(context.extensionUri, traces, timelines, log), {
       supportsMultipleEditorsPerDocument: true,

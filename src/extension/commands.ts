@@ -9,6 +9,7 @@ import { findingCommands } from './findings/findingCommands.ts';
 import { chooseNode } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
+import { pickProcess } from './programs/pickProcess.ts';
 import { currentFile } from './programs/program.ts';
 import { exportTrace } from './runs/exportTrace.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
@@ -31,6 +32,10 @@ export function commandHandlers(
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     async runNpmScript(uri) {
       const program = await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined);
+      if (program !== undefined) await startRun(program, dependencies);
+    },
+    async attachToProcess() {
+      const program = await pickProcess();
       if (program !== undefined) await startRun(program, dependencies);
     },
     async newFromTemplate(id) {

@@ -13,12 +13,18 @@ import { isAlive, isRunning } from './writers.ts';
 
 const pollMs = 100;
 
-/** Resolves when the program has ended, which may be long ago. @throws TraceFormatError if the folder has no manifest */
-export async function adoptRun(paths: RunPaths, program: ProcessIdentity, limits: RecordingLimits): Promise<PackedRun> {
+/** Resolves when the program has ended, which may be long ago, or was detached. @throws TraceFormatError if the folder has no manifest */
+export async function adoptRun(
+  paths: RunPaths,
+  program: ProcessIdentity,
+  limits: RecordingLimits,
+  detached?: AbortSignal,
+): Promise<PackedRun> {
   const manifest = readManifest(paths.folder);
   const wasAlive = isAlive(program);
   const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null);
-  while (wasAlive && isRunning(program.pid)) await new Promise((resume) => setTimeout(resume, pollMs));
+  while (wasAlive && isRunning(program.pid) && !detached?.aborted) await new Promise((resume) => setTimeout(resume, pollMs));
+  if (detached?.aborted) return { ...(await finish({ code: null, signal: null })), stillRunning: [] };
   const killed = { code: null, signal: unknownSignal, ...(wasAlive ? {} : { atNs: lastWriteNs(paths.folder, manifest) }) };
   return finish(valueOrNull(() => readExit(paths.folder, program.pid)) ?? killed);
 }

@@ -34,6 +34,8 @@ export interface LaunchContract {
    * run.
    */
   readonly externalPipes?: readonly string[];
+  /** Set if the launcher has loaded the tracer into a running program. `launcher` and `program` are pids. */
+  readonly attached?: { readonly launcher: number; readonly program: number; readonly usesLiveEdit: boolean };
 }
 
 /** Limits of a recording; null means unlimited. */
@@ -62,6 +64,9 @@ export const textLimit = 200;
 
 /** Recording is paused while a file with this name exists in the run's folder. */
 export const pauseFileName = 'paused';
+
+/** The threads of an attached run stop recording for good when a file with this name exists in the run's folder. */
+export const detachFileName = 'detached';
 
 /** The pid in the file names of the launcher's sampler, which is not part of the program. */
 export const samplerPid = 0;
@@ -102,7 +107,7 @@ export interface RunManifest {
   readonly machine: MachineDescription;
   /** The process of the program, if the launcher has not started it. */
   readonly adopted?: ProcessIdentity;
-  /** How the program ended; added at the end of the run. */
+  /** How the program ended; added at the end of the run. Without code and signal, the tracer was detached from it. */
   readonly ended?: { readonly atNs: number; readonly code: number | null; readonly signal: string | null };
   /** Threads whose records were all deleted, because the run exceeded its limits; absent if there are none. */
   readonly expired?: ExpiredThreads;
@@ -114,6 +119,11 @@ export interface RunManifest {
 
 /** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */
 export const unknownSignal = 'unknown';
+
+/** Whether recording has ended, but the program has not. */
+export function isDetached(ended: { readonly code: number | null; readonly signal: string | null } | null | undefined): boolean {
+  return ended?.code === null && ended.signal === null;
+}
 
 /** Identifies a process, although the system reuses pids. */
 export interface ProcessIdentity {

@@ -53,6 +53,8 @@ export class RecordedResources implements AsyncResources {
   /** Async id of the running tick, if it is not recorded; otherwise 0. */
   #skippedTick = 0;
   lastAsyncId = 0;
+  /** Undoes {@link install}. */
+  uninstall: () => void = () => {};
   readonly #listeners = new Map<string, ResourceInit[]>();
   readonly #watched = new Map<number, BeforeCallback>();
   /** Async ids of resources that the tracer created while {@link Recorder.isSuppressed} was set. */
@@ -95,6 +97,7 @@ export class RecordedResources implements AsyncResources {
       },
     };
     const hook = createHook(callbacks);
+    this.uninstall = () => void hook.disable();
     this.#includesPromises = getSymbolProperty(hook, 'kNoPromiseHook') !== true;
     if (this.#includesPromises) withoutPromiseTracking(() => hook.enable());
     else hook.enable();

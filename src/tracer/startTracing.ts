@@ -7,6 +7,7 @@ import { threadId } from 'node:worker_threads';
 import type { LaunchContract, ThreadHeader } from '../model/launch.ts';
 import { maskText } from '../model/secrets.ts';
 import { RecordedResources } from './asyncResources.ts';
+import { installAttached } from './attach/installAttached.ts';
 import { installChildProcesses } from './childProcesses.ts';
 import { Clock, nativeElapsedMs } from './clock.ts';
 import { createDebugging, isInspectorOpenAtStart } from './debugging/createDebugging.ts';
@@ -123,6 +124,7 @@ export function startTracing(launch: Launch): void {
   attempt('pauses in the debugger', () => debugging?.installPauses());
   const promiseHooks = debugging?.extendHooks(promises?.hooks) ?? promises?.hooks;
   if (promiseHooks !== undefined) attempt('promises', () => installPromiseHooks(promiseHooks, recorder));
+  attempt('loaded functions', () => installAttached(contract, recorder, resources, loading));
 }
 
 /** Used if shared memory can't be traced. */

@@ -1,5 +1,6 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
+import { isDetached, unknownSignal } from '../model/launch.ts';
 import { baseName } from '../model/sourceLocation.ts';
 import type { Trace, TraceHeader } from '../model/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
@@ -12,7 +13,7 @@ export interface TraceOrigin extends Pick<Overview, 'numbering' | 'isPartial'> {
   readonly damage: string | null;
 }
 
-const stopSignals: ReadonlySet<string> = new Set(['SIGINT', 'SIGTERM', 'SIGHUP']);
+const stopSignals: ReadonlySet<string> = new Set([unknownSignal, 'SIGINT', 'SIGTERM', 'SIGHUP']);
 
 export function overviewOf(trace: Trace, { numbering, damage, isPartial }: TraceOrigin): Overview {
   const { header, lanes, laneOrder } = trace;
@@ -44,12 +45,14 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
 }
 
 function hasFailed(ended: TraceHeader['ended']): boolean {
-  if (ended === null) return false;
+  if (ended === null || isDetached(ended)) return false;
   return ended.signal === null ? ended.code !== 0 : !stopSignals.has(ended.signal);
 }
 
 function describeEnd(trace: Trace): string {
   const { ended } = trace.header;
+  if (isDetached(ended)) return t('detached');
+  if (ended?.signal === unknownSignal) return t('stopped by a signal');
   if (ended?.signal) return t('killed by {0}', ended.signal);
   const code = ended?.code ?? 0;
   if (code === 0) return t('ended normally');

@@ -30,7 +30,6 @@ export const runSubcommand: Subcommand = {
     quiet: 'flag',
     progress: 'flag',
     node: 'value',
-    level: 'value',
     ...recordingOptions,
   },
   stopsAtPositional: true,
@@ -56,8 +55,6 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {
   const [first, ...rest] = parsed.positionals;
-  const level = parsed.values.get('level') ?? 'full';
-  if (level !== 'light' && level !== 'full') throw new UsageError(`unknown level "${level}", expected light or full`);
   if (first === undefined) throw new UsageError(`expected a ${parsed.hasSeparator ? 'command' : 'program'} to run, found nothing`);
   return {
     kind: parsed.hasSeparator ? 'command' : 'program',
@@ -66,7 +63,6 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
     environment: process.env,
     node: parsed.values.get('node'),
     out: parsed.values.get('out'),
-    level,
     ...readRecordingOptions(parsed),
     preload: installation.preload,
   };

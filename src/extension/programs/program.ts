@@ -1,4 +1,4 @@
-// A program to trace: a source file or an npm script.
+// A program to trace: a source file, an npm script or a running process.
 
 import { basename, resolve } from 'node:path';
 import * as vscode from 'vscode';
@@ -7,8 +7,8 @@ import type { RunManifest } from '../../model/launch.ts';
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */
   readonly name: string;
-  /** `program`: `args` are a source file and its arguments. `command`: they are a complete command. */
-  readonly kind: 'program' | 'command';
+  /** `program`: `args` are a source file and its arguments. `command`: they are a complete command. `process`: a pid. */
+  readonly kind: 'program' | 'command' | 'process';
   readonly args: readonly string[];
   readonly cwd: string;
   /** Determines the settings and the traces folder; undefined if the program is outside the workspace. */

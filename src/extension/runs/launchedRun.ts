@@ -116,7 +116,8 @@ function terminalOptions(
     parentPid: process.pid,
     report,
     args: [
-      ...['run', '--out', file, '--node', node.path],
+      ...(program.kind === 'process' ? ['attach'] : ['run', '--node', node.path]),
+      ...['--out', file],
       ...(level === 'full' ? [] : ['--level', level]),
       ...limits,
       ...(startPaused ? ['--paused'] : []),
@@ -124,7 +125,10 @@ function terminalOptions(
       ...(program.kind === 'command' ? ['--'] : []),
       ...program.args,
     ],
-    closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
+    closingText:
+      program.kind === 'process'
+        ? vscode.l10n.t('Recording ended. Press any key to close the terminal.')
+        : vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };
   return {
     name: program.name,

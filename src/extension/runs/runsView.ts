@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/writers.ts';
 import { cleanText } from '../../model/cleanText.ts';
+import { isDetached, type RunManifest, unknownSignal } from '../../model/launch.ts';
 import { formatBytes, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
@@ -18,7 +19,7 @@ export type RunNode =
   | { readonly kind: 'run'; readonly run: ListedRun };
 
 /** `elsewhere`: being recorded by another window or by the command line. */
-type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'failed' | 'unfinished';
+type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'stopped' | 'failed' | 'unfinished';
 
 export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Disposable {
   readonly #activeRuns: ActiveRuns;
@@ -82,6 +83,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     const ended = run.manifest?.ended;
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
     if (ended === undefined) return 'unfinished';
+    // In a terminal, the unknown signal is usually that of Ctrl+C.
+    if (isDetached(ended) || ended.signal === unknownSignal) return 'stopped';
     return ended.signal === null && ended.code === 0 ? 'ended' : 'failed';
   }
 
@@ -137,6 +140,8 @@ function iconOf(state: RunState): vscode.ThemeIcon {
       return new vscode.ThemeIcon('debug-pause', new vscode.ThemeColor('charts.yellow'));
     case 'ended':
       return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'));
+    case 'stopped':
+      return new vscode.ThemeIcon('stop-circle');
     case 'failed':
       return new vscode.ThemeIcon('error', new vscode.ThemeColor('testing.iconFailed'));
     case 'unfinished':
@@ -153,6 +158,8 @@ function stateText(state: RunState): string {
       return vscode.l10n.t('paused');
     case 'ended':
       return vscode.l10n.t('ended normally');
+    case 'stopped':
+      return vscode.l10n.t('stopped');
     case 'failed':
       return vscode.l10n.t('failed');
     case 'unfinished':
@@ -171,8 +178,12 @@ function describe({ manifest, records }: ListedRun, state: RunState): string {
 
 function tooltipOf({ manifest, file, bytes }: ListedRun, state: RunState): string {
   const ended = manifest?.ended;
-  const how =
-    ended === undefined ? stateText(state) : ended.signal !== null ? ended.signal : vscode.l10n.t('exit code {0}', ended.code ?? 0);
+  const how = ended === undefined ? stateText(state) : endText(ended);
   const lines = [manifest?.command.join(' '), manifest?.cwd, how, bytes > 0 ? formatBytes(bytes) : undefined, file];
   return lines.filter((line) => line !== undefined).join('\n');
+}
+
+function endText({ code, signal }: NonNullable<RunManifest['ended']>): string {
+  if (signal !== null) return signal === unknownSignal ? vscode.l10n.t('stopped by a signal') : signal;
+  return code === null ? vscode.l10n.t('detached') : vscode.l10n.t('exit code {0}', code);
 }

@@ -32,9 +32,7 @@ export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
     item ??= createItem();
     timer ??= setInterval(update, updateIntervalMs);
     item.text = `$(${newest.isPaused ? 'debug-pause' : 'record'}) ${textOf(newest, recordsOf(newest), activeRuns.running.length - 1)}`;
-    item.tooltip = newest.isPaused
-      ? vscode.l10n.t('Recording of {0} is paused. Click to stop the program.', newest.program.name)
-      : vscode.l10n.t('Recording {0}. Click to stop the program.', newest.program.name);
+    item.tooltip = tooltipOf(newest);
   };
   const listening = activeRuns.onChange(update);
   return {
@@ -60,4 +58,11 @@ function textOf(activeRun: ActiveRun, records: number, others: number): string {
   const elapsed = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
   const more = others > 0 ? ` +${others}` : '';
   return `${activeRun.program.name} ${elapsed} · ${recordsText(records)}${more}`;
+}
+
+function tooltipOf({ program, isPaused }: ActiveRun): string {
+  if (program.kind === 'process') return vscode.l10n.t('Click to detach. The process keeps running.');
+  return isPaused
+    ? vscode.l10n.t('Recording of {0} is paused. Click to stop the program.', program.name)
+    : vscode.l10n.t('Recording {0}. Click to stop the program.', program.name);
 }

@@ -12,11 +12,21 @@ export interface AutoRecording extends Pick<LaunchContract, 'level' | 'limits' |
   readonly traces: string;
   /** A private folder outside the workspace, which has an {@link Announcement} for each run that is not packed yet. */
   readonly inbox: string;
-  /** Tells the extension who asked for the run. */
+  /** Identifies the feature that asked for the run. */
   readonly tag: string;
   /** The user has chosen this program in a debugger, so it is recorded even if it is a tool. */
   readonly isDebugged: boolean;
   readonly startPaused: boolean;
+}
+
+/** Name of the file with the {@link TerminalSettings}, next to `enter.cjs`. Unlike a variable, it can change for open terminals. */
+export const terminalSettingsName = 'terminals.json';
+
+export interface TerminalSettings {
+  /** Pid of the extension host. Without it, nothing would show that programs are recorded, and nothing would delete old traces. */
+  readonly owner: number;
+  /** `root`: real path of a workspace folder. Inner folders are first. */
+  readonly folders: readonly (AutoRecording & { readonly root: string })[];
 }
 
 /** Describes a new run. The traces folder is not searched for runs, because a workspace could name any process there. */

@@ -1,15 +1,16 @@
-// Tells the programs of a user from the tools that nobody wants recorded.
+// Distinguishes the programs of a user from the tools that nobody wants recorded.
 
 /**
- * - `program`: user code, or a package that runs it, such as a test runner or a development server
+ * - `program`: a file outside of packages
+ * - `runner`: a package that runs user code, such as a test runner or a development server
  * - `tool`: any other package, a Git hook, or code from the command line
  * - `packageManager`: never recorded; each program that it starts decides for itself
  * - `launcher`: our own command line, which records the programs that it starts
  */
-export type ProcessKind = 'program' | 'tool' | 'packageManager' | 'launcher';
+export type ProcessKind = 'program' | 'runner' | 'tool' | 'packageManager' | 'launcher';
 
 const packageManagers =
-  /\/(?:node_modules\/(?:npm|pnpm|yarn|corepack)|node\/corepack|\.yarn\/releases)\/|\/bin\/(?:yarn|pnp[mx])\.[cm]?js$/;
+  /\/(?:node_modules\/(?:npm|pnpm|yarn|corepack)|node\/corepack|\.yarn\/releases)\/|\/bin\/(?:np[mx]-cli|yarn|pnp[mx])\.[cm]?js$/;
 const launchers = /trace-concurrency[^/]*\/dist\/\w+\.cjs$/;
 const runners =
   /^(?:vitest|jest|jest-cli|mocha|ava|tap|jasmine|playwright|@playwright\/test|tsx|ts-node|vite-node|vite|next|nuxt|nuxi|@nuxt\/cli|@nestjs\/cli|fastify-cli|nodemon)$/;
@@ -21,8 +22,9 @@ export function kindOfProcess(script: string | null, { execArgv, env }: Pick<Nod
   if (packageManagers.test(path)) return 'packageManager';
   // Git sets this variable for hooks, editors and credential helpers.
   if (env.GIT_EXEC_PATH !== undefined) return 'tool';
-  if (execArgv.includes('--test')) return 'program';
+  if (execArgv.includes('--test')) return 'runner';
   if (script === null || execArgv.some((option) => /^(?:-[cep]|-pe|--eval|--print|--check)(?:=|$)/.test(option))) return 'tool';
   const name = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1];
-  return name === undefined || runners.test(name) ? 'program' : 'tool';
+  if (name === undefined) return 'program';
+  return runners.test(name) ? 'runner' : 'tool';
 }

@@ -1,5 +1,6 @@
 // Creates the run of this process and announces it. A separate bundle, which only recorded programs load.
 
+import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { LaunchContract } from '../../model/launch.ts';
 import { maskCommand } from '../../model/secrets.ts';
@@ -17,6 +18,8 @@ const maxUnpackedRuns = 32;
 export function startOwnRun(recording: AutoRecording): LaunchContract | null {
   const { dist, traces, inbox, tag, limits } = recording;
   if (!canBeTraced(process.versions.node) || listAnnouncements(inbox).length >= maxUnpackedRuns) return null;
+  // After `sudo -E`, the user could neither read nor delete the run.
+  if (process.geteuid !== undefined && statSync(inbox).uid !== process.geteuid()) return null;
   const program = identifyProcess(process.pid);
   const args = process.argv.slice(1);
   const command = process.execArgv.length === 0 && args.length > 0 ? args : ['node', ...process.execArgv, ...args];

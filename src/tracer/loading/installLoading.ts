@@ -23,6 +23,8 @@ import {
   type InstrumentRequest,
   instrument,
   instrumentForThread,
+  type SelectEdits,
+  selectEdits,
 } from './instrument.ts';
 import { type CompilerOptions, formatOf, jsxOptions } from './jsx.ts';
 import { LoadedSources } from './loadedSources.ts';
@@ -66,6 +68,8 @@ export interface Loading {
   columnEditsOf(name: string): ColumnEdits | undefined;
   /** Instruments source that another thread will evaluate. Returns undefined if it needs no edits or does not parse. */
   instrumentForThread(source: string): Handover | undefined;
+  /** Applies only the edits that `select` returns. Returns undefined if there are none. @throws SyntaxError */
+  instrumentPart(request: InstrumentRequest, select: SelectEdits): string | undefined;
   /** Starts to keep track of async hooks. To be called after the tracer has enabled its own. */
   watchHooks(enable: EnableHook): void;
   /** Whether any async hook of the program is enabled. */
@@ -173,6 +177,8 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       return file?.isCompiled || file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;
     },
     instrumentForThread: (source) => attempt(() => withoutRecording(() => instrumentForThread(source, { transform }))),
+    instrumentPart: (request, select) =>
+      instrument(request, { ...dependencies, transform: selectEdits(transform, select), files, compile })?.code,
     hasProgramHooks: () => hookFrames.hasProgramHooks,
     watchHooks: (enable) => hookFrames.watch(registerPatch, enable),
     acceptHandover: (handover) => acceptHandover(handover, { ...dependencies, files }),

@@ -96,6 +96,15 @@ function sourceMapOf({ source, path, sourceMap }: InstrumentRequest): SourceMapL
   return sourceMap === undefined ? readSourceMap(source, path) : parseSourceMap(sourceMap, dirname(path));
 }
 
+export type SelectEdits = (all: Instrumentation) => readonly Edit[];
+
+export function selectEdits(transform: Transform, select: SelectEdits): Transform {
+  return (request) => {
+    const all = transform(request);
+    return all === null ? null : { ...all, edits: select(all) };
+  };
+}
+
 const topLevelAwait = [callSyntax, debugSyntax].map(({ open }) => open('r', `${runtimeGlobal}.m`));
 
 /**

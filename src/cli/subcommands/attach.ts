@@ -1,0 +1,48 @@
+// `trace-concurrency attach`: records a running process until it ends or this command is interrupted.
+
+import { attachRun } from '../../host/attach/attachRun.ts';
+import { takeLifeline } from '../../host/lifeline.ts';
+import { exitCodes } from '../exitCodes.ts';
+import { attachHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { ParsedOptions } from '../options.ts';
+import { printable } from '../printable.ts';
+import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
+import { hasTrace, reportRun } from '../runReport.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { UsageError } from '../usageError.ts';
+
+export const attachSubcommand: Subcommand = {
+  help: attachHelp,
+  options: { out: 'value', 'no-live-edit': 'flag', ...recordingOptions },
+  stopsAtPositional: false,
+  run: attach,
+};
+
+async function attach(parsed: ParsedOptions, { preload }: Installation): Promise<void> {
+  const pid = parsed.positionals.join(' ');
+  // For a signal, 0 and negative numbers are groups of processes.
+  if (!/^[1-9]\d{0,8}$/.test(pid)) throw new UsageError(`expected a process id, found ${pid === '' ? 'nothing' : JSON.stringify(pid)}`);
+  const result = await attachRun({
+    ...readRecordingOptions(parsed),
+    pid: Number(pid),
+    cwd: process.cwd(),
+    environment: process.env,
+    out: parsed.values.get('out'),
+    usesLiveEdit: !parsed.flags.has('no-live-edit'),
+    preload,
+    detach: awaitInterrupt((await takeLifeline(process.env))?.cut),
+    onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),
+  });
+  if (result.failure !== null) process.stderr.write(`trace-concurrency: ${printable(result.failure)}\n`);
+  if (hasTrace(result)) reportRun(result, null, false, process.stderr);
+  else process.exitCode = exitCodes.wrongUsage;
+}
+
+/** From now on, these signals do not end this process, so that it can close the inspector and write the trace. */
+function awaitInterrupt(lifelineCut: Promise<void> | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']) process.on(signal, () => resolve());
+    void lifelineCut?.then(resolve);
+  });
+}

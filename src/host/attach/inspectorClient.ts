@@ -1,0 +1,52 @@
+// A minimal client of the inspector protocol, which evaluates expressions.
+
+const timeoutMs = 30_000;
+
+interface Response {
+  readonly id?: number;
+  readonly error?: { readonly message: string };
+  readonly result?: { readonly result: { readonly value?: unknown; readonly description?: string }; readonly exceptionDetails?: object };
+}
+
+export interface InspectorClient {
+  /** Awaits the value. Rejects if the expression throws, the connection closes, or there is no answer in time. */
+  evaluate(expression: string): Promise<unknown>;
+  disconnect(): void;
+}
+
+/** Rejects if there is no inspector on this port of 127.0.0.1. */
+export async function connectInspector(port: number): Promise<InspectorClient> {
+  const list = await fetch(`http://127.0.0.1:${port}/json/list`, { redirect: 'error', signal: AbortSignal.timeout(timeoutMs) });
+  const [{ id: target }] = (await list.json()) as [{ readonly id: string }];
+  // Not the URL in the list, which could lead anywhere.
+  const socket = new WebSocket(`ws://127.0.0.1:${port}/${encodeURIComponent(target)}`);
+  await awaitEvent(socket, 'open', () => true);
+  let lastId = 0;
+  return {
+    async evaluate(expression) {
+      const id = ++lastId;
+      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, awaitPromise: true, returnByValue: true } }));
+      const { result, error } = await awaitEvent(socket, 'message', (event) => {
+        const response = JSON.parse((event as MessageEvent).data) as Response;
+        return response.id === id ? response : undefined;
+      });
+      if (result === undefined || result.exceptionDetails !== undefined) throw new Error(error?.message ?? result?.result.description);
+      return result.result.value;
+    },
+    disconnect: () => socket.close(),
+  };
+}
+
+/** Resolves to the first result of `read` that is not undefined. */
+function awaitEvent<Value>(socket: WebSocket, type: 'open' | 'message', read: (event: Event) => Value | undefined): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const fail = (): void => reject(new Error('its inspector has closed the connection'));
+    if (socket.readyState === WebSocket.CLOSED) fail();
+    for (const end of ['close', 'error']) socket.addEventListener(end, fail);
+    setTimeout(() => reject(new Error('its event loop is blocked, or a debugger has paused it')), timeoutMs).unref();
+    socket.addEventListener(type, (event) => {
+      const value = read(event);
+      if (value !== undefined) resolve(value);
+    });
+  });
+}

@@ -1,0 +1,69 @@
+// Opens the inspector of a process for one task. While it is open, every user of the machine can run code in the process.
+
+import { signalProcess } from '../processes.ts';
+import { isAlive } from '../writers.ts';
+import { connectInspector, type InspectorClient } from './inspectorClient.ts';
+import { listeningPorts } from './listeningPorts.ts';
+import { type NodeProcess, readList } from './nodeProcess.ts';
+
+const defaultPort = 9229;
+const openTimeoutMs = 10_000;
+const pollMs = 20;
+
+/**
+ * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before.
+ * @throws Error whose message is the reason, as a part of a sentence
+ */
+export async function withInspector<Value>(target: NodeProcess, use: (client: InspectorClient) => Promise<Value>): Promise<Value> {
+  const { pid } = target.identity;
+  const address = configuredAddress(target);
+  const wasOpen = listeningPorts(pid).own.includes(address.port);
+  const port = wasOpen ? address.port : await openInspector(target, address);
+  const client = await connectInspector(port).catch(() => {
+    throw new Error(`expected its inspector on port ${port}, which ${wasOpen ? 'has another server' : 'is now open but does not answer'}`);
+  });
+  try {
+    // The process could be a proxy for the inspector of another one.
+    if ((await client.evaluate('process.pid')) !== pid) throw new Error(`port ${port} leads to the inspector of another process`);
+    return await use(client);
+  } finally {
+    // The connection closes instead of an answer.
+    if (!wasOpen) await client.evaluate(`process.pid === ${pid} && process._debugEnd()`).catch(() => {});
+    client.disconnect();
+  }
+}
+
+interface Address {
+  readonly host: string;
+  /** 0 for any free port. */
+  readonly port: number;
+}
+
+/** Returns its port. */
+async function openInspector({ identity, handlesSignal }: NodeProcess, { host, port }: Address): Promise<number> {
+  const before = listeningPorts(identity.pid);
+  if (!handlesSignal) throw new Error('it does not handle SIGUSR1, which opens the inspector');
+  if (host !== '127.0.0.1') throw new Error(`its inspector would listen on ${host}, expected 127.0.0.1`);
+  if (before.others.includes(port)) throw new Error(`another process uses port ${port}, which its inspector needs`);
+  signalProcess(identity, 'SIGUSR1');
+  for (const endMs = performance.now() + openTimeoutMs; performance.now() < endMs; ) {
+    await new Promise((resume) => setTimeout(resume, pollMs));
+    if (!isAlive(identity)) throw new Error('it has ended');
+    const added = listeningPorts(identity.pid).own.filter((each) => !before.own.includes(each));
+    if (added.length > 0) return added.includes(port) ? port : added[0]!;
+  }
+  throw new Error('SIGUSR1 did not open its inspector. If it is blocked in a system call, the inspector will open later and stay open');
+}
+
+/** Reads options such as `--inspect=9230` and `--inspect-port 0.0.0.0:9230`. */
+function configuredAddress({ identity, command }: NodeProcess): Address {
+  const nodeOptions = readList(identity.pid, 'environ').filter((variable) => variable.startsWith('NODE_OPTIONS='));
+  const option = /--(?:inspect(?:[-_]brk|[-_]wait)?=|(?:inspect|debug)[-_]port[= ])"?([^\s"]+)/g;
+  const address = { host: '127.0.0.1', port: defaultPort };
+  for (const [, value] of [...nodeOptions, ...command].join(' ').matchAll(option)) {
+    const [, host, port] = /^(.*?)(?:(?:^|:)(\d+))?$/.exec(value!)!;
+    if (host) address.host = host;
+    if (port) address.port = Number(port);
+  }
+  return address;
+}

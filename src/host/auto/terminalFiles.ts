@@ -1,0 +1,24 @@
+// Writes the two files through which terminals are recorded: a copy of `enter.cjs`, and its settings.
+
+import { mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { writePrivateFile } from '../atomicFile.ts';
+import { type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
+
+/**
+ * @param folder - must outlast the extension: open terminals keep the path of the script, and Node.js does not start without it
+ * @returns the path of the script
+ * @throws the Node.js system error
+ */
+export function enableTerminals(folder: string, dist: string, settings: TerminalSettings): string {
+  const script = join(folder, 'enter.cjs');
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  writePrivateFile(script, [readFileSync(join(dist, 'enter.cjs'))]);
+  writePrivateFile(join(folder, terminalSettingsName), [Buffer.from(JSON.stringify(settings))]);
+  return realpathSync(script);
+}
+
+/** Applies to the next program in every terminal, also in those that are open. */
+export function disableTerminals(folder: string): void {
+  rmSync(join(folder, terminalSettingsName), { force: true });
+}

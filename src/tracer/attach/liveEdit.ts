@@ -1,0 +1,81 @@
+// Adds probes to the async functions that were loaded before the tracer, with V8's live edit.
+
+import type { Debugger, Session } from 'node:inspector';
+import { basename, dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { applyEdits } from '../../model/edits.ts';
+import type { Loading } from '../loading/installLoading.ts';
+import { isUserFile } from '../loading/loadHook.ts';
+import { type FunctionEdits, splitByFunction } from './functionEdits.ts';
+
+/** V8 searches the whole heap for each attempt, while the program waits. */
+const maxCpuMicroseconds = 3e6;
+
+interface LiveEditing {
+  readonly session: Session;
+  readonly loading: Loading;
+  hasTime(): boolean;
+}
+
+/**
+ * @param bundles - the folder of the tracer
+ * @returns the names of the functions and files that have no probes
+ */
+export function editLoadedFunctions(loading: Loading, bundles: string): readonly string[] {
+  const session = new (process.getBuiltinModule('node:inspector').Session)();
+  const before = process.cpuUsage();
+  const editing = { session, loading, hasTime: () => process.cpuUsage(before).user < maxCpuMicroseconds };
+  const scripts: Debugger.ScriptParsedEventDataType[] = [];
+  session.connect();
+  try {
+    session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params));
+    post(session, 'Debugger.enable', {});
+    return scripts.flatMap((script) => {
+      const path = script.url.startsWith('file:///') ? fileURLToPath(script.url) : script.url;
+      return path.startsWith('/') && isUserFile(path) && dirname(path) !== bundles ? editScript(script, path, editing) : [];
+    });
+  } finally {
+    session.disconnect();
+  }
+}
+
+function editScript(script: Debugger.ScriptParsedEventDataType, path: string, { session, loading, hasTime }: LiveEditing): string[] {
+  const { scriptId, url, isModule } = script;
+  const source = post(session, 'Debugger.getScriptSource', { scriptId }).scriptSource ?? '';
+  if (!source.includes('async')) return [];
+  if (!hasTime()) return [basename(path)];
+  const replace = (scriptSource: string, dryRun: boolean): boolean =>
+    post(session, 'Debugger.setScriptSource', { scriptId, scriptSource, dryRun }).status === 'Ok';
+  const editsOf = (functions: readonly FunctionEdits[]): FunctionEdits['edits'] => functions.flatMap(({ edits }) => edits);
+  let missing: string[] = [];
+  try {
+    const format = isModule ? 'module' : 'commonjs';
+    const code = loading.instrumentPart({ source, path, url, format, typescript: false, isJavaScript: true }, (instrumentation) => {
+      const all = splitByFunction(source, instrumentation);
+      const candidates = all.filter(({ edits }) => edits.length > 0);
+      const accepted = bisect(candidates, (some) => hasTime() && replace(applyEdits(source, editsOf(some), 1), true));
+      missing = all.filter((each) => !accepted.includes(each)).map(({ name }) => `${name} (${basename(path)})`);
+      return editsOf(accepted);
+    });
+    return code === undefined || replace(code, false) ? missing : [basename(path)];
+  } catch {
+    // The source does not parse.
+    return [basename(path)];
+  }
+}
+
+/** V8 rejects an edit if a call of one of its functions is waiting, and doesn't say which one. */
+function bisect<Item>(items: readonly Item[], isAccepted: (items: readonly Item[]) => boolean): readonly Item[] {
+  if (items.length === 0 || isAccepted(items)) return items;
+  const half = items.length >> 1;
+  return half === 0 ? [] : [...bisect(items.slice(0, half), isAccepted), ...bisect(items.slice(half), isAccepted)];
+}
+
+/** A session of the same thread answers synchronously. The result is empty after an error. */
+function post(session: Session, method: string, parameters: object): { readonly status?: string; readonly scriptSource?: string } {
+  let answer = {};
+  session.post(method, parameters, (_error, result) => {
+    answer = result ?? {};
+  });
+  return answer;
+}
