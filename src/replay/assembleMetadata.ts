@@ -1,7 +1,7 @@
 // Assembles the metadata of a trace, which its tables refer to: threads, lanes, strings and the header.
 
 import { endsEarly } from '../model/excerpt.ts';
-import type { RunManifest } from '../model/launch.ts';
+import { isDetached, type RunManifest } from '../model/launch.ts';
 import type { Thread, TraceHeader } from '../model/trace.ts';
 import type { SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
@@ -93,7 +93,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     joins,
     lanes,
     parts,
-    threads: describeThreads(known, parts, lanes, joins, ends),
+    threads: describeThreads(known, parts, lanes, joins, ends, manifest),
     header: {
       ...describeRun(manifest, known, durationNs),
       ...countLosses(manifest, known, live),
@@ -140,6 +140,7 @@ function describeThreads(
   lanes: AssembledLanes,
   joins: ThreadJoins,
   ends: readonly number[],
+  manifest: RunManifest,
 ): readonly Thread[] {
   return threads.map(({ replay, header }, thread) => ({
     lane: lanes.threadLane[thread],
@@ -151,7 +152,7 @@ function describeThreads(
     eventCount: countEvents(replay.eventRanges),
     eventRanges: replay.eventRanges,
     exitCode: replay.ended?.exitCode ?? null,
-    isFinished: replay.isFinished,
+    isFinished: replay.isFinished && !isDetached(manifest.ended),
     lost: replay.ended?.lost ?? 0,
     complete: parts[thread].complete,
     writeMode: header.writeMode,

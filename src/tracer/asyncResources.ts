@@ -76,7 +76,8 @@ export class RecordedResources implements AsyncResources {
     this.#isLight = level === 'light';
   }
 
-  install(): void {
+  /** `isLate`: the program may already have hooks, such as that of `AsyncLocalStorage`, which must keep tracking promises. */
+  install(isLate: boolean): void {
     const callbacks = {
       trackPromises: false,
       // An exception in a hook, such as a stack overflow, would end the program.
@@ -99,7 +100,7 @@ export class RecordedResources implements AsyncResources {
     const hook = createHook(callbacks);
     this.uninstall = () => void hook.disable();
     this.#includesPromises = getSymbolProperty(hook, 'kNoPromiseHook') !== true;
-    if (this.#includesPromises) withoutPromiseTracking(() => hook.enable());
+    if (this.#includesPromises && !isLate) withoutPromiseTracking(() => hook.enable());
     else hook.enable();
   }
 

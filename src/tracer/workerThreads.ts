@@ -39,6 +39,8 @@ export function installWorkerThreads(
   memoryFlag: SharedArrayBuffer | undefined,
   registerPatch: RegisterPatch,
 ): void {
+  // The options of a process that was attached to don't have the preload, so its workers can't inherit it.
+  if (contract.attached?.program === process.pid) return;
   const contractText = JSON.stringify(contract);
   const workerThreads = process.getBuiltinModule('node:worker_threads');
   const original = workerThreads.Worker;

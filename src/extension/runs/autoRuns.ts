@@ -89,7 +89,7 @@ export class AutoRuns implements vscode.Disposable {
         if (!this.#adopted.has(path)) this.#adopt(path);
       } catch (error) {
         this.#dependencies.log().warn(`Could not adopt the run ${path}: ${describeSystemError(error)}`);
-        rmSync(path, { force: true });
+        valueOrNull(() => rmSync(path));
       }
     }
   }

@@ -52,7 +52,7 @@ async function openInspector({ identity, handlesSignal }: NodeProcess, { host, p
     const added = listeningPorts(identity.pid).own.filter((each) => !before.own.includes(each));
     if (added.length > 0) return added.includes(port) ? port : added[0]!;
   }
-  throw new Error('SIGUSR1 did not open its inspector. If it is blocked in a system call, the inspector will open later and stay open');
+  throw new Error('SIGUSR1 did not open its inspector. It handles the signal itself, or it is blocked and will open the inspector later');
 }
 
 /** Reads options such as `--inspect=9230` and `--inspect-port 0.0.0.0:9230`. */

@@ -73,6 +73,9 @@ function findScript(): string | null {
 function restoreEnvironment(): void {
   delete process.env[autoVariable];
   const options = withoutPreload(process.env.NODE_OPTIONS ?? '', __filename);
+  if (options === undefined) return;
   if (options === '') delete process.env.NODE_OPTIONS;
-  else if (options !== undefined) process.env.NODE_OPTIONS = options;
+  else process.env.NODE_OPTIONS = options;
+  // A shell or a debugger may have repeated the option.
+  restoreEnvironment();
 }

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
-import { isMainThread } from 'node:worker_threads';
 import { detachFileName, type LaunchContract } from '../../model/launch.ts';
 import type { RecordedResources } from '../asyncResources.ts';
 import type { Loading } from '../loading/installLoading.ts';
@@ -23,9 +22,9 @@ export function installAttached(contract: LaunchContract, recorder: Recorder, re
   if (attached === undefined) return;
   const isDetached = (): boolean => exists(join(folder, detachFileName)) || !exists(folder) || !exists(`/proc/${attached.launcher}`);
   detachWhen(isDetached, recorder, resources);
-  if (!isMainThread || attached.program !== process.pid) return;
+  if (attached.program !== process.pid) return;
   recorder.note(
-    'The tracer was attached to a running process. Calls, connections, workers and child processes that started earlier are missing.',
+    'The tracer was attached to a running process. Its workers are missing, and so are earlier calls, connections and child processes.',
   );
   if (!attached.usesLiveEdit || loading === undefined)
     return recorder.note('Functions that were loaded before attaching are not recorded.');

@@ -23,6 +23,13 @@ describe('withPreload and withoutPreload', () => {
     expect(withoutPreload('--a --require /p.cjs --c', '/p.cjs')).toBe('--a --c');
   });
 
+  it.each(['/ms-vscode.js-debug/src/bootloader.js', '"/VS Code/ms-vscode.js-debug/bootloader.js"'])(
+    'keep %s before the preload',
+    (script) => {
+      expect(withPreload(` --require ${script} -r a`, '/p.cjs')).toBe(` --require ${script} --require="/p.cjs" -r a`);
+    },
+  );
+
   it('return undefined for options without the preload', () => {
     expect(withoutPreload('--require=/other.cjs', '/p.cjs')).toBeUndefined();
   });

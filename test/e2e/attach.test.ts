@@ -1,0 +1,107 @@
+// `trace-concurrency attach`: records a running process, and leaves every other process alone.
+
+import { once } from 'node:events';
+import { copyFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { type AddressInfo, createServer, type Server } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import { allNodes } from '../support/nodes.ts';
+import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
+
+async function startProgram(options = ['--inspect-port=0'], node = process.execPath): Promise<Running> {
+  const program = start(makeFolder(), node, [...options, join(import.meta.dirname, '../programs/attached.mjs')]);
+  await program.output('ready');
+  return program;
+}
+
+async function attach(program: Running, folder = makeFolder()): Promise<Running> {
+  const cli = startCli(folder, 'attach', '--out', 'run.ctrace', String(program.child.pid));
+  expect(String(await once(cli.child.stderr!, 'data'))).toContain('Recording process');
+  return cli;
+}
+
+let questions = 0;
+
+async function ask(program: Running): Promise<string | undefined> {
+  const question = `question ${++questions}`;
+  program.child.stdin!.write(`${question}\n`);
+  const [answer] = await Promise.race([once(program.child.stdout!, 'data'), program.ended.then(({ stderr }) => [stderr])]);
+  return String(answer).replace(`${question}: `, '').trim();
+}
+
+function isRecording({ child: { pid } }: Running): boolean {
+  return readdirSync(`/proc/${pid}/fd`).some((name) => readlinkSync(`/proc/${pid}/fd/${name}`).includes('.segment'));
+}
+
+async function expectRefusal({ child }: Running, reason: string): Promise<void> {
+  const folder = makeFolder();
+  const result = await runCli(folder, 'attach', '--out', 'run.ctrace', String(child.pid));
+  expect(result).toMatchObject({ code: 125, stderr: expect.stringContaining(reason) });
+  expect([child.exitCode, child.signalCode, readdirSync(folder)]).toEqual([null, null, []]);
+}
+
+async function listen(): Promise<{ server: Server; port: number }> {
+  const server = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return { server, port: (server.address() as AddressInfo).port };
+}
+
+describe('attach', () => {
+  it.each(allNodes)('records a process of Node $version with its inspector closed, until it is detached', async ({ path, version }) => {
+    const [program, folder] = [await startProgram(undefined, path), makeFolder()];
+    const cli = await attach(program, folder);
+    expect(await ask(program)).toBe('inspector false, child true, probes false');
+    cli.child.kill('SIGINT');
+    const { code, stderr } = await cli.ended;
+    expect([code, stderr]).toEqual([0, expect.stringContaining('Detached after')]);
+    expect(stderr).not.toMatch(/never settled/i);
+    const hasLiveEdit = version !== '26';
+    expect(stderr).toContain(`loaded code: ${hasLiveEdit ? '' : 'answer (attached.mjs), '}serve (attached.mjs).`);
+    const { lanes } = loadTrace(join(folder, 'run.ctrace')).trace;
+    expect(lanes.some(({ name }) => name === 'answer')).toBe(hasLiveEdit);
+    await expect.poll(() => isRecording(program)).toBe(false);
+    expect(await ask(program)).toBe('inspector false, child false, probes false');
+  });
+
+  it('stops recording if it is killed, and refuses to attach again', async () => {
+    const program = await startProgram();
+    (await attach(program)).child.kill('SIGKILL');
+    await expect.poll(() => isRecording(program)).toBe(false);
+    await expectRefusal(program, 'was recorded before');
+    expect(await ask(program)).toContain('inspector false');
+  });
+
+  it('leaves an open inspector open, and ends with the program', async () => {
+    const { server, port } = await listen();
+    server.close();
+    const program = await startProgram([`--inspect=${port}`]);
+    const cli = await attach(program);
+    expect(await ask(program)).toContain('inspector true');
+    program.child.stdin!.end();
+    expect((await cli.ended).stderr).toContain('Exit code 0');
+  });
+
+  it('does not use the inspector port if another process has it', async () => {
+    await expectRefusal(await startProgram([`--inspect-port=${(await listen()).port}`]), 'another process uses port');
+  });
+
+  it.each([
+    ['--inspect-port=192.0.2.1:0', 'would listen on 192.0.2.1'],
+    ['--disable-sigusr1', 'does not handle SIGUSR1'],
+  ])('does not signal a process with %s', async (option, reason) => {
+    await expectRefusal(await startProgram([option]), reason);
+  });
+
+  it.each([
+    ['bash', 'expected Node.js'],
+    ['node', 'is not Node.js'],
+  ])('does not signal a shell that is named %s', async (name, reason) => {
+    const folder = makeFolder();
+    copyFileSync('/bin/bash', join(folder, name));
+    const shell = start(folder, join(folder, name), ['-c', 'trap exit USR1; echo ready; read']);
+    await shell.output('ready');
+    await expectRefusal(shell, reason);
+  });
+});

@@ -1,0 +1,70 @@
+// Programs that the user has started: recorded terminals, and attaching to a process.
+
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
+import { start } from '../unit/cli/commandLine.ts';
+
+vi.setConfig({ testTimeout: 6 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
+
+async function enterCommand(command: string): Promise<void> {
+  await workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#]/ }).waitFor();
+  await workbench.page.locator('.terminal-wrapper.active .xterm').click();
+  await workbench.page.keyboard.insertText(command);
+  await workbench.page.keyboard.press('Enter');
+}
+
+it('records the programs of a terminal until that is turned off in the status bar', async ({ onTestFinished }) => {
+  const item = workbench.page.locator('.statusbar-item', { hasText: 'Recording Terminals' });
+  const shellFile = join(workbench.server.home, '.zshrc');
+  onTestFinished(async () => {
+    rmSync(shellFile);
+    if (await item.isVisible()) await item.click();
+  });
+  writeFileSync(shellFile, 'export NODE_OPTIONS=--no-warnings');
+  const runs = await workbench.runs();
+  await workbench.command('Trace Concurrency: Start Recording Terminals');
+  await workbench.waitForNotification('.zshrc overwrites NODE_OPTIONS');
+  await (await workbench.waitForNotification('are now recorded')).getByRole('button', { name: 'New Terminal' }).click();
+  await workbench.takeScreenshot('terminals-warning');
+  await workbench.clearNotifications();
+  await enterCommand('npm run greet; node slow.ts');
+  await runs.filter({ hasText: /slow\.ts.*recording/ }).waitFor();
+  await runs.filter({ hasText: 'two words.ts' }).locator('.codicon-pass').waitFor();
+  await workbench.takeScreenshot('terminals');
+  await workbench.command('Trace Concurrency: Stop Program');
+  await runs.filter({ hasText: 'slow.ts' }).locator('.codicon-stop-circle').waitFor();
+
+  await item.click();
+  await item.waitFor({ state: 'hidden' });
+  writeFileSync(join(workspace, 'check.cjs'), 'require("fs").writeFileSync(typeof __tc$, "")');
+  await enterCommand('node check.cjs');
+  await waitFor(() => existsSync(join(workspace, 'undefined')), 'the program to run without the tracer');
+  expect(tracesIn(workspace)).toHaveLength(2);
+});
+
+it('attaches to a process, which keeps running after it is detached', async () => {
+  const program = start(workspace, process.execPath, ['--inspect-port=0', 'slow.ts']);
+  await program.output('round');
+  await workbench.command('Trace Concurrency: Attach to Process…');
+  const row = workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: `slow.ts${program.child.pid}` });
+  await row.waitFor();
+  await workbench.takeScreenshot('attach-list');
+  await row.click();
+  const timeline = await workbench.timeline();
+  await workbench.page.locator('.xterm-rows', { hasText: 'Recording process' }).waitFor();
+  await workbench.page.locator('.statusbar-item', { hasText: `Process ${program.child.pid}` }).click();
+  await timeline.locator('.status', { hasText: 'detached' }).waitFor();
+  await workbench.takeScreenshot('attach');
+  writeFileSync(join(workspace, 'enough'), '');
+  expect((await program.ended).code).toBe(0);
+});
