@@ -56,7 +56,7 @@ describe('attach', () => {
     cli.child.kill('SIGINT');
     const { code, stderr } = await cli.ended;
     expect([code, stderr]).toEqual([0, expect.stringContaining('Detached after')]);
-    expect(stderr).not.toMatch(/never settled/i);
+    expect(stderr).not.toMatch(/never settled|damaged/i);
     const hasLiveEdit = version !== '26';
     expect(stderr).toContain(`loaded code: ${hasLiveEdit ? '' : 'answer (attached.mjs), '}serve (attached.mjs).`);
     const { lanes } = loadTrace(join(folder, 'run.ctrace')).trace;
@@ -89,6 +89,7 @@ describe('attach', () => {
 
   it.each([
     ['--inspect-port=192.0.2.1:0', 'would listen on 192.0.2.1'],
+    ['--inspect-publish-uid=stderr', 'does not publish'],
     ['--disable-sigusr1', 'does not handle SIGUSR1'],
   ])('does not signal a process with %s', async (option, reason) => {
     await expectRefusal(await startProgram([option]), reason);

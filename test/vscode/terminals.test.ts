@@ -19,7 +19,7 @@ useSharedWorkbench((shared) => {
 async function enterCommand(command: string): Promise<void> {
   await workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#]/ }).waitFor();
   await workbench.page.locator('.terminal-wrapper.active .xterm').click();
-  await workbench.page.keyboard.insertText(command);
+  await workbench.page.keyboard.type(command);
   await workbench.page.keyboard.press('Enter');
 }
 

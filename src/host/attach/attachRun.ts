@@ -48,6 +48,8 @@ export async function attachRun(request: AttachRequest): Promise<PackedRun> {
   return adoptRun(paths, target.identity, contract.limits, detached.signal);
 }
 
+const isTraced = `'${runtimeGlobal}' in globalThis`;
+
 async function loadTracer(target: NodeProcess, contract: LaunchContract, detach: Promise<void>): Promise<void> {
   const { pid } = target.identity;
   // Also proves that the executable is Node.js, and not only named so.
@@ -55,7 +57,10 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, detach:
   // It would get the signal when nobody is there to close the inspector.
   if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
   const cancelled = detach.then(() => 'cancelled');
-  const failure = await withInspector(target, (client) => Promise.race([client.evaluate(loadingExpression(contract)), cancelled]));
+  const failure = await withInspector(target, async (client) => {
+    if (await client.evaluate(isTraced)) return 'it is being recorded, or was recorded before; restart it to record it again';
+    return Promise.race([client.evaluate(loadingExpression(contract), { awaitPromise: true }), cancelled]);
+  });
   if (failure !== null) throw new Error(String(failure));
 }
 
@@ -64,11 +69,11 @@ function loadingExpression(contract: LaunchContract): string {
   return `new Promise((resolve) => process.getBuiltinModule('node:timers').setImmediate(() => {
     const contract = ${JSON.stringify(contract)};
     try {
-      if ('${runtimeGlobal}' in globalThis) return resolve('it is being recorded, or was recorded before; restart it to record it again');
+      if (${isTraced}) return resolve('another command has just attached to it');
       if (!process.getBuiltinModule('node:fs').existsSync(contract.folder)) return resolve('the folder of the run was deleted');
       process.env.${launchVariable} = JSON.stringify(contract);
       process.getBuiltinModule('node:module').createRequire(contract.preload)(contract.preload);
-      resolve('${runtimeGlobal}' in globalThis ? null : 'the tracer could not start');
+      resolve(${isTraced} ? null : 'the tracer could not start');
     } catch (error) {
       delete process.env.${launchVariable};
       resolve(String(error));

@@ -9,8 +9,11 @@ interface Response {
 }
 
 export interface InspectorClient {
-  /** Awaits the value. Rejects if the expression throws, the connection closes, or there is no answer in time. */
-  evaluate(expression: string): Promise<unknown>;
+  /**
+   * Rejects if the expression throws, the connection closes, or there is no answer in time. In a traced process, don't create or await
+   * a promise: the inspector can interrupt the tracer in the middle of a record, and the promise hooks would write another one.
+   */
+  evaluate(expression: string, options?: { readonly awaitPromise: true }): Promise<unknown>;
   disconnect(): void;
 }
 
@@ -23,9 +26,9 @@ export async function connectInspector(port: number): Promise<InspectorClient> {
   await awaitEvent(socket, 'open', () => true);
   let lastId = 0;
   return {
-    async evaluate(expression) {
+    async evaluate(expression, options) {
       const id = ++lastId;
-      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, awaitPromise: true, returnByValue: true } }));
+      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, ...options, returnByValue: true } }));
       const { result, error } = await awaitEvent(socket, 'message', (event) => {
         const response = JSON.parse((event as MessageEvent).data) as Response;
         return response.id === id ? response : undefined;

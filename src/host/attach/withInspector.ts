@@ -16,7 +16,9 @@ const pollMs = 20;
  */
 export async function withInspector<Value>(target: NodeProcess, use: (client: InspectorClient) => Promise<Value>): Promise<Value> {
   const { pid } = target.identity;
-  const address = configuredAddress(target);
+  const options = [...readList(pid, 'environ').filter((variable) => variable.startsWith('NODE_OPTIONS=')), ...target.command].join(' ');
+  if (/--inspect[-_]publish[-_]uid[= ](?!\S*http)/.test(options)) throw new Error('its inspector does not publish its address over HTTP');
+  const address = configuredAddress(options);
   const wasOpen = listeningPorts(pid).own.includes(address.port);
   const port = wasOpen ? address.port : await openInspector(target, address);
   const client = await connectInspector(port).catch(() => {
@@ -56,11 +58,10 @@ async function openInspector({ identity, handlesSignal }: NodeProcess, { host, p
 }
 
 /** Reads options such as `--inspect=9230` and `--inspect-port 0.0.0.0:9230`. */
-function configuredAddress({ identity, command }: NodeProcess): Address {
-  const nodeOptions = readList(identity.pid, 'environ').filter((variable) => variable.startsWith('NODE_OPTIONS='));
+function configuredAddress(options: string): Address {
   const option = /--(?:inspect(?:[-_]brk|[-_]wait)?=|(?:inspect|debug)[-_]port[= ])"?([^\s"]+)/g;
   const address = { host: '127.0.0.1', port: defaultPort };
-  for (const [, value] of [...nodeOptions, ...command].join(' ').matchAll(option)) {
+  for (const [, value] of options.matchAll(option)) {
     const [, host, port] = /^(.*?)(?:(?:^|:)(\d+))?$/.exec(value!)!;
     if (host) address.host = host;
     if (port) address.port = Number(port);
