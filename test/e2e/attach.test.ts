@@ -1,10 +1,12 @@
 // `trace-concurrency attach`: records a running process, and leaves every other process alone.
 
 import { once } from 'node:events';
-import { copyFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
+import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { allNodes } from '../support/nodes.ts';
 import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
@@ -31,7 +33,7 @@ async function ask(program: Running): Promise<string | undefined> {
 }
 
 function isRecording({ child: { pid } }: Running): boolean {
-  return readdirSync(`/proc/${pid}/fd`).some((name) => readlinkSync(`/proc/${pid}/fd/${name}`).includes('.segment'));
+  return listOpenFiles(pid!).some((path) => path.includes('.segment'));
 }
 
 async function expectRefusal({ child }: Running, reason: string): Promise<void> {
@@ -81,6 +83,22 @@ describe('attach', () => {
     expect(await ask(program)).toContain('inspector true');
     program.child.stdin!.end();
     expect((await cli.ended).stderr).toContain('Exit code 0');
+  });
+
+  it('leaves the inspector of a blocked process closed if it is cancelled', async () => {
+    const folder = makeFolder();
+    const code = `console.log('ready');
+      while (!fs.existsSync('continue')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+      process.stdin.on('data', () => setImmediate(() => setImmediate(() => console.log(typeof __tc$, inspector.url()))));`;
+    const program = start(folder, process.execPath, ['--inspect-port=0', '-e', code]);
+    await program.output('ready');
+    const cli = startCli(folder, 'attach', String(program.child.pid));
+    await once(program.child.stderr!, 'data');
+    cli.child.kill('SIGINT');
+    expect((await cli.ended).stderr).toContain('cancelled');
+    expect(listeningPorts(program.child.pid!).own).toEqual([]);
+    writeFileSync(join(folder, 'continue'), '');
+    expect(await ask(program)).toBe('undefined undefined');
   });
 
   it('does not use the inspector port if another process has it', async () => {

@@ -1,7 +1,7 @@
 // Programs that the user has started: recorded terminals, and attaching to a process.
 
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -17,9 +17,11 @@ useSharedWorkbench((shared) => {
 });
 
 async function enterCommand(command: string): Promise<void> {
+  // The shell may find an old Node. A file, because typing is slow.
+  writeFileSync(join(workspace, 'go'), `PATH="${dirname(process.execPath)}:$PATH"; ${command}`);
   await workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#]/ }).waitFor();
   await workbench.page.locator('.terminal-wrapper.active .xterm').click();
-  await workbench.page.keyboard.type(command);
+  await workbench.page.keyboard.type('sh go');
   await workbench.page.keyboard.press('Enter');
 }
 
@@ -60,10 +62,10 @@ it('attaches to a process, which keeps running after it is detached', async () =
   await row.waitFor();
   await workbench.takeScreenshot('attach-list');
   await row.click();
-  const timeline = await workbench.timeline();
+  await workbench.timeline();
   await workbench.page.locator('.xterm-rows', { hasText: 'Recording process' }).waitFor();
   await workbench.page.locator('.statusbar-item', { hasText: `Process ${program.child.pid}` }).click();
-  await timeline.locator('.status', { hasText: 'detached' }).waitFor();
+  await (await workbench.runs()).filter({ hasText: '--inspect-port' }).locator('.codicon-stop-circle').first().waitFor();
   await workbench.takeScreenshot('attach');
   writeFileSync(join(workspace, 'enough'), '');
   expect((await program.ended).code).toBe(0);

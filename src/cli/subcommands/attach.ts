@@ -31,7 +31,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
     out: parsed.values.get('out'),
     usesLiveEdit: !parsed.flags.has('no-live-edit'),
     preload,
-    detach: awaitInterrupt((await takeLifeline(process.env))?.cut),
+    detach: watchInterrupts((await takeLifeline(process.env))?.cut),
     onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),
   });
   if (result.failure !== null) process.stderr.write(`trace-concurrency: ${printable(result.failure)}\n`);
@@ -40,9 +40,9 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
 }
 
 /** From now on, these signals do not end this process, so that it can close the inspector and write the trace. */
-function awaitInterrupt(lifelineCut: Promise<void> | undefined): Promise<void> {
-  return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']) process.on(signal, () => resolve());
-    void lifelineCut?.then(resolve);
-  });
+function watchInterrupts(lifelineCut: Promise<void> | undefined): AbortSignal {
+  const interrupted = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']) process.on(signal, () => interrupted.abort());
+  void lifelineCut?.then(() => interrupted.abort());
+  return interrupted.signal;
 }

@@ -9,12 +9,10 @@ interface Response {
 }
 
 export interface InspectorClient {
-  /**
-   * Rejects if the expression throws, the connection closes, or there is no answer in time. In a traced process, don't create or await
-   * a promise: the inspector can interrupt the tracer in the middle of a record, and the promise hooks would write another one.
-   */
-  evaluate(expression: string, options?: { readonly awaitPromise: true }): Promise<unknown>;
-  disconnect(): void;
+  /** Rejects if the expression throws, the connection closes, or there is no answer in time. */
+  evaluate(expression: string): Promise<unknown>;
+  /** Never rejects. */
+  disconnect(): Promise<unknown>;
 }
 
 /** Rejects if there is no inspector on this port of 127.0.0.1. */
@@ -26,9 +24,9 @@ export async function connectInspector(port: number): Promise<InspectorClient> {
   await awaitEvent(socket, 'open', () => true);
   let lastId = 0;
   return {
-    async evaluate(expression, options) {
+    async evaluate(expression) {
       const id = ++lastId;
-      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, ...options, returnByValue: true } }));
+      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, returnByValue: true } }));
       const { result, error } = await awaitEvent(socket, 'message', (event) => {
         const response = JSON.parse((event as MessageEvent).data) as Response;
         return response.id === id ? response : undefined;
@@ -36,17 +34,24 @@ export async function connectInspector(port: number): Promise<InspectorClient> {
       if (result === undefined || result.exceptionDetails !== undefined) throw new Error(error?.message ?? result?.result.description);
       return result.result.value;
     },
-    disconnect: () => socket.close(),
+    disconnect() {
+      socket.close();
+      return awaitEvent(socket, 'close', () => true).catch(() => {});
+    },
   };
 }
 
 /** Resolves to the first result of `read` that is not undefined. */
-function awaitEvent<Value>(socket: WebSocket, type: 'open' | 'message', read: (event: Event) => Value | undefined): Promise<Value> {
+function awaitEvent<Value>(
+  socket: WebSocket,
+  type: 'open' | 'message' | 'close',
+  read: (event: Event) => Value | undefined,
+): Promise<Value> {
   return new Promise((resolve, reject) => {
     const fail = (): void => reject(new Error('its inspector has closed the connection'));
     if (socket.readyState === WebSocket.CLOSED) fail();
     for (const end of ['close', 'error']) socket.addEventListener(end, fail);
-    setTimeout(() => reject(new Error('its event loop is blocked, or a debugger has paused it')), timeoutMs).unref();
+    setTimeout(() => reject(new Error('its inspector does not answer')), timeoutMs).unref();
     socket.addEventListener(type, (event) => {
       const value = read(event);
       if (value !== undefined) resolve(value);

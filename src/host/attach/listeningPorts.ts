@@ -1,7 +1,7 @@
 // Finds the TCP ports that accept connections to 127.0.0.1, and whether a process owns them. Linux only.
 
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { valueOrNull } from '../valueOrNull.ts';
+import { readFileSync } from 'node:fs';
+import { listOpenFiles } from './nodeProcess.ts';
 
 const listenState = '0A';
 /** 127.0.0.1 in both byte orders, and 0.0.0.0. */
@@ -10,8 +10,7 @@ const localAddress = /^(?:0100007F|7F000001|00000000):(\w+)$/;
 /** `own`: ports on which only this process listens. */
 export function listeningPorts(pid: number): { readonly own: readonly number[]; readonly others: readonly number[] } {
   const sockets = readFileSync('/proc/net/tcp', 'latin1').split('\n');
-  const descriptors = valueOrNull(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
-  const files = new Set(descriptors.map((name) => valueOrNull(() => readlinkSync(`/proc/${pid}/fd/${name}`))));
+  const files = new Set(listOpenFiles(pid));
   const own: number[] = [];
   const others: number[] = [];
   for (const line of sockets) {

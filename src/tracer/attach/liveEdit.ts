@@ -10,6 +10,8 @@ import { type FunctionEdits, splitByFunction } from './functionEdits.ts';
 
 /** V8 searches the whole heap for each attempt, while the program waits. */
 const maxCpuMicroseconds = 3e6;
+/** Replacing a bundle of a megabyte takes V8 about ten seconds. */
+const maxSourceLength = 100_000;
 
 interface LiveEditing {
   readonly session: Session;
@@ -43,7 +45,7 @@ function editScript(script: Debugger.ScriptParsedEventDataType, path: string, { 
   const { scriptId, url, isModule } = script;
   const source = post(session, 'Debugger.getScriptSource', { scriptId }).scriptSource ?? '';
   if (!source.includes('async')) return [];
-  if (!hasTime()) return [basename(path)];
+  if (!hasTime() || source.length > maxSourceLength) return [basename(path)];
   const replace = (scriptSource: string, dryRun: boolean): boolean =>
     post(session, 'Debugger.setScriptSource', { scriptId, scriptSource, dryRun }).status === 'Ok';
   const editsOf = (functions: readonly FunctionEdits[]): FunctionEdits['edits'] => functions.flatMap(({ edits }) => edits);

@@ -1,8 +1,8 @@
-// Opens the inspector of a process for one task. While it is open, every user of the machine can run code in the process.
+// Schedules code in the event loop of another process, through its inspector.
 
 import { signalProcess } from '../processes.ts';
 import { isAlive } from '../writers.ts';
-import { connectInspector, type InspectorClient } from './inspectorClient.ts';
+import { connectInspector } from './inspectorClient.ts';
 import { listeningPorts } from './listeningPorts.ts';
 import { type NodeProcess, readList } from './nodeProcess.ts';
 
@@ -11,10 +11,11 @@ const openTimeoutMs = 10_000;
 const pollMs = 20;
 
 /**
- * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before.
+ * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before:
+ * every user of the machine can connect to it.
  * @throws Error whose message is the reason, as a part of a sentence
  */
-export async function withInspector<Value>(target: NodeProcess, use: (client: InspectorClient) => Promise<Value>): Promise<Value> {
+export async function runInProcess(target: NodeProcess, code: string): Promise<void> {
   const { pid } = target.identity;
   const options = [...readList(pid, 'environ').filter((variable) => variable.startsWith('NODE_OPTIONS=')), ...target.command].join(' ');
   if (/--inspect[-_]publish[-_]uid[= ](?!\S*http)/.test(options)) throw new Error('its inspector does not publish its address over HTTP');
@@ -25,14 +26,23 @@ export async function withInspector<Value>(target: NodeProcess, use: (client: In
     throw new Error(`expected its inspector on port ${port}, which ${wasOpen ? 'has another server' : 'is now open but does not answer'}`);
   });
   try {
-    // The process could be a proxy for the inspector of another one.
-    if ((await client.evaluate('process.pid')) !== pid) throw new Error(`port ${port} leads to the inspector of another process`);
-    return await use(client);
+    // The process could be a proxy for the inspector of another one. A blocked one doesn't answer, but must close its inspector later.
+    if ((await client.evaluate('process.pid').catch(() => pid)) !== pid) throw new Error(`port ${port} leads to another process`);
+    // If this closes the inspector, there is no answer.
+    await client.evaluate(schedule(code, pid, !wasOpen)).catch(() => {});
   } finally {
-    // The connection closes instead of an answer.
-    if (!wasOpen) await client.evaluate(`process.pid === ${pid} && process._debugEnd()`).catch(() => {});
-    client.disconnect();
+    await client.disconnect();
   }
+}
+
+/** Closes the inspector twice: if the signal has interrupted running code, Node.js opens it again when the event loop next polls. */
+function schedule(code: string, pid: number, closes: boolean): string {
+  const close = closes ? 'process._debugEnd();' : '';
+  return `if (process.pid === ${pid}) {
+    const { setImmediate } = process.getBuiltinModule('node:timers');
+    void setImmediate(() => setImmediate(() => { ${close} ${code} }));
+    ${close}
+  }`;
 }
 
 interface Address {

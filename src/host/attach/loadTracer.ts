@@ -1,0 +1,63 @@
+// Loads the tracer into a running process, after the connection to its inspector has been closed.
+// The inspector interrupts any code: a message can damage a record that is being written, or crash the process during a live edit.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type LaunchContract, launchVariable, runtimeGlobal } from '../../model/launch.ts';
+import { chooseNode } from '../nodeVersion.ts';
+import { readStat } from '../processes.ts';
+import { isAlive } from '../writers.ts';
+import { listOpenFiles, type NodeProcess } from './nodeProcess.ts';
+import { runInProcess } from './runInProcess.ts';
+
+const pollMs = 20;
+const timeoutMs = 60_000;
+const success = 'loaded';
+
+/** @throws Error whose message is the reason, as a part of a sentence */
+export async function loadTracer(target: NodeProcess, contract: LaunchContract, cancelled: AbortSignal): Promise<void> {
+  const { pid } = target.identity;
+  // Also proves that the executable is Node.js, and not only named so.
+  chooseNode(`/proc/${pid}/exe`);
+  if (listOpenFiles(pid).some((path) => path.endsWith('.segment'))) throw new Error('it is already being recorded');
+  // It would get the signal when nobody is there to close the inspector.
+  if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
+  const resultFile = join(contract.folder, 'attach-result');
+  await runInProcess(target, loadingCode(contract, resultFile));
+  writeFileSync(resultFile, '', { flag: 'wx' });
+  for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; ) {
+    await new Promise((resume) => setTimeout(resume, pollMs));
+    const result = readFileSync(resultFile, 'utf8');
+    if (result === success) return;
+    if (result !== '') throw new Error(result);
+    if (!isAlive(target.identity)) throw new Error('it has ended');
+    if (cancelled.aborted) throw new Error('cancelled');
+  }
+  throw new Error('its event loop is blocked, or a debugger has paused it');
+}
+
+/** Waits until the result file exists, and writes the result into it. Gives up if the launcher has. */
+function loadingCode(contract: LaunchContract, resultFile: string): string {
+  return `
+    const [contract, resultFile] = ${JSON.stringify([contract, resultFile])};
+    const { existsSync, writeFileSync } = process.getBuiltinModule('node:fs');
+    const load = () => {
+      if ('${runtimeGlobal}' in globalThis) return 'it was recorded before; restart it to record it again';
+      try {
+        process.env.${launchVariable} = JSON.stringify(contract);
+        process.getBuiltinModule('node:module').createRequire(contract.preload)(contract.preload);
+        return '${runtimeGlobal}' in globalThis ? '${success}' : 'the tracer could not start';
+      } catch (error) {
+        delete process.env.${launchVariable};
+        return String(error);
+      }
+    };
+    const poll = () => {
+      try {
+        if (existsSync(resultFile)) writeFileSync(resultFile, load(), { flag: 'r+' });
+        else if (existsSync(contract.folder) && existsSync('/proc/${process.pid}'))
+          process.getBuiltinModule('node:timers').setTimeout(poll, ${pollMs}).unref();
+      } catch {}
+    };
+    poll();`;
+}
