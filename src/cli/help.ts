@@ -83,13 +83,13 @@ export const attachHelp: string = `Usage: trace-concurrency attach [options] PID
 Records a running Node.js process from now on, until it ends or you press
 Ctrl+C. The process then keeps running. Linux only, and once per process.
 
-Sends SIGUSR1 to open the inspector of the process, loads the tracer, and closes
-the inspector again. Meanwhile, other users of this machine can connect to it.
+Sends SIGUSR1 to open the inspector of the process for a moment. Meanwhile,
+other users of this machine can connect to it.
 
 Options
-  --out FILE      Write the trace to FILE
-  --no-live-edit  Do not add probes to functions that are already loaded, which
-                  can block the process for a few seconds
+  --out FILE   Write the trace to FILE
+  --live-edit  Also record functions that are already loaded, where V8 can
+               replace them. Blocks the process for seconds, and may crash it
 
 --level, --no-output, --write-mode, --keep, --limit, --rate and --paused work as
 for "run".

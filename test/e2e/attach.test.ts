@@ -18,7 +18,7 @@ async function startProgram(options = ['--inspect-port=0'], node = process.execP
 }
 
 async function attach(program: Running, folder = makeFolder()): Promise<Running> {
-  const cli = startCli(folder, 'attach', '--out', 'run.ctrace', String(program.child.pid));
+  const cli = startCli(folder, 'attach', '--live-edit', '--out', 'run.ctrace', String(program.child.pid));
   expect(String(await once(cli.child.stderr!, 'data'))).toContain('Recording process');
   return cli;
 }

@@ -62,6 +62,7 @@ it('attaches to a process, which keeps running after it is detached', async () =
   await row.waitFor();
   await workbench.takeScreenshot('attach-list');
   await row.click();
+  await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Record callbacks' }).click();
   await workbench.timeline();
   await workbench.page.locator('.xterm-rows', { hasText: 'Recording process' }).waitFor();
   await workbench.page.locator('.statusbar-item', { hasText: `Process ${program.child.pid}` }).click();

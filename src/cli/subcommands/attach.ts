@@ -14,7 +14,7 @@ import { UsageError } from '../usageError.ts';
 
 export const attachSubcommand: Subcommand = {
   help: attachHelp,
-  options: { out: 'value', 'no-live-edit': 'flag', ...recordingOptions },
+  options: { out: 'value', 'live-edit': 'flag', ...recordingOptions },
   stopsAtPositional: false,
   run: attach,
 };
@@ -29,7 +29,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
     cwd: process.cwd(),
     environment: process.env,
     out: parsed.values.get('out'),
-    usesLiveEdit: !parsed.flags.has('no-live-edit'),
+    usesLiveEdit: parsed.flags.has('live-edit'),
     preload,
     detach: watchInterrupts((await takeLifeline(process.env))?.cut),
     onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),

@@ -18,7 +18,20 @@ export async function pickProcess(): Promise<Program | undefined> {
   if (items.length === 0) return void vscode.window.showInformationMessage(vscode.l10n.t('No running Node.js process was found.'));
   const placeHolder = vscode.l10n.t('Select the Node.js process to record');
   const workspaceFirst = items.toSorted((a, b) => Number(b.isInWorkspace) - Number(a.isInWorkspace));
-  return (await vscode.window.showQuickPick(workspaceFirst, { placeHolder, matchOnDescription: true, matchOnDetail: true }))?.program;
+  const picked = await vscode.window.showQuickPick(workspaceFirst, { placeHolder, matchOnDescription: true, matchOnDetail: true });
+  return picked === undefined ? undefined : pickMode(picked.program);
+}
+
+async function pickMode(program: Program): Promise<Program | undefined> {
+  const mode = await vscode.window.showQuickPick([
+    { label: vscode.l10n.t('Record callbacks, promises and messages'), options: [] },
+    {
+      label: vscode.l10n.t('Also record loaded functions'),
+      detail: vscode.l10n.t('Replaces their code. This blocks the process for seconds, and may crash it.'),
+      options: ['--live-edit'],
+    },
+  ]);
+  return mode === undefined ? undefined : { ...program, args: [...mode.options, ...program.args] };
 }
 
 function itemOf({ identity: { pid }, command, cwd }: NodeProcess): vscode.QuickPickItem & { program: Program; isInWorkspace: boolean } {

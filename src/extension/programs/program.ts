@@ -7,7 +7,7 @@ import type { RunManifest } from '../../model/launch.ts';
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */
   readonly name: string;
-  /** `program`: `args` are a source file and its arguments. `command`: they are a complete command. `process`: a pid. */
+  /** `program`: `args` are a source file and its arguments. `command`: they are a complete command. `process`: those of `attach`. */
   readonly kind: 'program' | 'command' | 'process';
   readonly args: readonly string[];
   readonly cwd: string;

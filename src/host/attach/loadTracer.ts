@@ -1,5 +1,5 @@
 // Loads the tracer into a running process, after the connection to its inspector has been closed.
-// The inspector interrupts any code: a message can damage a record that is being written, or crash the process during a live edit.
+// The inspector interrupts any code, so a message could damage a record that is being written.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -27,7 +27,7 @@ export function installAttached(contract: LaunchContract, recorder: Recorder, re
     'The tracer was attached to a running process. Its workers are missing, and so are earlier calls, connections and child processes.',
   );
   if (!attached.usesLiveEdit || loading === undefined)
-    return recorder.note('Functions that were loaded before attaching are not recorded.');
+    return recorder.note('Functions that were loaded before attaching are only recorded with --live-edit.');
   const missing = recorder.withoutRecording(() => editLoadedFunctions(loading, dirname(preload)));
   if (missing.length === 0) return;
   const more = missing.length > maxNames ? ` and ${missing.length - maxNames} more` : '';

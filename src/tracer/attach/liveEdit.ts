@@ -10,7 +10,7 @@ import { type FunctionEdits, splitByFunction } from './functionEdits.ts';
 
 /** V8 searches the whole heap for each attempt, while the program waits. */
 const maxCpuMicroseconds = 3e6;
-/** Replacing a bundle of a megabyte takes V8 about ten seconds. */
+/** For a large bundle, a single attempt takes seconds. */
 const maxSourceLength = 100_000;
 
 interface LiveEditing {
