@@ -20,7 +20,7 @@ export async function loadTracer(target: NodeProcess, contract: LaunchContract, 
   // Also proves that the executable is Node.js, and not only named so.
   chooseNode(`/proc/${pid}/exe`);
   if (listOpenFiles(pid).some((path) => path.endsWith('.segment'))) throw new Error('it is already being recorded');
-  // It would get the signal when nobody is there to close the inspector.
+  // It would get the signal when this process can no longer close the inspector.
   if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
   const resultFile = join(contract.folder, 'attach-result');
   await runInProcess(target, loadingCode(contract, resultFile));

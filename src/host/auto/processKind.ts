@@ -1,11 +1,11 @@
-// Distinguishes the programs of a user from the tools that nobody wants recorded.
+// Distinguishes the programs of a user from tools, which are not recorded.
 
 /**
  * - `program`: a file outside of packages
  * - `runner`: a package that runs user code, such as a test runner or a development server
  * - `tool`: any other package, a Git hook, or code from the command line
  * - `packageManager`: never recorded; each program that it starts decides for itself
- * - `launcher`: our own command line, which records the programs that it starts
+ * - `launcher`: the command line of the tracer, which records the programs that it starts
  */
 export type ProcessKind = 'program' | 'runner' | 'tool' | 'packageManager' | 'launcher';
 
