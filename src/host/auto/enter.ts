@@ -41,11 +41,10 @@ function start(recording: AutoRecording): void {
   const bootloader = findBootloader(process.env.NODE_OPTIONS ?? '');
   // With auto attach, the debugger's script may come after this one. The processes that it starts must not be recorded.
   if (bootloader !== undefined) require(bootloader.path);
-  const hasDebugger = bootloader !== undefined && process.getBuiltinModule('node:inspector').url() !== undefined;
   const bundle = require.resolve(`${recording.dist}/startOwnRun.cjs`);
   const { startOwnRun } = require(bundle) as typeof import('./startOwnRun.ts');
   delete require.cache[bundle];
-  const contract = startOwnRun({ ...recording, isDebugged: recording.isDebugged || hasDebugger });
+  const contract = startOwnRun(recording);
   if (contract === null) return;
   restoreEnvironment();
   process.env[launchVariable] = JSON.stringify(contract);
