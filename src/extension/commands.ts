@@ -11,7 +11,7 @@ import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
 import { pickProcess } from './programs/pickProcess.ts';
 import { currentFile } from './programs/program.ts';
-import { exportTrace } from './runs/exportTrace.ts';
+import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
@@ -43,17 +43,23 @@ export function commandHandlers(
       if (program !== undefined) await startRun(program, dependencies);
     },
     openTrace,
-    async exportTrace(target) {
-      const node = target as RunNode | undefined;
-      const trace = target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : activeTrace();
-      if (trace !== null) await exportTrace(trace, dist);
-      else void vscode.window.showInformationMessage(vscode.l10n.t('Open a trace to export it.'));
-    },
+    exportTrace: forTrace((trace) => exportTrace(trace, dist)),
+    openInBrowser: forTrace((trace) => openInBrowser(trace, dist, context.globalStorageUri.fsPath)),
     async showTimeline() {
       const newest = newestTrace(activeRuns, view);
       await (newest === null ? showNoRuns(dependencies) : openTimeline(newest));
     },
     chooseNode,
+  };
+}
+
+/** A command for the selected file or run, or else for the active timeline. */
+function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
+  return async (target) => {
+    const node = target as RunNode | undefined;
+    const trace = target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : activeTrace();
+    if (trace !== null) await act(trace);
+    else void vscode.window.showInformationMessage(vscode.l10n.t('Open a trace to export it.'));
   };
 }
 
@@ -78,7 +84,7 @@ async function openTrace(): Promise<void> {
 }
 
 async function showNoRuns(dependencies: RunDependencies): Promise<void> {
-  const run = vscode.l10n.t('Run Current File');
+  const run = vscode.l10n.t('Run Current File with Timeline');
   const open = vscode.l10n.t('Open Trace…');
   const answer = await vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'), run, open);
   if (answer === run) await runCurrentFile(dependencies);

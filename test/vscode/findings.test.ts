@@ -83,7 +83,7 @@ describe('findings', () => {
     await workbench.takeScreenshot('from-line');
     await workbench.page.keyboard.press('Control+Shift+Alt+J');
     await status('wrong.ts:7: match 1 of 2').waitFor();
-    expect(await workbench.page.locator('.tab', { hasText: 'wrong.ctrace' }).count()).toBe(1);
+    expect(await workbench.page.locator('.tab', { hasText: 'Timeline: wrong.ts' }).count()).toBe(1);
   });
 
   it('Ctrl+Alt+J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {

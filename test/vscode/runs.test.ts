@@ -124,11 +124,11 @@ describe('runs and traces', () => {
   });
 
   it('menus offer to run programs, but not traces', async () => {
-    expect(await workbench.listMenuItems(await workbench.findInExplorer('slow.ts'))).toContain('Run Current File');
+    expect(await workbench.listMenuItems(await workbench.findInExplorer('slow.ts'))).toContain('Run Current File with Timeline');
     const traceItems = await workbench.listMenuItems(await workbench.findInExplorer('one.ctrace'));
     expect(traceItems).toContain('Export…');
-    expect(traceItems).not.toContain('Run Current File');
-    expect(await workbench.listMenuItems(await workbench.findInExplorer('package.json'))).toContain('Run npm Script…');
+    expect(traceItems).not.toContain('Run Current File with Timeline');
+    expect(await workbench.listMenuItems(await workbench.findInExplorer('package.json'))).toContain('Run npm Script with Timeline…');
     await workbench.open('two words.ts');
     const before = tracesIn(workspace).length;
     await workbench.page.locator('.editor-actions a[aria-label^="Run Current File"]').click();
@@ -166,7 +166,7 @@ describe('runs and traces', () => {
     // Try again, because an editor that was just opened may ignore keys. But a second run would replace the timeline of the first one.
     await waitFor(async () => {
       await page.keyboard.press('Control+Alt+R');
-      await page.locator('.tab', { hasText: '.ctrace' }).first().waitFor({ timeout: 60_000 });
+      await page.locator('.tab', { hasText: 'Timeline: ' }).first().waitFor({ timeout: 60_000 });
       return true;
     }, 'the tab that the keys open');
     const timeline = await workbench.timeline();

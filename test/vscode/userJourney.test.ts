@@ -171,10 +171,10 @@ describe('packaged extension', () => {
     const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
     const earlier = await counts();
     // Opening a file in the same group hides the timeline and disposes its page.
-    await workbench.page.locator('.tab', { hasText: '.ctrace' }).click();
+    await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
     await workbench.open('report.ts');
     await waitFor(async () => (await workbench.timelines()).length === 0, 'the timeline to be hidden');
-    await workbench.page.locator('.tab', { hasText: '.ctrace' }).click();
+    await workbench.page.locator('.tab', { hasText: 'Timeline: ' }).click();
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(selectedRange);
     await waitFor(async () => (await counts()) !== earlier, 'the tasks recorded meanwhile');
     await (await workbench.timeline()).locator('.status .recording', { hasText: /recording/ }).waitFor();

@@ -6,7 +6,6 @@ import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
-import { translateNodes } from '../dom/translateNodes.ts';
 
 /** The progress of opening a trace. A `fraction` of null means that the progress is unknown. */
 export function progressState(): { readonly element: HTMLElement; show(text: string, fraction: number | null): void } {
@@ -33,14 +32,7 @@ export function unreadableState(message: string): HTMLElement {
       { class: 'box' },
       element('h1', {}, t('This trace cannot be read')),
       element('p', {}, message),
-      element(
-        'p',
-        {},
-        ...translateNodes(
-          'Export the trace again with {0}, or record the program again.',
-          element('code', {}, 'trace-concurrency export F.ctrace --format html -o F.html'),
-        ),
-      ),
+      element('p', {}, t('Export the trace again, or record the program again.')),
     ),
   );
 }
@@ -56,14 +48,7 @@ export function emptyState(overview: Overview): HTMLElement {
       { class: 'box' },
       element('h2', {}, t('Nothing was recorded')),
       element('p', {}, t('No task of the program was recorded. {0}', ended)),
-      element(
-        'p',
-        {},
-        ...translateNodes(
-          'Record the program with {0}. If it ends before its first line runs, nothing is recorded.',
-          element('code', {}, 'trace-concurrency run program.ts'),
-        ),
-      ),
+      element('p', {}, t('Check that the command starts a supported Node.js and does not remove NODE_OPTIONS.')),
     ),
   );
 }

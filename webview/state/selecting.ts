@@ -3,11 +3,11 @@
 import type { Selection, TimelinePosition, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
-import { fitInterval, revealInterval, spanOf } from './timeWindow.ts';
+import { revealInterval, zoomToInterval } from './timeWindow.ts';
 import type { Store, ViewState } from './viewState.ts';
 
 interface SelectOptions {
-  /** `pan` scrolls to the item; `zoom` also zooms in until it is large enough to see, for jumps from a list or a link. */
+  /** `pan` scrolls to the item; `zoom` also zooms until it is easy to see, for jumps from a list or a link. */
   readonly reveal: 'no' | 'pan' | 'zoom';
   /** The row that was clicked, for items on several rows: a slice is on the row of its task and on that of its thread. */
   readonly row?: number;
@@ -28,12 +28,7 @@ export function createSelectControl(
 ): SelectControl {
   const revealPosition = (position: TimelinePosition, mayZoom: boolean): void => {
     const { window } = store.get();
-    const length = position.toNs - position.fromNs;
-    const isTooNarrow = mayZoom && length > 0 && length < spanOf(window) / 2000;
-    // Zooms in until the item is visible with some context around it.
-    const next = isTooNarrow
-      ? fitInterval({ fromNs: position.fromNs - length * 20, toNs: position.toNs + length * 20 }, navigation.bounds)
-      : revealInterval(window, position, navigation.bounds);
+    const next = (mayZoom ? zoomToInterval : revealInterval)(window, position, navigation.bounds);
     if (next !== window) navigation.goTo(next);
     if (position.row >= 0) navigation.scrollToRow(position.row);
   };

@@ -61,6 +61,17 @@ export function revealInterval(window: TimeWindow, interval: TimeWindow, bounds:
   return clampWindow({ fromNs: middle - span / 2, toNs: middle + span / 2 }, bounds);
 }
 
+/** The time shown around an event, which has no length. */
+const eventContextNs = 50e6;
+
+/** Like {@link revealInterval}, but zooms if the interval does not fit, or fills less than a tenth of `window`. */
+export function zoomToInterval(window: TimeWindow, interval: TimeWindow, bounds: TimeWindow): TimeWindow {
+  if (spanOf(interval) > spanOf(window)) return fitInterval(interval, bounds);
+  const margin = spanOf(interval) || eventContextNs;
+  if (margin >= spanOf(window) / 10) return revealInterval(window, interval, bounds);
+  return clampWindow({ fromNs: interval.fromNs - margin, toNs: interval.toNs + margin }, bounds);
+}
+
 /** Interpolates between two time ranges, for animation. `progress` goes from 0 to 1. */
 export function blendWindows(from: TimeWindow, to: TimeWindow, progress: number): TimeWindow {
   return {

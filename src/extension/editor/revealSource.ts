@@ -4,6 +4,7 @@ import { normalize } from 'node:path';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/sourceLocation.ts';
 import { findWorkspaceFile, pathOf } from '../findings/workspaceFile.ts';
+import { completeStep } from '../walkthrough.ts';
 import { realPath } from '../workspacePath.ts';
 
 /** Opens `location` beside the timeline. A trace is untrusted, so files outside the workspace are opened only after confirmation. */
@@ -22,6 +23,7 @@ export async function revealSource(location: SourceLocation, timelineColumn: vsc
       selection: new vscode.Range(at, at),
     });
     editor.revealRange(new vscode.Range(at, at), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+    completeStep('source');
   } catch {
     void vscode.window.showErrorMessage(
       vscode.l10n.t('Could not open {0}. The file was moved or deleted after the run.', vscode.workspace.asRelativePath(uri)),

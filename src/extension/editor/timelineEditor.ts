@@ -3,12 +3,14 @@
 import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
+import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
 import type { OpenedTraces } from './openedTraces.ts';
 import { timelinePage, webviewFolder } from './page.ts';
 import { revealSource } from './revealSource.ts';
 import { Timeline, type Timelines } from './timelines.ts';
+import { timelineTitle } from './timelineTitle.ts';
 
 export const timelineViewType = 'traceConcurrency.timeline';
 
@@ -61,6 +63,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
         read(live) {
           post({ kind: 'opened', live });
           timeline.opened();
+          panel.title = timelineTitle(trace.uri);
+          completeStep('read');
         },
         unreadable(code, message) {
           post({ kind: 'error', ...describeOpenError(code, message) });

@@ -74,7 +74,7 @@ async function showCursorLine(timelines: Timelines, trace: vscode.Uri, editor: v
 async function showProblems({ traces, problems }: RunDependencies, trace: vscode.Uri): Promise<void> {
   const manifest = readRunAt(trace.fsPath)?.manifest ?? null;
   const command = manifest?.command ?? [];
-  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace, entry: command[0] ?? null };
+  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace };
   let count = 0;
   const { done, stop } = followFindings(traces.acquire(trace), (findings) => {
     count = findings.length;

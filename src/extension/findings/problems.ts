@@ -15,8 +15,6 @@ export interface AnalyzedRun {
   /** Identifies the program. A new run replaces the findings of earlier runs of the same program. */
   readonly program: string;
   readonly trace: vscode.Uri;
-  /** The program's main file, for findings without a source location; null if the program is a command. */
-  readonly entry: string | null;
 }
 
 interface ShownRun {
@@ -115,10 +113,12 @@ export class Problems implements vscode.Disposable {
 }
 
 function problemOf(run: AnalyzedRun, finding: Finding): readonly { readonly uri: vscode.Uri; readonly problem: vscode.Diagnostic }[] {
-  const location = finding.location ?? (run.entry === null ? null : { file: run.entry, line: 1, column: 1 });
-  const uri = location === null ? null : workspaceFile(location.file);
-  if (uri === null || location === null) return [];
-  const problem = new vscode.Diagnostic(rangeOf(location), translateText(finding.message), severities[finding.severity]);
+  const { location } = finding;
+  // A finding without a location is listed under the trace, so that it blames no line of the source.
+  const uri = location === null ? run.trace : workspaceFile(location.file);
+  if (uri === null) return [];
+  const range = location === null ? new vscode.Range(0, 0, 0, 0) : rangeOf(location);
+  const problem = new vscode.Diagnostic(range, translateText(finding.message), severities[finding.severity]);
   problem.source = problemSource;
   problem.code = { value: vscode.l10n.t('Show in Timeline'), target: linkOf(run.trace, finding.id) };
   problem.relatedInformation = finding.related.flatMap(({ message, location: related }) => {

@@ -43,7 +43,7 @@ function traceExists(file: string): boolean {
 }
 
 function analyzedRunOf({ program, file }: ActiveRun): AnalyzedRun {
-  return { program: keyOf(program), trace: vscode.Uri.file(file), entry: program.kind === 'program' ? (program.args[0] ?? null) : null };
+  return { program: keyOf(program), trace: vscode.Uri.file(file) };
 }
 
 /** Identifies a program by its working directory and its command, which traces contain without secrets. */

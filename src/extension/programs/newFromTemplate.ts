@@ -7,6 +7,7 @@ import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
+import { completeStep } from '../walkthrough.ts';
 import type { Program } from './program.ts';
 import { pickTemplate } from './templateGallery.ts';
 
@@ -22,7 +23,8 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   const name = parent && (await askName(template, parent));
   if (!template || !parent || !name) return undefined;
   const project = createProject(template, join(parent.fsPath, name), name);
-  // Completes the step of the walkthrough.
+  completeStep('template');
+  // Completes the step of this template in the walkthrough of the labs.
   await vscode.commands.executeCommand('setContext', `traceConcurrency.created.${template.id}`, true);
   const isInstalled = await installWithProgress(project, name);
   await openProject(project, template);

@@ -1,9 +1,11 @@
 // Exports a trace with the bundled command line, showing progress.
 
 import { type ChildProcess, execFile } from 'node:child_process';
+import { existsSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { exportFormats } from '../../interchange/exportFormats.ts';
+import { runFolderOf } from '../editor/traceOnDisk.ts';
 
 interface FormatItem extends vscode.QuickPickItem {
   readonly format: string;
@@ -27,17 +29,28 @@ export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void
     defaultUri: trace.with({ path: trace.path.replace(/\.ctrace$/, `.${extension}`) }),
     filters: { [chosen.label]: [extension] },
   });
-  if (out === undefined) return;
+  if (out !== undefined && (await writeExport(trace, format, out, dist))) await showExported(out);
+}
+
+/** Opens the timeline in the default browser. The page replaces the previous one in the folder `storage`. */
+export async function openInBrowser(trace: vscode.Uri, dist: string, storage: string): Promise<void> {
+  mkdirSync(storage, { recursive: true });
+  const page = vscode.Uri.file(join(storage, 'timeline.html'));
+  if (await writeExport(trace, 'html', page, dist)) await vscode.env.openExternal(page);
+}
+
+/** Returns false if the user cancels, or after showing an error. */
+async function writeExport(trace: vscode.Uri, format: string, out: vscode.Uri, dist: string): Promise<boolean> {
+  const input = existsSync(trace.fsPath) ? trace.fsPath : runFolderOf(trace.fsPath);
   const error = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Exporting {0}', basename(trace.fsPath)), cancellable: true },
     (_progress, cancelled) =>
-      runCommandLine(dist, ['export', trace.fsPath, '--format', format, '-o', out.fsPath], (child) =>
+      runCommandLine(dist, ['export', input, '--format', format, '-o', out.fsPath], (child) =>
         cancelled.onCancellationRequested(() => child.kill()),
       ),
   );
-  if (error === 'cancelled') return;
-  if (error !== null) void vscode.window.showErrorMessage(error);
-  else await showExported(out);
+  if (error !== null && error !== 'cancelled') void vscode.window.showErrorMessage(error);
+  return error === null;
 }
 
 /** Describes what the exported file reveals. A quick pick has no other place for two sentences, and cuts off long ones. */
@@ -57,7 +70,8 @@ async function showExported(out: vscode.Uri): Promise<void> {
     vscode.l10n.t('Exported to {0}.', vscode.workspace.asRelativePath(out)),
     reveal,
   );
-  if (answer === reveal) await vscode.commands.executeCommand('revealFileInOS', out);
+  // The file manager can't show files of a remote machine.
+  if (answer === reveal) await vscode.commands.executeCommand(vscode.env.remoteName ? 'revealInExplorer' : 'revealFileInOS', out);
 }
 
 /** Runs the bundled command line. Resolves to null on success, `cancelled` if it was killed, or else the error message. */

@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
+import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { deleteRun, renameRun } from './changeRun.ts';
@@ -26,7 +27,10 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
     resumeRecording: (node) => setPaused(activeRuns, false, node as RunNode | undefined),
     refreshRuns: async () => view.refresh(),
-    openRun: forRun(({ run }) => openTimeline(vscode.Uri.file(run.file))),
+    openRun: forRun(async ({ run }) => {
+      await openTimeline(vscode.Uri.file(run.file));
+      completeStep('runs');
+    }),
     runAgain: forRun(async ({ run }) => {
       const program = await programToRepeat(run);
       if (program !== null) await startRun(program, dependencies);

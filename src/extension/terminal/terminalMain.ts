@@ -13,16 +13,17 @@ const run = JSON.parse(process.argv[2] ?? '{}') as TerminalRun;
 const watchIntervalMs = 500;
 /** File descriptor of the lifeline in the command line's process, after its three standard streams. */
 const lifelineDescriptor = 3;
-let ending = false;
+let isClosing = false;
+let hasEnded = false;
 
 function report(content: RunReport): void {
   writeFileSync(`${run.report}.part`, JSON.stringify(content));
   renameSync(`${run.report}.part`, run.report);
 }
 
-/** Writes nothing once the run is being ended, because the terminal may no longer exist. */
+/** Writes nothing once the terminal is closing, because it may no longer exist. */
 function print(text: string): void {
-  if (!ending) process.stdout.write(text);
+  if (!isClosing) process.stdout.write(text);
 }
 
 const child = spawn(process.execPath, [join(__dirname, 'cli.cjs'), ...run.args], {
@@ -37,30 +38,36 @@ report({ terminal, commandLine, ended: null });
 
 /** Closes the lifeline. The command line then ends all processes that it started, and packs the trace. */
 function endRun(): void {
-  ending = true;
   lifeline?.destroy();
+}
+
+function close(): void {
+  if (hasEnded) process.exit(0);
+  isClosing = true;
+  endRun();
 }
 
 // The terminal also sends these signals to the program, which decides whether it exits.
 process.on('SIGINT', () => undefined);
 process.on('SIGQUIT', () => undefined);
-// Sent when the terminal is closed, the window reloads or the user stops the program.
-process.on('SIGHUP', endRun);
+// Sent when the terminal is closed or the window reloads.
+process.on('SIGHUP', close);
+// Sent when the user stops the program. Its output stays visible.
 process.on('SIGTERM', endRun);
 process.stdout.on('error', () => undefined);
 const watch = setInterval(() => {
-  if (!isRunning(run.parentPid)) endRun();
+  if (!isRunning(run.parentPid)) close();
 }, watchIntervalMs);
 
 child.on('exit', (code, signal) => {
+  hasEnded = true;
   clearInterval(watch);
   report({ terminal, commandLine, ended: { code, signal } });
-  if (ending || !process.stdin.isTTY) process.exit(0);
+  if (isClosing || !process.stdin.isTTY) process.exit(0);
   print(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m`);
   process.stdin.setRawMode(true);
-  process.stdin.once('data', () => process.exit(0));
-  process.stdin.once('end', () => process.exit(0));
-  process.on('SIGHUP', () => process.exit(0));
+  process.stdin.once('data', close);
+  process.stdin.once('end', close);
 });
 child.on('error', (error) => {
   print(`${error.message}\r\n`);

@@ -1,0 +1,18 @@
+// The title of a timeline's tab.
+
+import { basename } from 'node:path';
+import * as vscode from 'vscode';
+import { hasGeneratedName } from '../../host/tracesFolder.ts';
+import { readRunAt } from '../runs/readRun.ts';
+import { nameOf } from '../runs/runsView.ts';
+
+const maxNameLength = 40;
+
+/** `Timeline: crawler.ts (9:15 AM)`, or the name of the file if the user has chosen it. */
+export function timelineTitle(trace: vscode.Uri): string {
+  const run = trace.scheme === 'file' && hasGeneratedName(trace.fsPath) ? readRunAt(trace.fsPath) : null;
+  if (run?.manifest == null) return basename(trace.path);
+  const name = nameOf(run);
+  const time = new Date(run.manifest.startedAt).toLocaleTimeString(vscode.env.language, { timeStyle: 'short' });
+  return vscode.l10n.t('Timeline: {0} ({1})', name.length > maxNameLength ? `${name.slice(0, maxNameLength)}…` : name, time);
+}
