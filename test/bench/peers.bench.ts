@@ -105,7 +105,7 @@ function traced(folder: string, program: string): readonly string[] {
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  const environment = { PEERS: execFileSync(process.execPath, [join(root, 'scripts/ensurePeers.mjs')], { encoding: 'utf8' }) };
+  const environment = { PEERS: execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'peers'], { encoding: 'utf8' }) };
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-peers-'));
   try {
     return [...onAwaits(folder, environment), ...(await onHttp(folder, environment))];

@@ -28,7 +28,7 @@ describe('messages of the timeline page', () => {
 
   it('an empty trace shows how to record a program', async () => {
     const { page } = await fixture.openSynthetic('empty');
-    expect(await page.locator('[data-state=empty]').textContent()).toMatch(/^Nothing was recorded.*trace-concurrency run program\.ts/);
+    expect(await page.locator('[data-state=empty]').textContent()).toMatch(/^Nothing was recorded.*NODE_OPTIONS/);
   });
 
   it('the error of a failed program is shown above the timeline', async () => {
@@ -58,6 +58,6 @@ describe('messages of the timeline page', () => {
   it('a page with other data instead of a trace shows an error and how to fix it', async () => {
     const text = await openWith('other', trace(gzipSync('a shopping list').toString('base64')));
     expect(text).toMatch(/^This trace cannot be read.*expected a trace/);
-    expect(text).toContain('trace-concurrency export');
+    expect(text).toContain('Export the trace again');
   });
 });

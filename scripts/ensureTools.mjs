@@ -1,12 +1,12 @@
-// Installs the other tracers that the benchmark `peers` compares with into tools/peers, and prints the folder to require them from.
+// Installs the pinned packages of the folder in tools/ that the argument names, and prints the path of that folder.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { npmEnvironment } from './npmEnvironment.mjs';
 
-const folder = resolve(import.meta.dirname, '../tools/peers');
-const packages = ['@clinic/bubbleprof', '@opentelemetry/sdk-node', 'dd-trace'];
+const folder = resolve(import.meta.dirname, '../tools', process.argv[2]);
+const packages = Object.keys(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).dependencies);
 
 if (packages.some((name) => !existsSync(join(folder, 'node_modules', name, 'package.json')))) {
   // None of the packages needs its install script.

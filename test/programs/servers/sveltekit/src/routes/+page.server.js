@@ -1,0 +1,5 @@
+import { loadItem } from '../items.ts';
+
+export async function load() {
+  return loadItem('home');
+}

@@ -1,0 +1,5 @@
+import { loadItem } from '../../../items.ts';
+
+export async function GET({ params }) {
+  return Response.json(await loadItem(params.name));
+}
