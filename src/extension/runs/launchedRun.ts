@@ -9,6 +9,7 @@ import { signalProcess } from '../../host/processes.ts';
 import { isRunning } from '../../host/writers.ts';
 import { manifestFileName } from '../../model/launch.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
+import { keyOf } from '../findings/watchFindings.ts';
 import type { FoundNode } from '../programs/findNode.ts';
 import type { Program } from '../programs/program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
@@ -18,6 +19,9 @@ const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */
 const visiblePollMs = 20;
 const startTimeoutMs = 30_000;
+
+/** For the terminal of each run that has ended, the key of its program. The next run of that program replaces the terminal. */
+const idleTerminals = new WeakMap<vscode.Terminal, string>();
 
 export interface LaunchOptions {
   readonly program: Program;
@@ -69,6 +73,9 @@ export class LaunchedRun implements ActiveRun {
 
   show(): void {
     this.#terminal.show(true);
+    // Not earlier, because the panel closes with its last terminal.
+    for (const terminal of vscode.window.terminals)
+      if (terminal !== this.#terminal && idleTerminals.get(terminal) === keyOf(this.program)) terminal.dispose();
   }
 
   stop(): void {
@@ -84,6 +91,7 @@ export class LaunchedRun implements ActiveRun {
       // If the terminal was killed, the command line continues to run until it has ended the program and packed the trace.
       const isCommandLineRunning = report !== null && isRunning(report.commandLine);
       if (ended !== null || (this.#terminal.exitStatus !== undefined && !isCommandLineRunning)) {
+        idleTerminals.set(this.#terminal, keyOf(this.program));
         rmSync(dirname(this.#report), { recursive: true, force: true });
         return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
       }
@@ -116,7 +124,8 @@ function terminalOptions(
     parentPid: process.pid,
     report,
     args: [
-      ...(program.kind === 'process' ? ['attach'] : ['run', '--node', node.path]),
+      // The editor shows the findings. A summary would push the program's last output, such as its error, out of view.
+      ...(program.kind === 'process' ? ['attach'] : ['run', '--quiet', '--node', node.path]),
       ...['--out', file],
       ...(level === 'full' ? [] : ['--level', level]),
       ...limits,
@@ -131,7 +140,7 @@ function terminalOptions(
         : vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };
   return {
-    name: program.name,
+    name: vscode.l10n.t('{0} (traced)', program.name),
     iconPath: new vscode.ThemeIcon('graph-scatter'),
     shellPath: node.path,
     shellArgs: [join(dist, 'terminalMain.cjs'), JSON.stringify(run)],

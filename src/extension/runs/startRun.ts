@@ -6,8 +6,6 @@ import { describeSystemError } from '../../host/errors.ts';
 import { tracesFolderName } from '../../host/tracesFolder.ts';
 import { maskCommand } from '../../model/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
-import { columnForTimeline } from '../editor/showTarget.ts';
-import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
@@ -15,11 +13,13 @@ import { showNodeNotFound } from '../programs/chooseNode.ts';
 import { findNode } from '../programs/findNode.ts';
 import type { Program } from '../programs/program.ts';
 import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
+import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { LaunchedRun } from './launchedRun.ts';
 import { type LimitTexts, limitArguments } from './limitArguments.ts';
 import { deleteOldTraces, newTracePath } from './newTracePath.ts';
+import { openRunTimeline } from './openRunTimeline.ts';
 
 export interface RunDependencies {
   readonly activeRuns: ActiveRuns;
@@ -51,7 +51,7 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   void finishRun(activeRun, settings);
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
-  await openTimeline(vscode.Uri.file(file), { preserveFocus: true, viewColumn: columnForTimeline() });
+  await openRunTimeline(activeRun);
 }
 
 /** Lists a run as active, shows its findings, and deletes old traces when it has ended. */
@@ -63,7 +63,9 @@ export function trackRun(activeRun: ActiveRun, settings: Settings, { activeRuns,
   activeRun.ended
     .then(({ trace, code, signal }) => {
       log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
-      if (trace) deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
+      if (!trace) return;
+      completeStep('run');
+      deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
     })
     .catch((error: unknown) => log().warn(`Could not delete old traces: ${describeSystemError(error)}`));
 }
@@ -113,5 +115,5 @@ async function finishRun(activeRun: LaunchedRun, settings: Settings): Promise<vo
     if (answer === open) activeRun.show();
     return;
   }
-  if (settings.openTimeline === 'afterwards') await openTimeline(vscode.Uri.file(activeRun.file), { preserveFocus: true });
+  if (settings.openTimeline === 'afterwards') await openRunTimeline(activeRun);
 }

@@ -11,6 +11,7 @@ import {
   type TimeWindow,
   wholeRun,
   zoomAround,
+  zoomToInterval,
 } from '../../../../webview/state/timeWindow.ts';
 
 const bounds = wholeRun(1e9);
@@ -69,5 +70,16 @@ describe('timeWindow', () => {
     const shown = revealInterval({ fromNs: 0, toNs: 1e6 }, { fromNs: 5e8, toNs: 9e8 }, bounds);
     expect(shown.fromNs).toBeLessThan(5e8);
     expect(shown.toNs).toBeGreaterThan(5e8);
+  });
+});
+
+describe('zoomToInterval', () => {
+  it('makes any interval fit, and fill at least a tenth of the view', () => {
+    fc.assert(
+      fc.property(windows, windows, (window, interval) => {
+        const share = spanOf(interval) / spanOf(zoomToInterval(window, interval, bounds));
+        return share >= 0.1 - slack && share <= 1 + slack;
+      }),
+    );
   });
 });

@@ -1,0 +1,50 @@
+// The terminal, the tabs and the walkthrough when a program is run, stopped and run again.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { findProcesses } from '../support/vscode/processes.ts';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
+
+const waitForOutput = (text: RegExp): Promise<void> =>
+  workbench.page.locator('.terminal-wrapper.active .xterm-rows', { hasText: text }).waitFor();
+
+describe('repeated runs', () => {
+  it('Stop Program keeps the terminal and its output', async () => {
+    await workbench.open('slow.ts');
+    await workbench.command('Trace Concurrency: Run Current File with Timeline');
+    await waitForOutput(/round\s\d/);
+    await workbench.command('Trace Concurrency: Stop Program');
+    await waitForOutput(/round\s\d+\s*Program\sended\s\(SIGTERM\)/);
+    await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
+    await workbench.timeline();
+    await workbench.takeScreenshot('stopped');
+  });
+
+  it('the next run replaces the terminal and the timeline, and its error stays in view', async () => {
+    writeFileSync(join(workspace, 'slow.ts'), "setTimeout(() => {\n  throw new Error('out of stock');\n});\n");
+    await workbench.command('Trace Concurrency: Run Current File with Timeline');
+    await waitForOutput(/Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*Program\sended\s\(1\)/s);
+    await workbench.timeline('.findings:has-text("out of stock")');
+    const tabs = workbench.page.locator('.tab .label-name');
+    await expect.poll(() => tabs.allInnerTexts()).toEqual(['slow.ts', expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
+    await expect.poll(() => findProcesses(workbench.server, 'terminalMain.cjs')).toHaveLength(1);
+    await workbench.takeScreenshot('replaced');
+  });
+
+  it('the walkthrough shows that a program was recorded and its timeline opened', async () => {
+    await workbench.command('Welcome: Open Walkthrough');
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
+    for (const step of ['run', 'read']) await workbench.page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
+    await workbench.takeScreenshot('walkthrough');
+  });
+});
