@@ -22,6 +22,13 @@ const stallKind = codeOf(spanKinds, 'stall');
 /** From this length on, users notice the delay. Without the time in which the thread waited for a CPU. */
 const noticeableNs = 200e6;
 
+/** The main scripts of dev servers that compile modules while requests wait. The last one is that of `next dev`. */
+const devServerName = /^(?:vite|nuxt|nuxi|start-server)(?:\.m?js)?(?: |$)/;
+
+function isInDevServer({ lanes, threads, spans }: Trace, { span }: Stall): boolean {
+  return devServerName.test(lanes[lanes[threads[spans.thread[span]].lane].parent]?.name ?? '');
+}
+
 /** Longest first. O(spans). */
 function stallsOf({ spans }: Trace): readonly Stall[] {
   const stalls: Stall[] = [];
@@ -34,15 +41,15 @@ function stallsOf({ spans }: Trace): readonly Stall[] {
 }
 
 /**
- * One finding per function, the longest stall first. Ignores code without a location if nothing had to wait for it: that is how tools load
- * their modules and do their work. O(spans).
+ * One finding per function, the longest stall first. Ignores code without a location if nothing had to wait for it, or if it is in a dev
+ * server: that is how tools load their modules and do their work. O(spans).
  */
 export function findStalls(trace: Trace): readonly StallFinding[] {
   const byFunction = new Map<string, { readonly name: string; readonly location: SourceLocation | null; readonly stalls: Stall[] }>();
   for (const stall of stallsOf(trace)) {
     const name = stall.task < 0 ? '' : trace.strings[trace.tasks.name[stall.task]];
     const location = stall.task < 0 ? null : sourceLocation(trace, trace.tasks.source[stall.task]);
-    if (location === null && !stall.delays) continue;
+    if (location === null && (!stall.delays || isInDevServer(trace, stall))) continue;
     const id = findingId('stall', location, name);
     const known = byFunction.get(id) ?? { name, location, stalls: [] };
     byFunction.set(id, known);

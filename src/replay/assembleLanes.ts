@@ -50,22 +50,28 @@ export function assembleLanes(
       const lane = add({ kind: 'thread', parent, name: names[position], pid, threadId, thread, source: 0 }, startNs);
       threadLane.push(lane);
       addActivityLanes(known, lane, { texts, laneList: list });
-      for (const group of known.replay.state.groups.own)
-        group.lane = list.setAt(group.lane, {
-          kind: 'taskGroup',
-          parent: lane,
-          name: texts.strings[group.name],
-          pid,
-          threadId,
-          thread,
-          source: group.site,
-        });
+      addGroupLanes(known, lane, { texts, laneList: list });
     });
     const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === gcKind));
     if (collected) add({ ...nothing, kind: 'system', parent, name: 'garbage collection', pid });
   });
   for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });
   return { list, order: list.takeOrder(), threadLane };
+}
+
+/** The versions of a function that a dev server has reloaded share one lane, which has the location of the newest. */
+function addGroupLanes({ replay }: KnownThread, parent: number, { texts, laneList }: SharedLists): void {
+  for (const versions of Map.groupBy(replay.state.groups.own, (group) => texts.firstVersionOf[group.site] || group).values()) {
+    const { name, site } = versions.at(-1)!;
+    const lane = laneList.setAt(versions[0].lane, {
+      ...laneList.lanes[parent],
+      kind: 'taskGroup',
+      parent,
+      name: texts.strings[name],
+      source: site,
+    });
+    for (const group of versions) group.lane = lane;
+  }
 }
 
 /** Adds a lane for each kind of activity, and below it a lane for each name. */

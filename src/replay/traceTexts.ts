@@ -11,6 +11,9 @@ export class TraceTexts {
   readonly sites: (Site | null)[] = [null];
   /** By source: the function whose body contains it, that is the nearest one before it in its file with the same name; 0 if there is none. */
   readonly functionOf: number[] = [0];
+  /** By source: the same function or call in the first version of its file that has it. It is recognized by its name and ordinal. */
+  readonly firstVersionOf: number[] = [0];
+  readonly #firstVersions = new Map<string, number>();
   /** By source: indexes into {@link strings}. */
   readonly #fileOf = [0];
   readonly #nameOf = [0];
@@ -45,7 +48,19 @@ export class TraceTexts {
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));
     }
+    this.#linkVersions(file, sites);
     return firstSource;
+  }
+
+  #linkVersions(file: number, sites: readonly Site[]): void {
+    const counts = new Map<string, number>();
+    for (const { kind, name } of sites) {
+      const named = `${file} ${kind} ${name}`;
+      counts.set(named, (counts.get(named) ?? 0) + 1);
+      const key = `${counts.get(named)} ${named}`;
+      if (!this.#firstVersions.has(key)) this.#firstVersions.set(key, this.firstVersionOf.length);
+      this.firstVersionOf.push(this.#firstVersions.get(key)!);
+    }
   }
 
   /** O(sources) if files were added since the last call. */

@@ -74,7 +74,7 @@ export function createSharedProbes(
   };
 }
 
-/** Defines the global through which instrumented source calls the probes. */
-export function installProbes(probes: Probes): void {
-  Object.defineProperty(globalThis, runtimeGlobal, { value: probes });
+/** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */
+export function installProbes(probes: Probes, v: ((code: string) => string) | undefined): void {
+  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v }) });
 }

@@ -33,6 +33,7 @@ import { Promises } from './promises.ts';
 import { Recorder } from './recorder.ts';
 import { loadMapping } from './recording/mapping.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
+import { Requests } from './requests/requests.ts';
 import { ResourceSites } from './resourceSites.ts';
 import { StallDetector } from './stallDetector.ts';
 import { installSynchronization } from './synchronization/installSynchronization.ts';
@@ -85,7 +86,7 @@ export function startTracing(launch: Launch): void {
   const light = (): Probes => createLightProbes(recorder, resourceSites, suspended);
   const probes = promises === undefined ? light() : createFullProbes(recorder, promises, suspended);
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
-  installProbes(debugging?.probes ?? probes);
+  installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
   const { handover } = launch;
   if (handover !== undefined) attempt('functions', () => loading?.acceptHandover(handover));
   const registerPatch = loading?.registerPatch ?? (() => {});
@@ -105,6 +106,7 @@ export function startTracing(launch: Launch): void {
   attempt('workers', () =>
     installWorkerThreads(recorder, contract, (source) => loading?.instrumentForThread(source), memory?.flag, registerPatch),
   );
+  const requests = attempt('requests', () => new Requests(recorder));
   attempt('messages', () =>
     installMessages({
       recorder,
@@ -112,6 +114,7 @@ export function startTracing(launch: Launch): void {
       registerPatch,
       memory: memory ?? untracedMemory,
       externalPipes,
+      onStreamClose: (handle) => requests?.closing(handle),
       givenStdio: launch.givenStdio ?? [],
     }),
   );

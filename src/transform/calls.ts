@@ -14,12 +14,12 @@ const reactions: ReadonlySet<string> = new Set(['then', 'catch', 'finally']);
 /** `setTimeout(run, 5)` → `setTimeout(run, k(site,5))` */
 export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Walk): void {
   const mode = aggregateMode(node);
-  if (mode >= 0) return visitAggregate(node, mode, scope, walk);
+  if (mode >= 0 && !walk.isLibrary(node)) return visitAggregate(node, mode, scope, walk);
   const last = node.arguments.at(-1);
   const callee = last === undefined || last.type === 'SpreadElement' ? null : probedCallee(node);
   walk.visit(node.callee, node, scope);
   for (const argument of node.arguments) {
-    if (callee === null || argument !== last) walk.visit(argument, node, scope);
+    if (callee === null || argument !== last || walk.isLibrary(callee.at)) walk.visit(argument, node, scope);
     else probeArgument(argument, node, walk.edits.site('call', callee.name, callee.at), scope, walk);
   }
 }

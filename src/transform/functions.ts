@@ -23,7 +23,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const inner = plainScope();
   for (const parameter of node.params) walk.visit(parameter, node, inner);
   if (!node.body) return;
-  if (!node.async || !canBeBlock(node.body)) return walk.visit(node.body, node, inner);
+  if (!node.async || !canBeBlock(node.body) || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
   const name = functionName(node, parent, scope.className, walk.source);
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);
   const task = taskScope(name, node.generator);

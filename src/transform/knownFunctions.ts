@@ -7,11 +7,12 @@ import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './
 const noNames: ReadonlySet<string> = new Set();
 
 /** Returns the names of the known functions. O(program). */
-export function findKnownFunctions(program: NodeOf<'Program'>): ReadonlySet<string> {
+export function findKnownFunctions(program: NodeOf<'Program'>, isLibrary: (node: Node) => boolean): ReadonlySet<string> {
   const knownFunctions = new Set<string>();
   for (const statement of program.body) {
     const declaration = declarationOf(statement);
-    if (is(declaration, 'FunctionDeclaration') && declaration.id && startsWithProbe(declaration)) knownFunctions.add(declaration.id.name);
+    if (is(declaration, 'FunctionDeclaration') && declaration.id && startsWithProbe(declaration) && !isLibrary(declaration))
+      knownFunctions.add(declaration.id.name);
   }
   if (knownFunctions.size === 0) return noNames;
   const seen = new Set<string>();

@@ -25,6 +25,8 @@ export interface TransformRequest {
   readonly typescript: boolean;
   /** Whether to insert slower probes that don't change where a debugger stops. */
   readonly isDebugged?: boolean;
+  /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */
+  readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
 }
 
 export interface Transformed extends Instrumentation {
@@ -37,12 +39,13 @@ export interface Transformed extends Instrumentation {
  * @returns null if the file needs no edits
  * @throws SyntaxError if the source does not parse. Then run it unchanged, so that Node.js reports the error.
  */
-export function transform({ source, fileName, format, typescript, isDebugged = false }: TransformRequest): Transformed | null {
+export function transform({ source, fileName, format, typescript, isLibraryAt, isDebugged = false }: TransformRequest): Transformed | null {
   if (!needsTransform(source, typescript)) return null;
   const program = parse(source, fileName, format);
   const usedFeatures = { decorators: false };
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
-  const walk = createWalk(program, { source, desugar: typescript, isModule, isDebugged }, usedFeatures);
+  const isLibrary = ({ loc: { start } }: Node): boolean => isLibraryAt?.(start.line, start.column + 1) === true;
+  const walk = createWalk(program, { source, isLibrary, desugar: typescript, isModule, isDebugged }, usedFeatures);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.
@@ -59,7 +62,7 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
   });
 }
 
-type Settings = Pick<Walk, 'source' | 'desugar' | 'isModule' | 'isDebugged'>;
+type Settings = Pick<Walk, 'source' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
 
 function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures: { decorators: boolean }): Walk {
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
@@ -72,7 +75,7 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     prefixes: hasMembers ? findMemberPrefixes(program) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
-    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program),
+    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, settings.isLibrary),
     instantProbes: new Set(),
     imports: [],
     visit(node, parent, scope) {

@@ -56,6 +56,8 @@ export interface Walk {
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
   readonly imports: NodeOf<'ImportDeclaration'>[];
+  /** Whether a bundler has copied the node from a library. */
+  isLibrary(node: Node): boolean;
   visit(node: Node, parent: Node, scope: Scope): void;
   visitChildren(node: Node, scope: Scope): void;
 }

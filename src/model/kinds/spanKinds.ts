@@ -23,6 +23,7 @@ const rows = {
   /** A debugger holds the thread. */
   paused: { label: 'paused in the debugger', shape: 'shade' },
   test: { label: 'test', shape: 'box', group: 'tests' },
+  request: { label: 'request', shape: 'box', group: 'requests' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

@@ -17,6 +17,7 @@ export interface TransformRequest {
   readonly format: SourceFormat;
   readonly typescript: boolean;
   readonly isDebugged?: boolean;
+  readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
 }
 /** Null if the file needs no edits. */
 type Transformed = (Instrumentation & { readonly decorators: boolean }) | null;

@@ -7,6 +7,7 @@ import type { Site } from '../../model/wire/records.ts';
 import { statSync } from '../originalFs.ts';
 import type { RegisterPatch } from '../patchMethod.ts';
 import type { EnableHook } from '../programHooks.ts';
+import { findUserScriptName } from './bundles.ts';
 import { installCallSites } from './callSites.ts';
 import { installCompileHook } from './compileHook.ts';
 import { cacheTransform, type Transform } from './editCache.ts';
@@ -70,6 +71,8 @@ export interface Loading {
   instrumentForThread(source: string): Handover | undefined;
   /** Applies only the edits that `select` returns. Returns undefined if there are none. @throws SyntaxError */
   instrumentPart(request: InstrumentRequest, select: SelectEdits): string | undefined;
+  /** Instruments a module that a bundler passes to `eval`. Returns it unchanged if that fails. */
+  instrumentBundled(code: string): string;
   /** Starts to keep track of async hooks. To be called after the tracer has enabled its own. */
   watchHooks(enable: EnableHook): void;
   /** Whether any async hook of the program is enabled. */
@@ -179,6 +182,11 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     instrumentForThread: (source) => attempt(() => withoutRecording(() => instrumentForThread(source, { transform }))),
     instrumentPart: (request, select) =>
       instrument(request, { ...dependencies, transform: selectEdits(transform, select), files, compile })?.code,
+    instrumentBundled(source) {
+      const url = attempt(() => findUserScriptName(source));
+      if (url === undefined) return source;
+      return tryInstrument({ source, path: url, url, format: 'commonjs', typescript: false, isJavaScript: true })?.code ?? source;
+    },
     hasProgramHooks: () => hookFrames.hasProgramHooks,
     watchHooks: (enable) => hookFrames.watch(registerPatch, enable),
     acceptHandover: (handover) => acceptHandover(handover, { ...dependencies, files }),

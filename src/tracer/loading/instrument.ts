@@ -7,6 +7,7 @@ import { needsTransform } from '../../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
+import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
 import { columnEditsOf } from './editedColumns.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -61,13 +62,10 @@ export function instrument(
   const { source, path, url, format, typescript, isJavaScript = false } = request;
   const previous = files.findUnchanged(url ?? path, source);
   if (previous !== undefined && !previous.isCompiled) return { code: previous.code, isCompiled: false };
-  if (!needsTransform(source, typescript) && (isJavaScript || !path.endsWith('x'))) return undefined;
-  const transformed = transform({ source, fileName: path, format, typescript }) ?? { sites: [], edits: [], decorators: false };
-  const { sources, edits: ownEdits } = groupSitesBySource(
-    path,
-    transformed,
-    transformed.sites.length === 0 ? undefined : sourceMapOf(request),
-  );
+  const map = createLazyMap(request);
+  const transformed = findEdits(request, transform, map);
+  if (transformed === undefined) return undefined;
+  const { sources, edits: ownEdits } = groupSitesBySource(path, transformed, transformed.sites.length === 0 ? undefined : map());
   const codeEdits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
   let firstSite = 0;
   sources.forEach(({ path: file, sites }, index) => {
@@ -90,6 +88,28 @@ export function instrument(
     ...compiledMap,
   });
   return { code: compiled?.code ?? edited, isCompiled: compiled !== undefined };
+}
+
+type LazyMap = () => SourceMapLookup | undefined;
+
+/** Returns undefined if the file needs neither edits nor a compiler. */
+function findEdits(request: InstrumentRequest, transform: Transform, map: LazyMap): NonNullable<ReturnType<Transform>> | undefined {
+  const { source, path, format, typescript, isJavaScript } = request;
+  const unchanged = { sites: [], edits: [], decorators: false };
+  const edits = editBundlerFile(source, path);
+  if (edits !== undefined) return { ...unchanged, edits };
+  if (!needsTransform(source, typescript) && (isJavaScript || !path.endsWith('x'))) return undefined;
+  const isLibraryAt = (line: number, column: number): boolean =>
+    map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
+  return transform({ source, fileName: path, format, typescript, isLibraryAt }) ?? unchanged;
+}
+
+function createLazyMap(request: InstrumentRequest): LazyMap {
+  let loaded: { readonly map: SourceMapLookup | undefined } | undefined;
+  return () => {
+    loaded ??= { map: sourceMapOf(request) };
+    return loaded.map;
+  };
 }
 
 function sourceMapOf({ source, path, sourceMap }: InstrumentRequest): SourceMapLookup | undefined {

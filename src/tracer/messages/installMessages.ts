@@ -24,10 +24,13 @@ export interface MessageDependencies {
   readonly externalPipes: readonly string[];
   /** In a worker, the standard streams that its creator requested. */
   readonly givenStdio: readonly StdioStream[];
+  /** Called before the handle of a socket or pipe is closed. */
+  onStreamClose(handle: object): void;
 }
 
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
-export function installMessages({ recorder, resources, registerPatch, memory, externalPipes, givenStdio }: MessageDependencies): void {
+export function installMessages(dependencies: MessageDependencies): void {
+  const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose } = dependencies;
   guarded(() => {
     const ports = new Ports(recorder, resources);
     installPorts(workerThreads, ports, recorder, registerPatch, memory);
@@ -37,7 +40,7 @@ export function installMessages({ recorder, resources, registerPatch, memory, ex
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), workerThreads.threadId, givenStdio, recorder, registerPatch);
   });
   guarded(() => {
-    const followed = installStreams(recorder, resources, externalPipes, registerPatch);
+    const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose);
     installIpc(childProcess, followed.streams, registerPatch);
     followParentProcess(followed.streams, followed.patch);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));

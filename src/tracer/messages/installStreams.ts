@@ -42,13 +42,14 @@ export function installStreams(
   resources: AsyncResources,
   externalPipes: readonly string[],
   registerPatch: RegisterPatch,
+  onClose: (handle: object) => void,
 ): FollowedStreams {
   const kinds = new WeakMap<object, string>();
   const http = new HttpNames(recorder);
   const pipes = new PipeIdentities(externalPipes);
   const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http);
   const servers: Servers = new WeakMap();
-  const patch = createPrototypePatcher({ streams, servers, pipes, recorder, registerPatch });
+  const patch = createPrototypePatcher({ streams, servers, pipes, recorder, registerPatch, onClose });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
@@ -85,6 +86,7 @@ interface PatchDependencies {
   readonly pipes: PipeIdentities;
   readonly recorder: MessageRecorder;
   readonly registerPatch: RegisterPatch;
+  onClose(handle: object): void;
 }
 
 /** Returns a function that patches all prototypes of a handle, each only once. */
@@ -115,11 +117,12 @@ function patchWrite(owner: object, name: string, { streams, recorder, registerPa
   }));
 }
 
-function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch }: PatchDependencies): void {
+function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch, onClose }: PatchDependencies): void {
   replaceFunction(owner, 'close', registerPatch, () => ({
     apply(target, handle: object, args) {
       const stream = streams.of(handle);
       if (stream !== undefined) guarded(() => streams.closing(stream, pipes.isConnection(handle)));
+      guarded(() => onClose(handle));
       const server = servers.get(handle);
       if (server !== undefined) guarded(() => recorder.begin().asyncCancel(recorder.now(), server));
       return Reflect.apply(target, handle, args);

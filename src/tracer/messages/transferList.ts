@@ -15,7 +15,7 @@ export function transferredPorts(list: unknown): readonly object[] {
 }
 
 /** The value of an own property; undefined if it has a getter. */
-export function dataProperty(owner: unknown, name: string): unknown {
+export function dataProperty(owner: unknown, name: PropertyKey): unknown {
   if (typeof owner !== 'object' || owner === null || types.isProxy(owner)) return undefined;
   return Object.getOwnPropertyDescriptor(owner, name)?.value;
 }
