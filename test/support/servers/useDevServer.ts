@@ -58,6 +58,7 @@ async function requestUntil(url: string, text: string, signal: AbortSignal): Pro
   for (;;) {
     const response = await request(url, signal).catch(() => '');
     if (response.includes(text)) return response;
+    if (response.startsWith('500')) throw new Error(response);
     await sleep(200, undefined, { signal });
   }
 }

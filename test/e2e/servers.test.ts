@@ -1,0 +1,24 @@
+// Dev servers, and the lanes of requests. `npm run soak -- servers` covers the larger frameworks.
+
+import { describe, expect, it } from 'vitest';
+import { checkDevServer } from '../support/servers/checkDevServer.ts';
+import { smallServers } from '../support/servers/devServers.ts';
+import { exportLines, root, runTraced } from './support/runs.ts';
+
+describe('servers', () => {
+  it.each(smallServers)('$project answers as without the tracer, and its functions and routes are recorded across a reload', (server) =>
+    checkDevServer(server, root),
+  );
+
+  it('records the route, the outcome and the end of each request', async () => {
+    const { trace } = await runTraced(['servers/requests.mjs'], { node: process.execPath });
+    const requests = exportLines(trace).filter(({ type, kind }) => type === 'span' && kind === 'request');
+    expect(requests).toMatchObject([
+      { name: 'GET /closed', outcome: 'unfinished' },
+      { name: 'GET /shops/:id/orders/:order', outcome: 'succeeded', detail: 'HTTP 200' },
+      { name: 'GET /shops/:id/orders/:order', outcome: 'failed', detail: 'HTTP 500' },
+      { name: 'GET (not found)', outcome: 'succeeded', detail: 'HTTP 404' },
+    ]);
+    expect(requests[0].endNs).toBeLessThanOrEqual(requests[1].startNs as number);
+  });
+});
