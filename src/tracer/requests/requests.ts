@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { subscribe } from '../messages/httpNames.ts';
 import type { ActivityResult, Recorder } from '../recorder.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
+import { createRequestBudget } from './requestBudget.ts';
 import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
 
 /** The message of Node's diagnostics channels. */
@@ -25,6 +26,7 @@ interface OpenRequest {
 export class Requests {
   readonly #recorder: Recorder;
   readonly #routes = new FrameworkRoutes();
+  readonly #mayRecord = createRequestBudget((text) => this.#recorder.note(text));
   /** By the handle of the connection, in the order of their responses. */
   readonly #open = new WeakMap<object, OpenRequest[]>();
   /** The route is known only at the end. Separate limits keep the provisional names from using up those for routes. */
@@ -44,7 +46,7 @@ export class Requests {
 
   #start(exchange: Exchange): void {
     const { request, socket } = exchange;
-    if (!socket._handle) return;
+    if (!socket._handle || !this.#mayRecord(this.#recorder.now())) return;
     const path = pathOf(request.url!);
     const normalized = normalizePath(path);
     const end = this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalized));

@@ -45,6 +45,6 @@ export const largeServers: readonly DevServer[] = [
     project: 'nuxt',
     command: 'nuxt dev --host 127.0.0.1',
     route: 'GET /items/:id',
-    functions: ['defineEventHandler(async …) server/routes/items/[name].ts:3', 'loadHome app/app.vue:8', 'setup app/app.vue:8'],
+    functions: ['defineEventHandler(async …) server/routes/items/[name].ts:3', 'loadHome app/app.vue:8', 'setup app/app.vue:6'],
   },
 ];

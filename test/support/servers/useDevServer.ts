@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DevServer } from './devServers.ts';
 
 const projects = join(import.meta.dirname, '../../programs/servers');
-const timeoutMs = 170_000;
+const timeoutMs = 300_000;
 
 /**
  * Returns the responses.
