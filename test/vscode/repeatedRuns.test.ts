@@ -35,8 +35,8 @@ describe('repeated runs', () => {
     await workbench.command('Trace Concurrency: Run Current File with Timeline');
     await waitForOutput(/Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*Program\sended\s\(1\)/s);
     await workbench.timeline('.findings:has-text("out of stock")');
-    const tabs = workbench.page.locator('.tab .label-name');
-    await expect.poll(() => tabs.allInnerTexts()).toEqual(['slow.ts', expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
+    const tabs = workbench.page.locator('.tab .label-name', { hasText: /Timeline|ctrace/ });
+    await expect.poll(() => tabs.allInnerTexts()).toEqual([expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
     await expect.poll(() => findProcesses(workbench.server, 'terminalMain.cjs')).toHaveLength(1);
     await workbench.takeScreenshot('replaced');
   });

@@ -17,7 +17,8 @@ export function createRequestBudget(note: (text: string) => void): (nowNs: Nanos
       tokens--;
       return true;
     }
-    if (!isNoted) note(`Under load, the lanes of routes show only ${maxPerSecond} requests per second. Tasks and messages are not affected.`);
+    if (!isNoted)
+      note(`Under load, the lanes of routes show only ${maxPerSecond} requests per second. Tasks and messages are not affected.`);
     isNoted = true;
     return false;
   };

@@ -23,11 +23,19 @@ export async function checkDevServer(server: DevServer, installation: string): P
   deepEqual(listFunctions(trace, folder), [...server.functions, ...editedFunction].sort());
   const threads = trace.lanes.filter(({ name }) => name === 'loadItem').map(({ thread }) => thread);
   equal(threads.length, new Set(threads).size, 'A thread has several lanes for the edited function.');
-  ok(trace.lanes.some(({ name }) => name === server.route), `There is no lane ${server.route}.`);
+  ok(
+    trace.lanes.some(({ name }) => name === server.route),
+    `There is no lane ${server.route}.`,
+  );
   const recordedQueries = trace.lanes.filter(({ name }) => name.includes('secret'));
   deepEqual(recordedQueries, []);
   // On a busy machine, any code can cause a short stall, which is only information.
-  deepEqual(createCheckReport(trace, damage).findings.filter(({ severity }) => severity !== 'information').map(({ message }) => message), []);
+  deepEqual(
+    createCheckReport(trace, damage)
+      .findings.filter(({ severity }) => severity !== 'information')
+      .map(({ message }) => message),
+    [],
+  );
   deepEqual(responses, await useDevServer(server, folder, []));
 }
 

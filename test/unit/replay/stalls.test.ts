@@ -1,18 +1,20 @@
 // What had to wait during a stall.
 
 import { describe, expect, it } from 'vitest';
+import { findStalls } from '../../../src/analysis/stalls.ts';
+import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 
 const stall = codeOf(spanKinds, 'stall');
 
-/** Whether a server counts as delayed by a stall in a callback that it caused. `clients`: number of connections before. */
-function isServerDelayed(clients: number): boolean {
+/** A stall in a callback that a server has caused. `clients`: number of connections before. `name`: the main script. */
+function stallServer(clients: number, name = 'server.js'): Trace {
   const server = 7;
   const callback = 8;
-  const { spans } = replay(testManifest, [
-    segmentOf({}, (records) => {
+  return replay(testManifest, [
+    segmentOf({ name }, (records) => {
       records.string('TCPSERVERWRAP');
       records.string('TickObject');
       records.string('TCPWRAP');
@@ -25,15 +27,18 @@ function isServerDelayed(clients: number): boolean {
       records.end(90e6, 0, 0);
     }),
   ]);
-  return spans.delayed[0] >= 0;
 }
 
 describe('a stall', () => {
   it('delays an open server that has clients', () => {
-    expect(isServerDelayed(1)).toBe(true);
+    expect(stallServer(1).spans.delayed[0]).toBeGreaterThanOrEqual(0);
   });
 
   it('does not delay a server that has no clients yet', () => {
-    expect(isServerDelayed(0)).toBe(false);
+    expect(stallServer(0).spans.delayed[0]).toBe(-1);
+  });
+
+  it('is not a finding in a dev server unless user code has caused it', () => {
+    expect(['server.js', 'vite'].map((name) => findStalls(stallServer(1, name)).length)).toEqual([1, 0]);
   });
 });

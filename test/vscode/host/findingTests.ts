@@ -148,9 +148,22 @@ export const findingTests: readonly HostTest[] = [
       await waitFor(() => timelineTabs(context).includes(trace), 'the timeline');
       await vscode.commands.executeCommand('traceConcurrency.showFindings');
       const found = vscode.languages.getDiagnostics().filter(([, list]) => list.some((problem) => problem.source === source));
-      assert.deepEqual(found, []);
+      assert.deepEqual(
+        found.filter(([uri]) => uri.fsPath !== trace),
+        [],
+      );
       rmSync(trace);
       rmSync(outside, { recursive: true });
+    },
+  },
+  {
+    name: 'lists a finding without a location under its trace',
+    async run(context) {
+      const { vscode, workspace } = context;
+      writeFileSync(join(workspace, 'nowhere.cjs'), "\nthrow 'no stack';\n");
+      const trace = vscode.Uri.file(await runProgram(context, 'nowhere.cjs'));
+      await waitFor(() => vscode.languages.getDiagnostics(trace).some(({ message }) => message.includes('no stack')), 'the problem');
+      assert.deepEqual(problemsOf(context, 'nowhere.cjs'), []);
     },
   },
   {
