@@ -53,7 +53,7 @@ function describe(trace: Trace, kind: Kind, index: number): string {
     case 'message':
       return event(trace, messages.send[index]);
     case 'span':
-      return [trace.threads[spans.thread[index]].threadId, spans.kind[index], spans.startNs.at(index), spans.endNs.at(index)].join();
+      return [trace.threads[spans.thread[index]].threadId, spans.kind[index], spans.startNs.at(index)].join();
     case 'lane':
       return lane(trace, index);
   }
