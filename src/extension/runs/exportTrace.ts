@@ -34,8 +34,10 @@ export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void
 
 /** Opens the timeline in the default browser. The page replaces the previous one in the folder `storage`. */
 export async function openInBrowser(trace: vscode.Uri, dist: string, storage: string): Promise<void> {
-  mkdirSync(storage, { recursive: true });
-  const page = vscode.Uri.file(join(storage, 'timeline.html'));
+  const folder = join(storage, 'browser');
+  // As private as the trace.
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const page = vscode.Uri.file(join(folder, 'timeline.html'));
   if (await writeExport(trace, 'html', page, dist)) await vscode.env.openExternal(page);
 }
 
