@@ -3,8 +3,9 @@
 import type { Rule } from './rule.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
 import { neverSettled } from './rules/neverSettled.ts';
+import { testFailed } from './rules/testFailed.ts';
 import { uncaughtException } from './rules/uncaughtException.ts';
 import { unhandledRejection } from './rules/unhandledRejection.ts';
 
 /** The most important first. */
-export const rules: readonly Rule[] = [uncaughtException, unhandledRejection, neverSettled, eventLoopBlocked];
+export const rules: readonly Rule[] = [testFailed, uncaughtException, unhandledRejection, neverSettled, eventLoopBlocked];

@@ -6,6 +6,7 @@ import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { findingId, type StallFinding } from './finding.ts';
+import { testsOf } from './tests.ts';
 
 interface Stall {
   readonly span: SpanIndex;
@@ -42,14 +43,15 @@ function stallsOf({ spans }: Trace): readonly Stall[] {
 
 /**
  * One finding per function, the longest stall first. Ignores code without a location if nothing had to wait for it, or if it is in a dev
- * server: that is how tools load their modules and do their work. O(spans).
+ * server or a test run: that is how tools load their modules and do their work. O(spans).
  */
 export function findStalls(trace: Trace): readonly StallFinding[] {
   const byFunction = new Map<string, { readonly name: string; readonly location: SourceLocation | null; readonly stalls: Stall[] }>();
+  const isTestRun = testsOf(trace).length > 0;
   for (const stall of stallsOf(trace)) {
     const name = stall.task < 0 ? '' : trace.strings[trace.tasks.name[stall.task]];
     const location = stall.task < 0 ? null : sourceLocation(trace, trace.tasks.source[stall.task]);
-    if (location === null && (!stall.delays || isInDevServer(trace, stall))) continue;
+    if (location === null && (!stall.delays || isTestRun || isInDevServer(trace, stall))) continue;
     const id = findingId('stall', location, name);
     const known = byFunction.get(id) ?? { name, location, stalls: [] };
     byFunction.set(id, known);

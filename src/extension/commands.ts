@@ -16,6 +16,7 @@ import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
 import { readSettings } from './settings.ts';
+import { testAtCursor } from './tests/testAtCursor.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
 export function commandHandlers(
@@ -36,6 +37,10 @@ export function commandHandlers(
     },
     async attachToProcess() {
       const program = await pickProcess();
+      if (program !== undefined) await startRun(program, dependencies);
+    },
+    async runTestAtCursor() {
+      const program = await testAtCursor(dist);
       if (program !== undefined) await startRun(program, dependencies);
     },
     async newFromTemplate(id) {

@@ -264,6 +264,6 @@ export interface SpanTable {
   readonly outcome: Column<SpanIndex>;
   /** For an activity: more about its outcome, such as the error. */
   readonly detail: Column<SpanIndex, StringIndex>;
-  /** For an activity: where its error was created, or else where it is defined. */
+  /** For an activity: where its error was created. */
   readonly source: Column<SpanIndex, SourceIndex>;
 }

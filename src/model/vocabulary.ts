@@ -68,6 +68,7 @@ export const activityOutcomes = [
   'succeeded',
   'failed',
   'skipped',
+  'retried', // it failed, and another attempt follows
 ] as const;
 export type ActivityOutcome = (typeof activityOutcomes)[number];
 

@@ -21,9 +21,9 @@ export class Activities {
   #firstAfterGap = 0;
   #gapEndNs = 0;
 
-  start(timeNs: number, id: number, kind: number, name: number, source: number): void {
+  start(timeNs: number, id: number, kind: number, name: number): void {
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
-    const activity = { id, lane: -1, outcome: unfinished, detail: 0, source };
+    const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0 };
     const span = { kind, startNs: timeNs, endNs: Number.NaN, name, task: -1, delayed: -1, waitedNs: 0, activity };
     this.list.push(span);
     this.#open.set(id, span);
@@ -31,7 +31,7 @@ export class Activities {
 
   /** An activity whose start is in a gap starts at the end of that gap. */
   end(timeNs: number, id: number, kind: number, name: number, result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'source'>): void {
-    if (!this.#open.has(id)) this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name, 0);
+    if (!this.#open.has(id)) this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name);
     const span = this.#open.get(id);
     if (span === undefined) return;
     this.#open.delete(id);
@@ -39,7 +39,7 @@ export class Activities {
     span.name = name;
     span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
     span.activity.detail = result.detail;
-    span.activity.source = result.source || span.activity.source;
+    span.activity.source = result.source;
   }
 
   /** Open activities may end in a gap, so they count as ended unless their end follows. */

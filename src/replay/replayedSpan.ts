@@ -15,7 +15,6 @@ export interface ReplayedSpan {
 
 /** See the columns of `SpanTable`. */
 export interface ReplayedActivity {
-  readonly id: number;
   /** Set for each snapshot. */
   lane: number;
   outcome: number;

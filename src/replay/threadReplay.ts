@@ -484,9 +484,9 @@ export class ThreadReplay implements Records {
     this.#stalls.add(span, time, this.header?.threadId !== 0);
   }
 
-  activityStart(time: number, id: number, kind: number, name: string, site: number): void {
+  activityStart(time: number, id: number, kind: number, name: string): void {
     this.state.nowNs = time;
-    this.activities.start(time, id, kind, this.state.texts.intern(name), this.#ids.sourceOf(site));
+    this.activities.start(time, id, kind, this.state.texts.intern(name));
   }
 
   activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {

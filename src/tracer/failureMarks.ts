@@ -58,7 +58,7 @@ export function installFailureMarks(
 const maxSites = 10_000;
 
 /** The sites of errors, each defined at its first use. */
-class ErrorSites {
+export class ErrorSites {
   readonly #recorder: Recorder;
   readonly #sites = new Map<string, number>();
 

@@ -140,12 +140,12 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
-  /** Starts a named interval, such as a test. `site`: where it is defined. @returns the function that ends it, to be called once */
-  startActivity(kind: SpanKind, name: string, site = 0): (result: ActivityResult) => void {
+  /** Starts a named interval, such as a test. @returns the function that ends it, to be called once */
+  startActivity(kind: SpanKind, name: string): (result: ActivityResult) => void {
     const id = ++this.#activities;
     const code = codeOf(spanKinds, kind);
     const short = truncate(name);
-    this.begin(short.length).activityStart(this.clock.read(), id, code, short, site);
+    this.begin(short.length).activityStart(this.clock.read(), id, code, short);
     this.requestFlush();
     return (result) => {
       const finalName = truncate(result.name ?? short);

@@ -38,6 +38,7 @@ import { ResourceSites } from './resourceSites.ts';
 import { StallDetector } from './stallDetector.ts';
 import { installSynchronization } from './synchronization/installSynchronization.ts';
 import type { Launch } from './takeLaunch.ts';
+import { installTests } from './tests/installTests.ts';
 import { installTimerCancels } from './timerCancels.ts';
 import { installWorkerThreads } from './workerThreads.ts';
 
@@ -97,6 +98,7 @@ export function startTracing(launch: Launch): void {
   attempt('failures', () =>
     installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading), contract.recordsOutput),
   );
+  attempt('tests', () => loading && installTests(recorder, resources, loading, contract.recordsOutput));
   // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
   if (!contract.isDebugged) attempt('garbage collections', () => installGcSpans(recorder));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));

@@ -6,7 +6,7 @@ export interface Node {
   readonly start: number;
   readonly end: number;
   /** `line` from 1, `column` from 0. */
-  readonly loc: { readonly start: { readonly line: number; readonly column: number } };
+  readonly loc: { readonly start: { readonly line: number; readonly column: number }; readonly end: { readonly line: number } };
 }
 
 type Maybe<T> = T | null | undefined;
@@ -118,6 +118,8 @@ interface Syntax {
   SequenceExpression: { readonly expressions: readonly Node[] };
   StaticBlock: StatementsParts;
   StringLiteral: { readonly value: string };
+  TaggedTemplateExpression: { readonly tag: Node };
+  TemplateLiteral: { readonly quasis: readonly { readonly value: { readonly cooked: string } }[] };
   ThisExpression: object;
   TryStatement: { readonly block: Node; readonly handler: Maybe<Node>; readonly finalizer: Maybe<Node> };
   TSAsExpression: ExpressionParts;

@@ -13,6 +13,7 @@ import { findMemberPrefixes } from './typescript/references.ts';
 import { visitorOf } from './visitors.ts';
 import { moduleScope, type Walk } from './walk.ts';
 
+export { findTest } from './findTest.ts';
 export { type CompiledJsx, compileJsx } from './jsx.ts';
 
 export interface TransformRequest {

@@ -57,3 +57,12 @@ export function memoryOf(pid: number, field: 'VmHWM' | 'VmRSS'): number {
 export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
+
+/** Runs a check that throws if it fails. It may return a text to add to its name. */
+export async function attempt(name: string, check: () => Promise<unknown>): Promise<SoakResult> {
+  try {
+    return { text: [name, await check()].filter(Boolean).join(': '), hasPassed: true };
+  } catch (error) {
+    return { text: `${name}: ${String(error)}`, hasPassed: false };
+  }
+}

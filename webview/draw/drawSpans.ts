@@ -54,6 +54,7 @@ const outcomeSigns: Readonly<Record<ActivityOutcome, string>> = {
   succeeded: '✓',
   failed: '✗',
   skipped: '–',
+  retried: '↻',
 };
 const textPadding = 6;
 const minNamedWidth = 40;

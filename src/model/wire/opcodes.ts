@@ -43,7 +43,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   span: { opcode: 61, fields: ['time', 'byte', 'rounded', 'rounded', 'text'] },
   abort: { opcode: 62, fields: ['time'] },
   abortEnd: { opcode: 63, fields: ['time'] },
-  activityStart: { opcode: 66, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned'] },
+  activityStart: { opcode: 66, fields: ['time', 'unsigned', 'byte', 'text'] },
   activityEnd: { opcode: 67, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned', 'byte', 'text'] },
   shared: { opcode: 70, fields: ['unsigned', 'text'] },
   sharedInMessage: { opcode: 71, fields: ['ids'] },

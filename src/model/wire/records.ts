@@ -192,11 +192,11 @@ export interface Records {
   span(time: Nanoseconds, kind: number, startedAgo: number, duration: number, text: string): void;
   /**
    * An activity starts: a named interval with an outcome, such as a test. Activities may overlap. `id`: unique in the thread.
-   * `kind`: code in {@link spanKinds}. `site`: where it is defined; 0 if unknown.
+   * `kind`: code in {@link spanKinds}.
    */
-  activityStart(time: Nanoseconds, id: number, kind: number, name: string, site: number): void;
+  activityStart(time: Nanoseconds, id: number, kind: number, name: string): void;
   /**
-   * Repeats the kind and the name, because the start may be in a gap. `name`, and `site` unless it is 0, replace those of the start.
+   * Repeats the kind and the name, because the start may be in a gap. The name may have changed. `site`: of its error; 0 if unknown.
    * `outcome`: code in {@link activityOutcomes}. `detail`: more about the outcome, such as the error.
    */
   activityEnd(time: Nanoseconds, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void;

@@ -109,6 +109,6 @@ function simpleName(name: string): string {
   return last === '<anonymous>' ? '' : last;
 }
 
-function isInPackage(file: string): boolean {
+export function isInPackage(file: string): boolean {
   return /[\\/]node_modules[\\/]/.test(file);
 }

@@ -33,7 +33,7 @@ import { createLoadHook, isUserFile } from './loadHook.ts';
 import { LoadTriggers } from './loadTriggers.ts';
 import { registerOutermostHooks } from './outermostHooks.ts';
 import { ImportResolution, installRequireResolution, type ResolveAsTypeScript } from './resolution.ts';
-import { skipInstrumentation } from './skipInstrumentation.ts';
+import { skipInstrumentation, watchCoverage } from './skipInstrumentation.ts';
 import { loadTracerBundle } from './tracerBundle.ts';
 import { UnsettledAwaits } from './unsettledAwaits.ts';
 import { installUtilCallSites } from './utilCallSites.ts';
@@ -60,6 +60,7 @@ export interface LoadingDependencies {
 export interface Loading {
   /** Makes a replacement print as its original. */
   readonly registerPatch: RegisterPatch;
+  readonly triggers: LoadTriggers;
   readonly unsettled: UnsettledAwaits;
   /** To be called before an unhandled rejection is passed to the program's listeners. */
   rejectionReported(reason: unknown): void;
@@ -101,13 +102,14 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const resolver = loadLazily<Resolver>(dependencies.resolver);
   const version = `${versionOf(dependencies.transformer)} ${isDebugged}`;
   const cachedTransform = cacheTransform((request) => transformer().transform({ ...request, isDebugged }), cache, version);
-  const transform = skipInstrumentation(cachedTransform, note);
+  const transform = skipInstrumentation(cachedTransform, watchCoverage(triggers, registerPatch), note);
   const compile = createCompile(transformer, resolver, note);
   const tracerBundles: ReadonlySet<string> = new Set([dependencies.transformer, dependencies.resolver]);
   let isInstrumenting = false;
   const tryInstrument = (request: InstrumentRequest): Instrumented | undefined => {
     // The load hook is also called for the tracer's bundles, and for modules that a compiler loads during instrumentation.
     if (isInstrumenting || tracerBundles.has(request.path)) return undefined;
+    triggers.beforeUserCode(globalThis);
     isInstrumenting = true;
     try {
       const instrumented = withoutRecording(() => instrument(request, { ...dependencies, transform, files, compile }));
@@ -170,6 +172,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   installFatalExcerpt(files, reportedRejections, registerPatch);
   return {
     registerPatch,
+    triggers,
     unsettled,
     rejectionReported: (reason) => {
       if (typeof reason === 'object' && reason !== null) reportedRejections.add(reason);

@@ -173,6 +173,7 @@ describe('layoutTile', () => {
       ),
       name: new Uint32Array(spans.count + added).fill(spans.name[0]),
       task: new Int32Array(spans.count + added).fill(-1),
+      lane: new Int32Array(spans.count + added).fill(-1),
     };
     const crowdedIndex = new TraceIndex({ ...trace, spans: crowded });
     const tile = layoutTile(crowdedIndex, expandedLayout, { ...requestOf(0, duration), nsPerPixel: duration / (2 * added) });

@@ -8,7 +8,7 @@ import type { InstrumentRequest } from '../instrument.ts';
 
 /**
  * Never throws. `source` and `scriptName` come from the program, unchecked.
- * @returns undefined if the source is not user code, or needs no edits
+ * @returns undefined if the source is not user code
  */
 export type InstrumentEvaluated = (source: unknown, scriptName: unknown, format: SourceFormat) => string | undefined;
 

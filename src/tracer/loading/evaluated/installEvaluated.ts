@@ -13,7 +13,7 @@ import { type InstrumentEvaluated, toRequest } from './evaluatedSource.ts';
 import { installVmHook } from './vmHook.ts';
 
 /** The built-in objects of a context that reveal instrumentation. */
-export type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
+type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
 
 export interface EvaluatedDependencies {
   readonly triggers: LoadTriggers;
@@ -41,7 +41,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
       const request = toRequest(source, scriptName, format);
       if (request === undefined) return;
       const sourceMap = findVitestMap(newestContext?.deref(), scriptName) ?? findVitestMap(globalThis, scriptName);
-      code = dependencies.instrument({ ...request, sourceMap });
+      code = dependencies.instrument({ ...request, sourceMap }) ?? request.source;
     });
     return code;
   };
@@ -56,15 +56,18 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
   });
 }
 
-function createContextPreparer({ hideInstrumentation }: EvaluatedDependencies): (context: unknown) => void {
+function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDependencies): (context: unknown) => void {
   const prepared = new WeakSet<object>();
   return (context) => {
-    if (typeof context !== 'object' || context === null || prepared.has(context)) return;
-    prepared.add(context);
+    if (typeof context !== 'object' || context === null) return;
     guarded(() => {
+      const globals = vm.runInContext('globalThis', context) as Realm;
+      triggers.beforeUserCode(globals);
+      if (prepared.has(context)) return;
+      prepared.add(context);
       // Not configurable, because runners empty a context after its tests, while its timers may still fire.
       Reflect.defineProperty(context, runtimeGlobal, { value: Reflect.get(globalThis, runtimeGlobal), configurable: false });
-      hideInstrumentation(vm.runInContext('({ Error, Function })', context));
+      hideInstrumentation(globals);
     });
   };
 }

@@ -1,0 +1,32 @@
+// The program of the command "Run Test at Cursor with Timeline".
+
+import { createRequire } from 'node:module';
+import { basename, join } from 'node:path';
+import * as vscode from 'vscode';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import type { FindTest } from '../../model/testLocation.ts';
+import { currentFile, type Program } from '../programs/program.ts';
+import { testCommand } from './testCommand.ts';
+
+/** Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run. */
+export async function testAtCursor(dist: string): Promise<Program | undefined> {
+  const editor = vscode.window.activeTextEditor;
+  const file = await currentFile(editor?.document.uri);
+  if (editor === undefined || file === null) return undefined;
+  const source = editor.document.getText();
+  // Loaded on demand, because the parser would slow down the activation.
+  const bundle = join(dist, 'transform.cjs');
+  const { findTest } = createRequire(bundle)(bundle) as { readonly findTest: FindTest };
+  // The runner reports syntax errors.
+  const test = valueOrNull(() => findTest(source, file.fsPath, editor.selection.active.line + 1));
+  const command = testCommand(file.fsPath, source, test);
+  const fileName = basename(file.fsPath);
+  if (command === null) {
+    void vscode.window.showInformationMessage(
+      vscode.l10n.t('No test runner found for {0}. Install Vitest, Jest, Mocha or Playwright Test, or import node:test.', fileName),
+    );
+    return undefined;
+  }
+  const name = test?.titles.at(-1)?.join('…') ?? fileName;
+  return { ...command, name, kind: 'command', folder: vscode.workspace.getWorkspaceFolder(file) };
+}

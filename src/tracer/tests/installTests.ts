@@ -1,0 +1,21 @@
+// Records the tests of all supported runners, without a reporter or any other change to the user's project.
+
+import type { AsyncResources } from '../asyncResources.ts';
+import type { Loading } from '../loading/installLoading.ts';
+import type { Recorder } from '../recorder.ts';
+import { watchJest } from './jest.ts';
+import { watchMocha } from './mocha.ts';
+import { watchNodeTest } from './nodeTest.ts';
+import { watchPlaywright } from './playwright.ts';
+import { TestRecorder } from './testRecorder.ts';
+import { watchVitest } from './vitest.ts';
+
+export function installTests(recorder: Recorder, resources: AsyncResources, loading: Loading, recordsMessages: boolean): void {
+  const { triggers } = loading;
+  const tests = new TestRecorder(recorder, loading.placeOf, recordsMessages);
+  triggers.add(/\/node_modules\/vitest\//, () => triggers.onUserCode((globals) => watchVitest(globals, tests)));
+  triggers.add(/\/node_modules\/jest-runtime\//, () => triggers.onUserCode((globals) => watchJest(globals, tests)));
+  watchNodeTest(resources, tests, loading.registerPatch);
+  watchMocha(loading, tests);
+  watchPlaywright(loading, tests);
+}

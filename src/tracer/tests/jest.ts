@@ -1,0 +1,68 @@
+// Follows the tests of Jest 29 and 30 through the globals of jest-circus, its default test runner.
+
+import { getSymbolProperty, guarded } from '../patchMethod.ts';
+import { observeProperty } from './observe.ts';
+import type { TestRecorder } from './testRecorder.ts';
+
+interface Block {
+  readonly name: string;
+  readonly parent?: Block;
+  readonly mode?: 'skip' | 'only' | 'todo';
+}
+
+interface JestTest extends Block {
+  readonly invocations: number;
+  /** An entry can be a pair: what the test has thrown, and an error that was created where the test is defined. */
+  readonly errors: readonly unknown[];
+}
+
+interface JestState {
+  readonly currentlyRunningTest: JestTest | null;
+  readonly hasFocusedTests: boolean;
+  readonly testNamePattern?: RegExp | null;
+}
+
+type Handler = (event: { readonly name: string; readonly test: JestTest }, state: JestState) => unknown;
+
+const watchedHandlers = new WeakSet<object>();
+
+export function watchJest(globals: object, tests: TestRecorder): void {
+  const start = (test: JestTest): void => tests.start(test, titlesOf(test));
+  const end = (test: JestTest): void => {
+    const failure = test.invocations <= Number(Reflect.get(globals, Symbol.for('RETRY_TIMES'))) ? 'retried' : 'failed';
+    tests.end(test, test.errors.length === 0 ? 'succeeded' : failure, test.errors.flat().find(Boolean));
+  };
+  const handlers: Handler[] | undefined = Reflect.get(globals, Symbol.for('EVENT_HANDLERS'));
+  if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: end });
+  // Jest 29 keeps its handlers private.
+  const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
+  if (state === undefined) return;
+  observeProperty(state, 'currentlyRunningTest', (test, previous) => {
+    if (previous) end(previous);
+    if (test && isSelected(test, state)) start(test);
+  });
+}
+
+/** Wraps a handler instead of adding one, because Jest awaits each of them. */
+function watchEvents(handlers: Handler[], listeners: Readonly<Record<string, (test: JestTest) => void>>): void {
+  const first = handlers[0];
+  if (first === undefined || watchedHandlers.has(handlers)) return;
+  watchedHandlers.add(handlers);
+  handlers[0] = (event, state) => {
+    guarded(() => listeners[event.name]?.(event.test));
+    return first(event, state);
+  };
+}
+
+function isSelected(test: JestTest, { hasFocusedTests, testNamePattern }: JestState): boolean {
+  if (isSkipped(test) || (hasFocusedTests && test.mode === undefined)) return false;
+  return testNamePattern?.test(titlesOf(test).join(' ')) ?? true;
+}
+
+function isSkipped({ mode, parent }: Block): boolean {
+  return mode === 'skip' || mode === 'todo' || (parent !== undefined && isSkipped(parent));
+}
+
+function titlesOf({ parent, name }: Block): readonly string[] {
+  return parent === undefined ? [] : [...titlesOf(parent), name];
+}

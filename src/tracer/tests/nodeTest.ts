@@ -1,0 +1,44 @@
+// Follows the tests of `node:test` through its internal class `Test`, which is an async resource.
+//
+// Its diagnostics channels are no alternative: Node 22 lacks them, they don't report the final outcome, and a subscriber adds stack frames.
+
+import type { ActivityOutcome } from '../../model/vocabulary.ts';
+import type { AsyncResources } from '../asyncResources.ts';
+import type { RegisterPatch } from '../patchMethod.ts';
+import { observeMethod } from './observe.ts';
+import type { TestRecorder } from './testRecorder.ts';
+
+interface NodeTest {
+  readonly name: string;
+  readonly parent: NodeTest | null;
+  readonly passed: boolean;
+  readonly skipped: boolean;
+  readonly isTodo: boolean;
+  readonly error: Error | null;
+}
+
+export function watchNodeTest(resources: AsyncResources, tests: TestRecorder, registerPatch: RegisterPatch): void {
+  let isPatched = false;
+  resources.onInit(['Test'], (_asyncId, _type, root) => {
+    const prototype = Object.getPrototypeOf(root) as object;
+    if (isPatched || !Object.hasOwn(prototype, 'getReportDetails')) return;
+    isPatched = true;
+    // Unlike `run` and `postRun`, these methods are never on the stack of user code.
+    observeMethod(prototype, 'computeInheritedHooks', registerPatch, (test: NodeTest) => {
+      // Suites, hooks and whole files are instances of subclasses.
+      if (Object.getPrototypeOf(test) === prototype && !test.skipped) tests.start(test, titlesOf(test));
+    });
+    observeMethod(prototype, 'getReportDetails', registerPatch, (test: NodeTest) =>
+      tests.end(test, outcomeOf(test), test.error?.cause ?? test.error),
+    );
+  });
+}
+
+function outcomeOf({ passed, skipped, isTodo }: NodeTest): ActivityOutcome {
+  if (isTodo || (skipped && passed)) return 'skipped';
+  return passed ? 'succeeded' : 'failed';
+}
+
+function titlesOf({ parent, name }: NodeTest): readonly string[] {
+  return parent === null ? [] : [...titlesOf(parent), name];
+}

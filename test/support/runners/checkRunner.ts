@@ -1,0 +1,105 @@
+// Runs the sample project with a test runner, untraced and traced, and checks the results and the trace.
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { collectFindings } from '../../../src/analysis/findings.ts';
+import { testsOf } from '../../../src/analysis/tests.ts';
+import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { type SourceLocation, sourceLocation } from '../../../src/model/sourceLocation.ts';
+import type { Trace } from '../../../src/model/trace.ts';
+import { activityOutcomes } from '../../../src/model/vocabulary.ts';
+import { type Ending, makeFolder, programs, run, runTraced } from '../../e2e/support/runs.ts';
+import type { Setup } from './setups.ts';
+
+const writtenFiles = ['features.test.ts', '__snapshots__/features.test.ts.snap', 'coverage/coverage-final.json'];
+const shopTests = ['shop › fails: failed', 'shop › hangs: failed', 'shop › loads: succeeded'];
+const featureTests = ['fakes a year', 'overlaps a', 'overlaps b', 'writes snapshots'].map((name) => `${name}: succeeded`);
+/** Without the variables of the runner that runs this code. */
+export const env = { PATH: process.env.PATH, HOME: process.env.HOME, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NO_COLOR: '1' };
+/** These depend on which other timers exist, including that of the tracer: see docs/differences.md. */
+const timerFrame = /\b(?:runNextTicks|listOnTimeout|processTimers) \(?node:internal/;
+const dayNs = 24 * 3600e9;
+
+/** `packages`: the folder whose node_modules contains the runner. @throws AssertionError */
+export async function checkRunner(setup: Setup, packages: string, node: string = process.execPath): Promise<void> {
+  const trace = await compareRuns(setup, packages, node);
+  assert.deepEqual(outcomesOf(trace), [...shopTests, ...(setup.hasFeatures ? featureTests : [])].sort());
+  assert.ok(trace.header.durationNs < dayNs, 'fake timers have changed the clock');
+  // The hanging call never settles if its thread ends normally. On a busy machine, user code can stall.
+  const findings = collectFindings(trace).filter(
+    ({ rule, name, location }) => name !== 'waitForStock' && (rule !== 'event-loop-blocked' || location === null),
+  );
+  assert.deepEqual(
+    findings.map(({ rule, name }) => `${rule} ${name}`),
+    ['test-failed shop › fails', 'test-failed shop › hangs'],
+  );
+  assert.equal(lineOf(findings[0].location), 'shop.ts:10');
+  if (setup.args.some((option) => option.endsWith('rovider=v8'))) {
+    assert.match(trace.header.gaps.join(), /Functions are not recorded while code coverage is collected/);
+    return;
+  }
+  assert.deepEqual(
+    findings[1].related.map(({ location }) => lineOf(location)),
+    ['shop.test.ts:15', 'shop.ts:15'],
+  );
+  const functions = trace.lanes.map(({ name, source }) => `${name.replaceAll('"', "'")} ${lineOf(sourceLocation(trace, source))}`);
+  for (const expected of ['loadItem shop.ts:8', 'waitForStock shop.ts:14', "('loads', async …) shop.test.ts:6"])
+    assert.ok(
+      functions.some((found) => found.endsWith(expected)),
+      `${expected} is not among ${functions.filter((found) => found.includes('.ts:'))}`,
+    );
+}
+
+async function compareRuns(setup: Setup, packages: string, node: string): Promise<Trace> {
+  const cwd = makeFolder();
+  createProject(cwd, setup, packages);
+  const plain = resultsOf(await run(node, setup.args, { cwd, env }), cwd);
+  createProject(cwd, setup, packages);
+  const traced = await runTraced(['--', node, ...setup.args], { node, cwd, env });
+  assert.deepEqual(resultsOf(traced, cwd), plain);
+  assert.match(plain.lines.join('\n'), /no such item/);
+  const { trace } = loadTrace(traced.trace);
+  for (const folder of [cwd, dirname(traced.trace)]) rmSync(folder, { recursive: true });
+  return trace;
+}
+
+export function createProject(folder: string, { header, manifest, hasFeatures }: Setup, packages?: string): void {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  if (packages !== undefined) symlinkSync(join(packages, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
+  for (const name of ['shop.ts', 'shop.test.ts', ...(hasFeatures ? ['features.test.ts'] : [])]) {
+    const text = readFileSync(join(programs, 'runners', name), 'utf8');
+    writeFileSync(join(folder, name), name.endsWith('.test.ts') ? text.replace(/.*/, header) : text);
+  }
+}
+
+/** Lines are sorted and have no times, because both vary between runs. */
+export function resultsOf({ stdout, stderr, code }: Ending, folder: string): { code: number | null; lines: string[]; files: string[] } {
+  const output = stripVTControlCharacters(`${stdout}\n${stderr}`).replace(
+    /(?:Start at|Duration|Time:|duration_ms).*| ?\(?[\d.]+ ?m?s\b\)?|\(node:\d+\)/g,
+    '',
+  );
+  const files = writtenFiles.map((name) => join(folder, name)).filter((file) => existsSync(file));
+  return {
+    code,
+    lines: output
+      .split('\n')
+      .filter((line) => line !== '' && !timerFrame.test(line))
+      .sort(),
+    files: files.map((file) => readFileSync(file, 'utf8')),
+  };
+}
+
+export function outcomesOf(trace: Trace): readonly string[] {
+  const { spans, lanes } = trace;
+  return testsOf(trace)
+    .map((test) => `${lanes[spans.lane[test]].name}: ${activityOutcomes[spans.outcome[test]]}`)
+    .sort();
+}
+
+function lineOf(location: SourceLocation | null): string {
+  return location === null ? '' : `${basename(location.file)}:${location.line}`;
+}
