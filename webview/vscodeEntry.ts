@@ -5,6 +5,7 @@ import type { EditorMessage, ViewMessage } from '../src/protocol/editorMessages.
 import { unpackNumbers } from '../src/protocol/jsonNumbers.ts';
 import type { LiveSource } from '../src/protocol/liveSource.ts';
 import { setLocale, type Translations, t } from '../src/text/translate.ts';
+import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
@@ -34,8 +35,13 @@ let lastChannel = 0;
 /** The channel of the current view. */
 let current: Channel | null = null;
 /** The current view; null until a trace is opened. */
-let view: Promise<ShowTargets> | null = null;
+let view: Promise<View> | null = null;
 let saveTimer: ReturnType<typeof setTimeout> | undefined;
+
+interface View {
+  readonly targets: ShowTargets;
+  readonly showDebugState: ShowDebugState;
+}
 
 interface Channel {
   readonly client: TimelineClient;
@@ -81,16 +87,17 @@ function createEditorHost(live: LiveSource | null): ViewHost {
   };
 }
 
-async function open(live: boolean): Promise<ShowTargets> {
+async function open(live: boolean): Promise<View> {
   current?.close();
   current = await openChannel();
   const { client } = current;
-  return startView(root, client, createEditorHost(live ? client : null));
+  const parts = await startView(root, client, createEditorHost(live ? client : null));
+  return { targets: parts.context.showTargets, showDebugState: addDebugView(parts, post) };
 }
 
 /** Selects `target` and replies to the extension. An error counts as no match. */
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
-  const shown = await view?.then((targets) => targets.show(target, step)).catch(() => null);
+  const shown = await view?.then(({ targets }) => targets.show(target, step)).catch(() => null);
   post({ kind: 'shown', id, ...(shown ?? { at: 0, total: 0 }) });
 }
 
@@ -120,6 +127,9 @@ function handleMessage(message: EditorMessage): void {
       return;
     case 'show':
       void show(message);
+      return;
+    case 'debug':
+      void view?.then(({ showDebugState }) => showDebugState(message.state));
       return;
     case 'response':
       channels.get(message.channel)?.(unpackNumbers(message.message));

@@ -4,6 +4,8 @@ import * as vscode from 'vscode';
 import { cleanText } from '../model/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
 import { commandHandlers } from './commands.ts';
+import { DebugRuns } from './debug/debugRuns.ts';
+import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
 import { displayLanguage } from './displayLanguage.ts';
 import { OpenedTraces } from './editor/openedTraces.ts';
 import { TimelineEditor, timelineViewType } from './editor/timelineEditor.ts';
@@ -38,21 +40,27 @@ export function activate(context: vscode.ExtensionContext): void {
   const problems = new Problems();
   const dependencies = { activeRuns, traces, problems, context, log };
   const autoRuns = new AutoRuns(dependencies);
-  const handlers = commandHandlers(dependencies, timelines, view);
+  const debugRuns = new DebugRuns(timelines);
+  const handlers = { ...commandHandlers(dependencies, timelines, view), ...debugCommands(autoRuns) };
   context.subscriptions.push(
     activeRuns,
     autoRuns,
     view,
     problems,
+    registerDebugging(debugRuns, autoRuns, context.extensionPath),
     registerShowActions(),
     registerRunLenses(),
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
     vscode.window.registerTreeDataProvider(runsViewId, view),
-    vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(context.extensionUri, traces, timelines, log), {
-      supportsMultipleEditorsPerDocument: true,
-    }),
+    vscode.window.registerCustomEditorProvider(
+      timelineViewType,
+      new TimelineEditor(context.extensionUri, traces, timelines, debugRuns, log),
+      {
+        supportsMultipleEditorsPerDocument: true,
+      },
+    ),
     ...Object.entries(handlers).map(([id, handler]) =>
       vscode.commands.registerCommand(`traceConcurrency.${id}`, (...args: unknown[]) =>
         handler(...args).catch((error) => showError(error, log())),

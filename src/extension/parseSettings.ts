@@ -10,6 +10,8 @@ export interface Settings {
   readonly environment: Readonly<Record<string, string>>;
   /** Relative to the workspace folder, or absolute. */
   readonly tracesFolder: string;
+  /** Whether to record debug sessions whose configuration does not decide it. */
+  readonly recordDebugSessions: boolean;
   /** Maximum number of traces to keep; 0 keeps all. */
   readonly keepRuns: number;
   readonly openTimeline: 'whileRunning' | 'afterwards' | 'never';
@@ -34,6 +36,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     arguments: Array.isArray(args) ? args.map(String) : [],
     environment: asEnvironment(getValue('environment')),
     tracesFolder: text('tracesFolder') || tracesFolderName,
+    recordDebugSessions: getValue('recordDebugSessions') === true,
     keepRuns: asCount(getValue('keepRuns')) ?? defaultKeepRuns,
     openTimeline: asMoment(getValue('openTimeline')),
     findings: asMoment(getValue('findings')),

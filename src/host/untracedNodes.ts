@@ -13,6 +13,8 @@ const minSightings = 2;
 const maxNameLength = 1000;
 /** Limits the size of the manifest. */
 const maxListed = 1000;
+/** The processes that VS Code's debugger starts from within a program, to find a port and to connect. */
+const debuggerProcess = /js-debug.*watchdog\.js$|NODE_INSPECTOR_IPC|\.listen\(\+process\.env\.PORT\)$/;
 
 interface Sighting extends UntracedNode {
   /** Its pid in its own namespace, which its segments have. */
@@ -93,10 +95,10 @@ function listPids(): readonly number[] {
   return readdirSync('/proc').map(Number).filter(Number.isInteger);
 }
 
-/** Returns null if the process does not run Node.js, or has ended. */
+/** Returns null if the process does not run Node.js, belongs to a debugger, or has ended. */
 function describeNode(pid: number): Omit<Sighting, 'count'> | null {
   const command = valueOrNull(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').slice(0, -1)) ?? [];
-  if (!isNodeCommand(command[0] ?? '')) return null;
+  if (!isNodeCommand(command[0] ?? '') || debuggerProcess.test(command.join(' '))) return null;
   const name = maskCommand(command).join(' ').slice(0, maxNameLength);
   return { pid, parentPid: Number(readStat(pid)?.[1] ?? 0), name, ownPid: readOwnPid(pid) };
 }

@@ -1,6 +1,9 @@
 // Maps columns between instrumented code and its original source. Lines need no mapping, because edits keep all line breaks.
 
-export interface ColumnEdit {
+import { type Edit, textOf } from './edits.ts';
+import { lineStarts } from './lines.ts';
+
+interface ColumnEdit {
   /** Offset in the original line. */
   readonly at: number;
   readonly added: number;
@@ -28,4 +31,18 @@ export function originalColumn(lines: ColumnEdits, line: number, column: number)
 export function editedColumn(lines: ColumnEdits, line: number, column: number): number {
   const before = (lines[line] ?? []).filter(({ at }) => at < column - 1);
   return before.reduce((sum, { at, added, removed }) => sum + added - Math.min(removed, column - 1 - at), column);
+}
+
+/** Groups the edits of a file by line. */
+export function columnEditsOf(source: string, edits: readonly Edit[], firstSite: number): ColumnEdits {
+  const starts = lineStarts(source);
+  const lines: Record<number, ColumnEdit[]> = Object.create(null);
+  let line = 1;
+  for (let index = 0; index < edits.length; index++) {
+    const edit = edits[index]!;
+    while (line < starts.length && starts[line]! <= edit.at) line++;
+    lines[line] ??= [];
+    lines[line]!.push({ at: edit.at - starts[line - 1]!, added: textOf(edit, firstSite).length, removed: edit.remove });
+  }
+  return lines;
 }

@@ -1,5 +1,7 @@
 // Building blocks for validating messages, typed so that the compiler reports a field or parameter without a check.
 
+import type { SourceLocation } from '../model/sourceLocation.ts';
+
 export type Check<Value> = (value: unknown) => value is Value;
 
 /** One check for each field of an object or element of a tuple. */
@@ -14,6 +16,8 @@ export const isBoolean: Check<boolean> = (value) => typeof value === 'boolean';
 export const isNumber: Check<number> = (value): value is number => Number.isFinite(value);
 export const isPositive: Check<number> = (value): value is number => isNumber(value) && value > 0;
 export const isIndex: Check<number> = integer(0);
+const isPath = (value: unknown): value is string => typeof value === 'string' && value !== '';
+export const isLocation: Check<SourceLocation> = shape({ file: isPath, line: integer(1), column: integer(1) });
 
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;

@@ -1,7 +1,8 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
 import type { SourceLocation } from '../model/sourceLocation.ts';
-import { type Check, integer, isIndex, isRecord, shape, text } from './checks.ts';
+import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
+import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
 import type { SourceRange } from './timelineSource.ts';
 
 /** From the webview. */
@@ -21,7 +22,13 @@ export type ViewMessage =
   /** A request on a channel. The server validates it. Each channel has its own timeline source. */
   | { readonly kind: 'request'; readonly channel: number; readonly message: unknown }
   /** The channel's timeline source is no longer needed. */
-  | { readonly kind: 'close'; readonly channel: number };
+  | { readonly kind: 'close'; readonly channel: number }
+  | DebugRequest;
+
+export type DebugRequest =
+  | { readonly kind: 'step'; readonly sessionId: string; readonly action: StepAction }
+  /** Lets the user pick one of these breakpoints. */
+  | { readonly kind: 'addBreakpoint'; readonly offers: readonly BreakpointOffer[] };
 
 /** To the webview. */
 export type EditorMessage =
@@ -31,20 +38,23 @@ export type EditorMessage =
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
   | { readonly kind: 'show'; readonly id: number; readonly target: ShowTarget; readonly step: 1 | -1 }
+  /** The state of the debugger; null if the trace is not being debugged. */
+  | { readonly kind: 'debug'; readonly state: DebugState | null }
   /** A response on a channel. */
   | { readonly kind: 'response'; readonly channel: number; readonly message: unknown };
 
 export type ShowTarget = { readonly kind: 'finding'; readonly id: string } | { readonly kind: 'source'; readonly range: SourceRange };
 
 const isOrdinal = integer(1);
-const isPath = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
   ready: isRecord,
-  reveal: shape({ location: shape({ file: isPath, line: isOrdinal, column: isOrdinal }) }),
+  reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
   reopen: isRecord,
+  step: shape({ sessionId: text(), action: oneOf(stepActions) }),
+  addBreakpoint: shape({ offers: listOf(isBreakpointOffer) }),
   request: shape({ channel: isOrdinal, message: shape({ id: isIndex }) }),
   close: shape({ channel: isOrdinal }),
 };

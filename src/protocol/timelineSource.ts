@@ -25,6 +25,7 @@ import {
   shape,
   text,
 } from './checks.ts';
+import type { BreakpointOffer } from './debugMessages.ts';
 import type { SiteTiming } from './siteTiming.ts';
 
 export interface TimelineSource {
@@ -52,6 +53,10 @@ export interface TimelineSource {
   addressOf(selection: Selection): Promise<TaskAddress | null>;
   /** The call stack beyond `await`: the task that awaits the item's task or else has created it, then the same for that task, and so on. */
   asyncStack(selection: Selection): Promise<readonly AsyncFrame[]>;
+  /** The open wait of a task, else the slice in which it last resumed. Ignores stops in a debugger. Returns other items unchanged. */
+  latestStep(selection: Selection): Promise<Selection>;
+  /** The breakpoints that can be generated for an item. */
+  breakpoints(selection: Selection): Promise<readonly BreakpointOffer[]>;
   statistics(): Promise<Statistics>;
   siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
@@ -84,6 +89,8 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   findTask: [shape({ pid: isNumber, threadId: isNumber, taskId: isNumber, timeNs: isNumber })],
   addressOf: [isSelection],
   asyncStack: [isSelection],
+  latestStep: [isSelection],
+  breakpoints: [isSelection],
   statistics: [],
   siteTimings: [],
   findings: [],

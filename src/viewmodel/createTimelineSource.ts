@@ -4,8 +4,9 @@ import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
+import { breakpointOffers } from './breakpointOffers.ts';
 import { checkSelection } from './checkSelection.ts';
-import { addressOf, asyncStackOf, findTask } from './debugTasks.ts';
+import { addressOf, asyncStackOf, findTask, latestStepOf } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
 import { findBySource } from './findBySource.ts';
 import { locateSelection } from './locate.ts';
@@ -43,6 +44,8 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => current().findings.list(),
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),
+    latestStep: async (selection) => latestStepOf(current().index.trace, checked(selection)),
+    breakpoints: async (selection) => breakpointOffers(current().index, checked(selection)),
     statistics: async () => current().statistics,
   };
 }

@@ -3,9 +3,9 @@
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { Column, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
-import { aggregateOfWait } from '../model/taskHistory.ts';
+import { aggregateOfWait, historyOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
-import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import { codeOf, spanKinds, waitReasons } from '../model/vocabulary.ts';
 import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
 
 const pausedKind = codeOf(spanKinds, 'paused');
@@ -31,6 +31,13 @@ function taskPausedAt({ spans }: Trace, thread: number, timeNs: number): TaskInd
     if (startsThen && spans.kind[span] === pausedKind && spans.thread[span] === thread) return spans.task[span];
   }
   return -1;
+}
+
+export function latestStepOf(trace: Trace, selection: Selection): Selection {
+  if (selection.kind !== 'task') return selection;
+  const steps = historyOf(trace, selection.index);
+  const lastWait = steps.findLastIndex(({ kind, index }) => kind === 'wait' && waitReasons[trace.waits.reason[index]] !== 'debugger');
+  return steps[lastWait + 1] ?? steps[lastWait] ?? selection;
 }
 
 export function addressOf(trace: Trace, selection: Selection): TaskAddress | null {

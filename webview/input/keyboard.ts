@@ -1,6 +1,6 @@
 // Keyboard shortcuts: finds and runs the command for a key press.
 
-import type { Command, CommandId } from './commands.ts';
+import type { Command } from './commands.ts';
 
 /** The name of a key press in the command list, such as `Mod+Shift+z`. */
 export function keyName(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>): string {
@@ -12,7 +12,12 @@ export function keyName(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'
 }
 
 /** Runs commands for key presses anywhere on the page, except in form fields and open dialogs. */
-export function listenToKeys(page: Document, timeline: HTMLElement, commands: readonly Command[], run: (id: CommandId) => void): void {
+export function listenToKeys<Id>(
+  page: Document,
+  timeline: HTMLElement,
+  commands: readonly (Pick<Command, 'keys' | 'scope'> & { readonly id: Id })[],
+  run: (id: Id) => void,
+): void {
   page.addEventListener('keydown', (event) => {
     const target = event.target instanceof Element ? event.target : document.body;
     if (target.closest('input, select, textarea, dialog[open]') !== null) return;

@@ -9,7 +9,6 @@ import { type LinkActions, phraseNodes } from './phrases.ts';
 
 export function showDetail(panel: HTMLElement, detail: Detail, links: LinkActions, copy: (text: string) => void): void {
   replaceChildren(panel, element('div', { class: 'detail' }, facts(detail, links, copy), story(detail, links), vectorClock(detail)));
-  panel.scrollTop = 0;
 }
 
 function facts(detail: Detail, links: LinkActions, copy: (text: string) => void): HTMLElement {

@@ -64,7 +64,7 @@ export function createLabels(actions: LabelActions): Labels {
         if (entry === undefined) {
           const repeatsName = index === top && row.rowInGroup > 0;
           entry = { row, theme, repeatsName, item: makeItem(row, index, theme, actions) };
-          if (repeatsName) entry.item.append(element('span', { class: 'repeated-name' }, row.label));
+          if (repeatsName) entry.item.append(element('span', { class: 'repeated-name' }, rows[index - row.rowInGroup].label));
           // In row order, which is also the reading order of screen readers.
           column.insertBefore(entry.item, shown.get(index + 1)?.item ?? null);
           shown.set(index, entry);

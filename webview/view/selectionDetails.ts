@@ -13,6 +13,7 @@ export function showSelectionDetails(context: ViewContext, panel: HTMLElement, l
   const { store, links, copy, announcer, showTargets, onError } = context;
   const description = element('p', { class: 'visually-hidden', id: 'selection-text' });
   let visited = '';
+  let shownSelection = store.get().selection;
   const actions: FindingActions = {
     reveal: links.reveal,
     show(id) {
@@ -23,10 +24,12 @@ export function showSelectionDetails(context: ViewContext, panel: HTMLElement, l
     },
   };
   showFindings(panel, null, actions, visited);
-  store.subscribe(({ detail, findings }, before) => {
+  store.subscribe(({ detail, findings, selection }, before) => {
     if (detail === before.detail && (detail !== null || findings === before.findings)) return;
     if (detail === null) showFindings(panel, findings, actions, visited);
     else showDetail(panel, detail, links, copy);
+    if (detail !== null && selection !== shownSelection) panel.scrollTop = 0;
+    shownSelection = selection;
     const announcement =
       detail !== null ? screenReaderText(detail) : before.detail !== null ? t('Nothing selected') : findingsTitle(findings);
     description.textContent = announcement;

@@ -11,7 +11,6 @@ import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
 import { showSelectionDetails } from './selectionDetails.ts';
-import type { ShowTargets } from './showTargets.ts';
 import { showOpenedTrace, type ViewParts } from './showTrace.ts';
 import { createTimelineArea } from './timelineArea.ts';
 import { createTimings } from './timings.ts';
@@ -22,11 +21,11 @@ import { createViewPanels } from './viewPanels.ts';
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
  * Rejects if the trace can't be read.
  */
-export async function startView(root: HTMLElement, source: TimelineSource, host: ViewHost): Promise<ShowTargets> {
+export async function startView(root: HTMLElement, source: TimelineSource, host: ViewHost): Promise<ViewParts> {
   const opening = openView(source, host);
   const parts = buildView(root, source, host);
   showOpenedTrace(parts, await opening);
-  return parts.context.showTargets;
+  return parts;
 }
 
 /** Builds the page without data. */

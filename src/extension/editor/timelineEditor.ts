@@ -2,7 +2,8 @@
 
 import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import { type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
+import type { DebugState } from '../../protocol/debugMessages.ts';
+import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
@@ -34,16 +35,32 @@ export function activeTrace(): vscode.Uri | null {
   return input instanceof vscode.TabInputCustom && input.viewType === timelineViewType ? input.uri : null;
 }
 
+/** What a timeline needs from the debugger. */
+export interface TimelineDebugger {
+  readonly onChange: vscode.Event<void>;
+  /** Null if the trace is not being debugged. */
+  stateOf(trace: vscode.Uri): DebugState | null;
+  handle(trace: vscode.Uri, request: DebugRequest): Promise<void>;
+}
+
 export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<OpenedTrace> {
   readonly #extension: vscode.Uri;
   readonly #traces: OpenedTraces;
   readonly #timelines: Timelines;
+  readonly #debug: TimelineDebugger;
   readonly #log: () => vscode.LogOutputChannel;
 
-  constructor(extension: vscode.Uri, traces: OpenedTraces, timelines: Timelines, log: () => vscode.LogOutputChannel) {
+  constructor(
+    extension: vscode.Uri,
+    traces: OpenedTraces,
+    timelines: Timelines,
+    debug: TimelineDebugger,
+    log: () => vscode.LogOutputChannel,
+  ) {
     this.#extension = extension;
     this.#traces = traces;
     this.#timelines = timelines;
+    this.#debug = debug;
     this.#log = log;
   }
 
@@ -55,6 +72,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
     const { webview } = panel;
     const post = (message: EditorMessage): void => void webview.postMessage(message);
     const timeline = new Timeline(trace.uri, panel, post);
+    const postDebugState = (): void => post({ kind: 'debug', state: this.#debug.stateOf(trace.uri) });
+    const debugListener = this.#debug.onChange(postDebugState);
     let view: number | null = null;
 
     const attach = (): void => {
@@ -62,6 +81,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       view = trace.addView({
         read(live) {
           post({ kind: 'opened', live });
+          postDebugState();
           timeline.opened();
           panel.title = timelineTitle(trace.uri);
           completeStep('read');
@@ -89,6 +109,9 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           return timeline.answered(message.id, message);
         case 'copy':
           return void vscode.env.clipboard.writeText(message.text);
+        case 'step':
+        case 'addBreakpoint':
+          return void this.#debug.handle(trace.uri, message).catch((error: Error) => this.#log().error(error));
         default:
           return assertUnreachable(message);
       }
@@ -101,6 +124,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
     });
     this.#timelines.add(timeline);
     panel.onDidDispose(() => {
+      debugListener.dispose();
       if (view !== null) trace.removeView(view);
     });
     webview.html = timelinePage(webview, this.#extension);

@@ -1,6 +1,7 @@
 // Instruments one source file: gets its edits, records its sites, and keeps the original source for stacks and function texts.
 
 import { dirname } from 'node:path';
+import { columnEditsOf } from '../../model/columnEdits.ts';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/edits.ts';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { needsTransform } from '../../model/needsTransform.ts';
@@ -9,7 +10,6 @@ import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
-import { columnEditsOf } from './editedColumns.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';

@@ -2,9 +2,8 @@
 
 import { findSourceMap, SourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { type ColumnEdits, originalColumn } from '../../model/columnEdits.ts';
+import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/columnEdits.ts';
 import { applyEdits, type Edit } from '../../model/edits.ts';
-import { columnEditsOf } from './editedColumns.ts';
 
 export interface Position {
   /** From 1. */

@@ -1,8 +1,8 @@
 // Corrects the call sites of a stack: maps them to the original source and removes those that exist only because of the tracer.
 
+import { lineStarts } from '../../model/lines.ts';
 import { exceedsProgramLimit } from '../stackTraceLimit.ts';
 import type { HookFrames } from './hookFrames.ts';
-import { lineStarts } from './lines.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
 
 type Native = (...args: never[]) => unknown;

@@ -2,10 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { originalColumn } from '../../../../src/model/columnEdits.ts';
+import { columnEditsOf, originalColumn } from '../../../../src/model/columnEdits.ts';
 import { applyEdits, type Edit } from '../../../../src/model/edits.ts';
-import { columnEditsOf } from '../../../../src/tracer/loading/editedColumns.ts';
-import { lineStarts } from '../../../../src/tracer/loading/lines.ts';
+import { lineStarts } from '../../../../src/model/lines.ts';
 import { undoEdits } from '../../../../src/tracer/loading/undoEdits.ts';
 
 interface Edited {

@@ -1,0 +1,105 @@
+// Adds recording to the debug configurations that ask for it, and provides the debugger type "Node.js with Timeline".
+
+import { readFileSync } from 'node:fs';
+import { basename, sep } from 'node:path';
+import { parseEnv } from 'node:util';
+import * as vscode from 'vscode';
+import { autoVariable } from '../../host/auto/autoRecording.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import { isNodeCommand } from '../../model/nodeCommand.ts';
+import { showNodeNotFound } from '../programs/chooseNode.ts';
+import { findNode } from '../programs/findNode.ts';
+import { currentFile } from '../programs/program.ts';
+import type { AutoRuns } from '../runs/autoRuns.ts';
+import { readSettings } from '../settings.ts';
+import { debugTag } from './debugRuns.ts';
+import { hasRecordedTerminal } from './debugTerminals.ts';
+
+/** The types of js-debug. It has replaced `node` by the first one when variables are substituted. */
+export const nodeDebugTypes: readonly string[] = ['pwa-node', 'node-terminal'];
+
+export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode.Disposable {
+  const provider: vscode.DebugConfigurationProvider = {
+    resolveDebugConfigurationWithSubstitutedVariables(folder, config) {
+      if (!shouldRecord(folder, config)) return withoutRecording(folder, config);
+      if (config.traceConcurrency === true) void warnAboutOldNode(config);
+      const request = { folder, tag: debugTag, isDebugged: config.noDebug !== true };
+      const env = { ...config.env, ...autoRuns.environmentFor(request, configuredEnvironment(config)) };
+      const skipFiles = [...(config.skipFiles ?? []), `${dist.replaceAll(sep, '/')}/**`];
+      // With validation, js-debug would show the instrumented code, because it differs from the file.
+      return { ...config, traceConcurrency: true, env, skipFiles, enableContentValidation: false };
+    },
+  };
+  return vscode.Disposable.from(
+    ...nodeDebugTypes.map((type) => vscode.debug.registerDebugConfigurationProvider(type, provider)),
+    vscode.debug.registerDebugConfigurationProvider('trace-concurrency', { resolveDebugConfiguration: resolveOwnType }),
+  );
+}
+
+/** js-debug starts a child session for each process and worker thread. */
+export function isRecordedThread({ parentSession }: vscode.DebugSession): boolean {
+  return parentSession !== undefined && (parentSession.configuration.traceConcurrency === true || isRecordedThread(parentSession));
+}
+
+export async function debugCurrentFile(uri: vscode.Uri | undefined): Promise<void> {
+  const config = await configurationFor(uri);
+  if (config !== undefined) await vscode.debug.startDebugging(vscode.workspace.getWorkspaceFolder(vscode.Uri.file(config.program)), config);
+}
+
+function shouldRecord(folder: vscode.WorkspaceFolder | undefined, config: vscode.DebugConfiguration): boolean {
+  if (config.__pendingTargetId !== undefined) return false;
+  // js-debug attaches to the programs of a debug terminal.
+  if (config.request === 'attach') return config.type === 'node-terminal' && hasRecordedTerminal();
+  return (config.traceConcurrency ?? readSettings(folder?.uri).recordDebugSessions) === true;
+}
+
+/** The empty variable exempts the terminal of a configuration from the setting that records all debug terminals. */
+function withoutRecording(folder: vscode.WorkspaceFolder | undefined, config: vscode.DebugConfiguration): vscode.DebugConfiguration {
+  const isExempt = config.type === 'node-terminal' && readSettings(folder?.uri).recordDebugSessions;
+  return isExempt ? { ...config, env: { ...config.env, [autoVariable]: '' } } : config;
+}
+
+/** With an unsupported Node.js, the program runs without being recorded. */
+async function warnAboutOldNode({ runtimeExecutable, runtimeVersion, env }: vscode.DebugConfiguration): Promise<void> {
+  if (!isNodeCommand(runtimeExecutable ?? '') || (runtimeVersion ?? 'default') !== 'default' || env?.PATH !== undefined) return;
+  const node = await findNode(runtimeExecutable);
+  if (!('tried' in node)) return;
+  void vscode.window.showWarningMessage(
+    vscode.l10n.t(
+      'This debug session has no timeline. Expected {0}; found {1}. Set "runtimeExecutable" in launch.json.',
+      node.wanted,
+      node.tried.join(', '),
+    ),
+  );
+}
+
+/** js-debug reports it if `envFile` can't be read. */
+function configuredEnvironment({ envFile, env }: vscode.DebugConfiguration): Record<string, string | null> {
+  return { ...(typeof envFile === 'string' && valueOrNull(() => parseEnv(readFileSync(envFile, 'utf8')))), ...env };
+}
+
+/** Without a launch.json, `config` has no request. */
+async function resolveOwnType(_folder: unknown, config: vscode.DebugConfiguration): Promise<vscode.DebugConfiguration | undefined> {
+  if (config.request !== undefined) return { ...config, type: 'node', traceConcurrency: true };
+  const generated = await configurationFor(undefined);
+  return generated && { ...config, ...generated };
+}
+
+/** Uses the same settings as Run Current File. Shows a message and returns undefined if the file can't be run. */
+async function configurationFor(uri: vscode.Uri | undefined): Promise<vscode.DebugConfiguration | undefined> {
+  const file = await currentFile(uri);
+  if (file === null) return undefined;
+  const settings = readSettings(file);
+  const node = await findNode(settings.node);
+  if ('tried' in node) return void showNodeNotFound(node);
+  return {
+    type: 'node',
+    request: 'launch',
+    name: vscode.l10n.t('{0} with Timeline', basename(file.fsPath)),
+    program: file.fsPath,
+    args: settings.arguments,
+    env: settings.environment,
+    runtimeExecutable: node.path,
+    traceConcurrency: true,
+  };
+}

@@ -1,0 +1,108 @@
+// One thread of a recorded program in the debugger: follows the messages of its session, and finds out where it has stopped.
+
+import { dirname, isAbsolute } from 'node:path';
+import * as vscode from 'vscode';
+import { type DebugPosition, positionExpression } from '../../model/debugging.ts';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { DebugFocus, DebugStop, StepAction } from '../../protocol/debugMessages.ts';
+import { activeTrace } from '../editor/timelineEditor.ts';
+import { realPath } from '../workspacePath.ts';
+import type { AdapterMessage, Body, StackFrame } from './adapterMessages.ts';
+import { FileEdits } from './fileEdits.ts';
+import { ProbeFilter } from './probeFilter.ts';
+
+export class DebuggedThread implements vscode.DebugAdapterTracker {
+  readonly #session: vscode.DebugSession;
+  readonly #edits: FileEdits;
+  readonly #filter: ProbeFilter;
+  readonly #onChange: (focus: DebugFocus | null) => void;
+  /** The event of the current stop. Results that were requested for an earlier one are dropped. */
+  #stopped: Body | null = null;
+  #stop: DebugStop | null = null;
+  #topFrameId = -1;
+
+  /** @param onChange - called with the frame to show, or with null if only {@link stop} has changed */
+  constructor(session: vscode.DebugSession, dist: string, onChange: (focus: DebugFocus | null) => void) {
+    this.#session = session;
+    this.#onChange = onChange;
+    this.#edits = new FileEdits(dist);
+    this.#filter = new ProbeFilter(
+      (path) => this.#edits.get(path),
+      (path) => dirname(path) === dist,
+    );
+  }
+
+  /** Null while the thread runs, and if it is not recorded. */
+  get stop(): DebugStop | null {
+    return this.#stop;
+  }
+
+  onWillReceiveMessage(message: AdapterMessage): void {
+    this.#filter.toAdapter(message);
+  }
+
+  onDidSendMessage(message: AdapterMessage): void {
+    this.#filter.fromAdapter(message);
+    if (message.type !== 'event' || message.body === undefined) return;
+    if (message.event === 'loadedSource') this.#edits.addLoaded(message.body.source?.path ?? '');
+    else if (message.event === 'stopped') void this.#locateStop(message.body);
+    else if (message.event === 'continued') {
+      this.#stopped = null;
+      this.#stop = null;
+      this.#onChange(null);
+    }
+  }
+
+  async focusFrame(frameId: number): Promise<void> {
+    const stop = this.#stop;
+    const frame = this.#filter.frames.get(frameId);
+    if (stop === null || frame === undefined) return;
+    const position = frameId === this.#topFrameId ? stop.position : await this.#evaluate<DebugPosition>(positionExpression, frameId);
+    if (this.#stop !== stop) return;
+    const location = locationOf(frame);
+    if (position !== null) this.#onChange({ position, asyncFrame: null });
+    else if (location !== null) this.#onChange({ position: stop.position, asyncFrame: { name: frame.name, location } });
+  }
+
+  /** Passes the same arguments as the Call Stack view, so that the thread does not need the focus. */
+  async step(action: StepAction): Promise<void> {
+    if (this.#stopped === null) return;
+    const sessionId = this.#session.id;
+    const threadId = `thread:${sessionId}:${this.#stopped.threadId}`;
+    await vscode.commands.executeCommand(`workbench.action.debug.${action}`, undefined, { sessionId, threadId });
+  }
+
+  async #locateStop(stopped: Body): Promise<void> {
+    this.#stopped = stopped;
+    // VS Code opens the source in the active editor group, where it would cover the timeline.
+    if (activeTrace() !== null) void vscode.commands.executeCommand('workbench.action.focusPreviousGroup');
+    await this.#edits.fetch((expression) => this.#evaluate(expression));
+    const frame = (await this.#request('stackTrace', { threadId: stopped.threadId, levels: 1 })).stackFrames?.[0];
+    if (frame === undefined) return;
+    const reported = await this.#evaluate<DebugPosition>(positionExpression, frame.id);
+    if (reported === null || this.#stopped !== stopped) return;
+    // A callback sees the task id of the async function around it. Without an id, the record of the stop names the task.
+    const position = { ...reported, taskId: 0 };
+    this.#topFrameId = frame.id;
+    const location = locationOf({ ...this.#filter.frames.get(frame.id), column: frame.column ?? 1 });
+    this.#stop = { sessionId: this.#session.id, position, location };
+    // VS Code stays with a stopped thread when another one hits a breakpoint.
+    const hasFocus = stopped.reason === 'step' || vscode.debug.activeStackItem?.session.id === this.#session.id;
+    this.#onChange(hasFocus ? { position, asyncFrame: null } : null);
+  }
+
+  /** Evaluates an expression that results in JSON. In the context `copy`, js-debug neither quotes nor shortens it. */
+  async #evaluate<Result>(expression: string, frameId?: number): Promise<Result | null> {
+    const { result = 'null' } = await this.#request('evaluate', { expression, frameId, context: 'copy' });
+    return JSON.parse(result) as Result | null;
+  }
+
+  /** The body is empty if the request fails: the thread has continued, or the frame is beyond an `await`. */
+  #request(command: string, args: object): Thenable<Body> {
+    return this.#session.customRequest(command, args).then(undefined, () => ({}));
+  }
+}
+
+function locationOf({ source, line = 1, column = 1 }: Partial<StackFrame>): SourceLocation | null {
+  return source?.path !== undefined && isAbsolute(source.path) ? { file: realPath(source.path), line, column } : null;
+}

@@ -1,0 +1,50 @@
+// What a timeline and the debugger exchange: the stopped threads, commands for them, and breakpoints.
+
+import type { DebugPosition } from '../model/debugging.ts';
+import type { SourceLocation } from '../model/sourceLocation.ts';
+import { type Check, isLocation, nullOr, oneOf, shape, text } from './checks.ts';
+
+/** A thread that the debugger holds. */
+export interface DebugStop {
+  readonly sessionId: string;
+  readonly position: DebugPosition;
+  /** Null if its code has no file. */
+  readonly location: SourceLocation | null;
+}
+
+/** The stack frame that the user looks at. */
+export interface DebugFocus {
+  readonly position: DebugPosition;
+  /** A frame beyond an `await`, whose task the program can't report. `position` is then that of the top frame. */
+  readonly asyncFrame: { readonly name: string; readonly location: SourceLocation } | null;
+}
+
+export interface DebugState {
+  readonly stops: readonly DebugStop[];
+  /** Null if no thread is stopped. */
+  readonly focus: DebugFocus | null;
+}
+
+/** The names of VS Code's commands, after `workbench.action.debug.`. */
+export const stepActions = ['continue', 'stepOver', 'stepInto', 'stepOut'] as const;
+export type StepAction = (typeof stepActions)[number];
+
+const breakpointKinds = ['task', 'log', 'overlap', 'message'] as const;
+export type BreakpointKind = (typeof breakpointKinds)[number];
+
+/** A breakpoint that can be generated for an item of the timeline. */
+export interface BreakpointOffer {
+  readonly kind: BreakpointKind;
+  /** The name of the task, function or message. */
+  readonly subject: string;
+  readonly condition: string;
+  /** The breakpoint probably belongs on the line after this one. Null if the trace has no location. */
+  readonly after: SourceLocation | null;
+}
+
+export const isBreakpointOffer: Check<BreakpointOffer> = shape({
+  kind: oneOf(breakpointKinds),
+  subject: text(),
+  condition: text(),
+  after: nullOr(isLocation),
+});

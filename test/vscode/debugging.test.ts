@@ -1,0 +1,169 @@
+// Debugging with the timeline, with the JavaScript debugger of VS Code.
+
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Frame, Locator } from 'playwright-core';
+import { describe, expect, it, vi } from 'vitest';
+import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
+import { root } from '../support/vscode/server.ts';
+import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+import { tracesIn } from '../support/vscode/workspaceFiles.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+let timeline: Frame;
+useSharedWorkbench(async (shared) => {
+  workbench = shared;
+  copyFileSync(join(root, 'test/fixtures/debugged.ts'), join(workspace, 'debugged.ts'));
+  writeFileSync(join(workspace, 'short.js'), 'async function short() {\n  debugger;\n}\nshort();\n');
+  await workbench.open('debugged.ts');
+});
+
+const rowsOf = (view: string, hasText = ''): Locator => workbench.page.locator(`.${view} .monaco-list-row`, { hasText });
+const shown = (selector: string, hasText: string | RegExp): Promise<void> => timeline.locator(selector, { hasText }).waitFor();
+const controlsAt = (line: number): Locator => timeline.getByRole('group', { name: 'Paused thread' }).filter({ hasText: `.ts:${line}` });
+const press = (key: string): Promise<void> => workbench.page.locator('.part.statusbar').press(key);
+const waitForTraces = (count: number): Promise<true> => waitFor(() => tracesIn(workspace).length === count, `${count} traces`);
+
+async function waitForStop(task: string): Promise<void> {
+  timeline = await workbench.timeline(`.debug-bar li:first-child:has-text("${task}")`);
+}
+
+async function expandScope(name: string): Promise<void> {
+  const scope = rowsOf('debug-variables', name).first();
+  await waitFor(async () => (await scope.getAttribute('aria-expanded')) === 'true' || void (await scope.click()), `the scope ${name}`);
+}
+
+async function selectBySearch(query: string, title: string): Promise<void> {
+  await timeline.getByRole('combobox').fill(query);
+  await timeline.getByRole('option', { name: title }).first().click();
+  await shown('.headline', title);
+}
+
+async function addBreakpoint(kind: string, line: number): Promise<void> {
+  await timeline.locator('.timeline').press('b');
+  await pick(workbench, kind);
+  await pick(workbench, new RegExp(`^${line}:`));
+  await workbench.page.locator('.debug-breakpoints .line-number', { hasText: new RegExp(`^${line}\\b`) }).waitFor();
+}
+
+describe('a debug session', () => {
+  it('starts with F5 without a launch.json, and the timeline shows the stopped task', async () => {
+    await toggleBreakpoint(workbench, 6);
+    await toggleBreakpoint(workbench, 13, 42);
+    await press('F5');
+    await pick(workbench, 'Node.js with Timeline');
+    await waitForStop('reserve');
+    await shown('.headline', 'reserve');
+    await shown('.now', 'now');
+  });
+
+  it('hides the variables of the instrumentation', async () => {
+    await expandScope('Local');
+    await rowsOf('debug-variables', 'id =').waitFor();
+    await expandScope('Module');
+    await rowsOf('debug-variables', 'reserve(id) {…}').waitFor();
+    expect(await workbench.page.locator('.sidebar').innerText()).not.toContain('__tc$');
+  });
+
+  it('stops when a function is entered while another call of it waits', async () => {
+    await addBreakpoint('another call of it waits', 6);
+    await workbench.page.locator('.debug-breakpoints .codicon-debug-breakpoint-conditional').waitFor();
+    await controlsAt(6).getByRole('button', { name: 'Continue' }).click();
+    await waitForStop('reserve #2');
+  });
+
+  it('logs only the selected task, and stops at an inline breakpoint in the original column', async () => {
+    await shown('.headline', 'reserve #2');
+    await addBreakpoint('Log this task', 9);
+    await toggleBreakpoint(workbench, 6);
+    await press('F5');
+    await waitForStop('order #1');
+    await rowsOf('debug-call-stack', '13:42').waitFor();
+  });
+
+  it('breaks only in the selected task, and shows why it waited and who awaits it', async () => {
+    await workbench.chooseFromMenu(rowsOf('debug-breakpoints', '13:42'), 'Remove Breakpoint');
+    await selectBySearch('reserve', 'reserve #4');
+    await addBreakpoint('Break only in this task', 8);
+    await press('F5');
+    await waitForStop('reserve #4');
+    await shown('.debug-bar', /awaited by order debugged.ts:13/);
+    await shown('.panel', 'Why did it wait');
+    await rowsOf('repl', 'reserve #2 reached debugged.ts:9').first().waitFor();
+    await workbench.takeScreenshot('debug-stop');
+  });
+
+  it('selects the task of the stack frame that the user selects', async () => {
+    await rowsOf('debug-call-stack', 'order').first().click();
+    await shown('.headline', 'order #4 has been waiting');
+  });
+
+  it('steps a thread from its lane', async () => {
+    await controlsAt(8).getByRole('button', { name: 'Step Over' }).click();
+    await controlsAt(9).waitFor();
+    await shown('.headline', 'reserve #4');
+  });
+
+  it('stops in a worker thread and a child process, and continues only one of them', async () => {
+    await toggleBreakpoint(workbench, 18);
+    await press('F5');
+    await expect.poll(() => controlsAt(18).count()).toBe(2);
+    await workbench.takeScreenshot('debug-threads');
+    await toggleBreakpoint(workbench, 18);
+    await timeline
+      .getByRole('group', { name: /Paused thread (?!main)/ })
+      .getByRole('button', { name: 'Continue' })
+      .press('Enter');
+    await expect.poll(() => controlsAt(18).count()).toBe(1);
+  });
+
+  it('stops when a message like the selected one is received', async () => {
+    await selectBySearch('kind:message', 'message');
+    await addBreakpoint('this message is received', 17);
+    await controlsAt(18).getByRole('button', { name: 'Continue' }).press('Enter');
+    await waitForStop('serve #2');
+  });
+
+  it('writes the trace and removes the breakpoints of tasks when it ends', async () => {
+    await workbench.page.locator('.debug-call-stack .monaco-list-row').first().click();
+    await press('Shift+F5');
+    await waitForTraces(1);
+    await expect
+      .poll(() => workbench.page.locator('.debug-breakpoints .line-number:not(:empty)').allInnerTexts())
+      .toEqual([expect.stringMatching(/^17/)]);
+    await timeline.locator('.debug-bar').waitFor({ state: 'hidden' });
+    await timeline.locator('.status .counts').waitFor();
+    expect(await timeline.locator('.view').innerText()).not.toContain('was not traced');
+  });
+});
+
+describe('recording in the debugger', () => {
+  it('shows the original JavaScript, and creates a new run at a restart', async () => {
+    await workbench.command('View: Close All Editors');
+    await workbench.open('short.js');
+    await workbench.command('Debug Current File with Timeline');
+    await waitForStop('short');
+    expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
+    await press('Control+Shift+F5');
+    await waitForTraces(2);
+    await waitFor(() => timeline.isDetached(), 'the new timeline to replace the old one');
+    await waitForStop('short');
+    await press('F5');
+    await waitForTraces(3);
+  });
+
+  it('includes JavaScript Debug Terminals if the setting is on', async () => {
+    await configure(workbench, { 'traceConcurrency.recordDebugSessions': true });
+    await workbench.command('Debug: JavaScript Debug Terminal');
+    await workbench.page.locator('.terminal-wrapper.active textarea').focus();
+    await workbench.page.keyboard.insertText(`"${process.execPath}" short.js`);
+    await workbench.page.keyboard.press('Enter');
+    await waitForStop('short');
+    await press('F5');
+    await waitForTraces(4);
+  });
+});
