@@ -60,7 +60,7 @@ function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
     const outcome = outcomes[tasks.outcome[task]];
     // "Pending" is certain only if the thread's records are complete.
     const known = outcome !== 'pending' || threads[tasks.thread[task]].complete;
-    yield `{"type":"task","id":"t${task}","lane":"l${tasks.group[task]}","thread":${text.threadLane(tasks.thread[task])}` +
+    yield `{"type":"task","id":"t${task}","lane":"l${tasks.lane[task]}","thread":${text.threadLane(tasks.thread[task])}` +
       `,"parent":${text.task(tasks.parent[task])},"kind":"${taskKinds[tasks.kind[task]]}","name":${text.string(tasks.name[task])}` +
       `,"source":${text.source(tasks.source[task])},"createdNs":${text.time(tasks.createdNs.at(task))}` +
       `,"settledNs":${text.time(tasks.settledNs.at(task))},"outcome":${known ? `"${outcome}"` : 'null'}}\n`;

@@ -53,7 +53,7 @@ function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): vo
   const { index, row, window, slices, strips, names } = target;
   const { tasks, strings } = index.trace;
   const taskOf = index.trace.slices.task;
-  const hueOf = huePerSlice ? (slice: SliceIndex): number => index.hueOfLane[tasks.group[taskOf[slice]]] : (): number => target.hue;
+  const hueOf = huePerSlice ? (slice: SliceIndex): number => index.hueOfLane[tasks.lane[taskOf[slice]]] : (): number => target.hue;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
       const task = taskOf[slice];

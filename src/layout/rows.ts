@@ -43,7 +43,7 @@ export function layoutRows(index: TraceIndex, options: RowOptions): RowLayout {
 
 /** The row of a task; if it is hidden, the row of the nearest visible ancestor lane. */
 export function rowOfTask(index: TraceIndex, layout: RowLayout, task: TaskIndex): number {
-  const lane = index.trace.tasks.group[task];
+  const lane = index.trace.tasks.lane[task];
   const first = rowOfLane(layout, lane);
   if (layout.rows[first]?.lane !== lane) return first;
   let row = first + index.groups.get(lane)!.rowInGroup(task, layout.contents[first] as Grouping);

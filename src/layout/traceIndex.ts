@@ -77,8 +77,8 @@ export class TraceIndex implements TaskIntervals {
   #addTasks(first: number): void {
     const { tasks } = this.trace;
     for (let task = first; task < tasks.count; task++) {
-      const group = this.groups.get(tasks.group[task]);
-      if (group === undefined) this.groups.set(tasks.group[task], new TaskGroup(this, task));
+      const group = this.groups.get(tasks.lane[task]);
+      if (group === undefined) this.groups.set(tasks.lane[task], new TaskGroup(this, task));
       else this.positionInGroup[task] = group.tasks.push(task) - 1;
     }
   }
@@ -105,7 +105,7 @@ export class TraceIndex implements TaskIntervals {
   #updateGroups(earlier: Trace): void {
     for (const group of this.groups.values()) group.advance(this);
     const { tasks, slices, waits } = this.trace;
-    const groupOf = (task: TaskIndex): TaskGroup => this.groups.get(tasks.group[task])!;
+    const groupOf = (task: TaskIndex): TaskGroup => this.groups.get(tasks.lane[task])!;
     for (let slice = earlier.slices.count; slice < slices.count; slice++) groupOf(slices.task[slice]).add('slices', slice);
     for (let wait = earlier.waits.count; wait < waits.count; wait++) groupOf(waits.task[wait]).add('waits', wait);
   }

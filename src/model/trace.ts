@@ -136,7 +136,7 @@ export interface TaskTable {
   readonly revision: number;
   readonly thread: Column<TaskIndex, ThreadIndex>;
   /** Index of a lane of kind `taskGroup`. */
-  readonly group: Column<TaskIndex, LaneIndex>;
+  readonly lane: Column<TaskIndex, LaneIndex>;
   /** See `TaskAddress.taskId`. */
   readonly id: Column<TaskIndex>;
   /** Code in taskKinds. */

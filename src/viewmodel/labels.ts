@@ -26,7 +26,7 @@ export function sourcePhrases(trace: Trace, source: SourceIndex, before: string 
  */
 export function taskTitle(index: TraceIndex, task: TaskIndex): string {
   const name = index.trace.strings[index.trace.tasks.name[task]] || taskKindLabel(index.trace.tasks.kind[task]);
-  const group = index.groups.get(index.trace.tasks.group[task]);
+  const group = index.groups.get(index.trace.tasks.lane[task]);
   return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.ordinalOf(task) + 1)}`;
 }
 

@@ -118,7 +118,7 @@ function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
   if (selection.kind === 'span' && trace.spans.lane[selection.index] >= 0) return { lane: trace.spans.lane[selection.index], task: -1 };
   // Marks and other spans are shown on the row of their thread, even if they belong to a task.
   const task = selection.kind === 'span' || selection.kind === 'event' ? -1 : taskOf(index, selection);
-  return { lane: task >= 0 ? trace.tasks.group[task] : trace.threads[threadOf(index, selection)].lane, task };
+  return { lane: task >= 0 ? trace.tasks.lane[task] : trace.threads[threadOf(index, selection)].lane, task };
 }
 
 function threadOf(index: TraceIndex, selection: Selection): number {

@@ -23,7 +23,7 @@ function adjacentOf(index: TraceIndex, selection: Selection, step: 1 | -1): Sele
     case 'wait':
       return adjacentInTask(index, selection, step);
     case 'task':
-      return adjacentIn(index.groups.get(trace.tasks.group[at])!.byCreation, selection, step);
+      return adjacentIn(index.groups.get(trace.tasks.lane[at])!.byCreation, selection, step);
     case 'event':
       return adjacentOfKind(trace, at, step);
     case 'message':

@@ -39,7 +39,7 @@ function describe(trace: Trace, kind: Kind, index: number): string {
   switch (kind) {
     case 'task':
       return [
-        lane(trace, tasks.group[index]),
+        lane(trace, tasks.lane[index]),
         strings[tasks.name[index]],
         tasks.createdNs.at(index),
         event(trace, tasks.createEvent[index]),

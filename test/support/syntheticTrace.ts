@@ -68,7 +68,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     tasks: {
       count: taskCount,
       thread: Uint16Array.from(taskOrder, (task) => recording.functionOf.at(task) % threads),
-      group: Uint32Array.from(taskOrder, groupOf),
+      lane: Uint32Array.from(taskOrder, groupOf),
       kind: new Uint8Array(taskCount).fill(codeOf(taskKinds, 'async function')),
       name: Uint32Array.from(taskOrder, (task) => 2 + recording.functionOf.at(task)),
       source: Uint32Array.from(taskOrder, (task) => 1 + recording.functionOf.at(task)),

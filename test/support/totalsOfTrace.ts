@@ -43,15 +43,15 @@ function groupsOf(trace: Trace): readonly GroupTotals[] {
   const rows = new Map<number, { -readonly [Field in keyof GroupTotals]: GroupTotals[Field] }>();
   for (const task of tasksByLane(trace)) {
     const label = { kind: tasks.kind[task], name: tasks.name[task], source: tasks.source[task] };
-    const row = rows.get(tasks.group[task]) ?? { ...label, tasks: 0, runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 };
-    rows.set(tasks.group[task], row);
+    const row = rows.get(tasks.lane[task]) ?? { ...label, tasks: 0, runningNs: 0, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 };
+    rows.set(tasks.lane[task], row);
     row.tasks++;
     row.runningNs += own[task];
     if (tasks.outcome[task] === pending) row.pending++;
     if (tasks.outcome[task] === rejected) row.rejected++;
   }
   for (let wait = 0; wait < waits.count; wait++) {
-    const row = rows.get(tasks.group[waits.task[wait]])!;
+    const row = rows.get(tasks.lane[waits.task[wait]])!;
     row.waitingNs += waitLength(trace, wait);
     row.readyNs += readyLength(trace, wait);
   }
@@ -62,9 +62,9 @@ function pendingOf(trace: Trace): readonly PendingTotals[] {
   const { tasks, waits } = trace;
   return pendingTasks(trace)
     .filter(({ isBackground }) => !isBackground)
-    .sort((a, b) => tasks.group[a.task] - tasks.group[b.task] || tasks.createdNs.at(a.task) - tasks.createdNs.at(b.task))
+    .sort((a, b) => tasks.lane[a.task] - tasks.lane[b.task] || tasks.createdNs.at(a.task) - tasks.createdNs.at(b.task))
     .map(({ task, wait }) => ({
-      group: tasks.group[task],
+      group: tasks.lane[task],
       name: tasks.name[task],
       source: tasks.source[task],
       wait: wait < 0 ? null : { reason: waits.reason[wait], source: waits.source[wait] },

@@ -39,8 +39,8 @@ export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): s
   const lines: string[] = [];
   let lane = -1;
   for (const task of tasksByLane(trace)) {
-    if (tasks.group[task] !== lane) {
-      lane = tasks.group[task];
+    if (tasks.lane[task] !== lane) {
+      lane = tasks.lane[task];
       lines.push(lanePath(trace, lane));
     }
     const life = times ? ` ${micro(tasks.createdNs.at(task))}–${micro(tasks.settledNs.at(task))}` : '';
@@ -62,7 +62,7 @@ export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): s
 
 /** In the order of the timeline, whatever their indexes. */
 export function tasksByLane({ tasks, laneOrder }: Trace): readonly number[] {
-  const byLane = Map.groupBy(orderByTime(tasks.createdNs, indexes(0, tasks.count)), (task) => tasks.group[task]);
+  const byLane = Map.groupBy(orderByTime(tasks.createdNs, indexes(0, tasks.count)), (task) => tasks.lane[task]);
   return laneOrder.flatMap((lane) => byLane.get(lane) ?? []);
 }
 
@@ -79,10 +79,10 @@ export function eventsToText(trace: Trace): string {
 
 /** `f.2`: the second task of its group. */
 export function taskToText(trace: Trace, task: number): string {
-  const { group, name, createdNs } = trace.tasks;
+  const { lane, name, createdNs } = trace.tasks;
   let ordinal = 1;
   for (let other = 0; other < trace.tasks.count; other++)
-    if (group[other] === group[task] && (createdNs.at(other) - createdNs.at(task) || other - task) < 0) ordinal++;
+    if (lane[other] === lane[task] && (createdNs.at(other) - createdNs.at(task) || other - task) < 0) ordinal++;
   return `${trace.strings[name[task]]}.${ordinal}`;
 }
 

@@ -10,14 +10,13 @@ import type { RunRows } from './runRows.ts';
 export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events'>;
 
 /** O(1). */
-export function viewTables({ tasks, slices, waits, events }: RunRows, ofGroup: GroupColumns): RowTables {
+export function viewTables({ tasks, slices, waits, events }: RunRows, groupColumns: GroupColumns): RowTables {
   return {
     tasks: {
       ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
       id: viewColumns(tasks, 'id').id,
-      ...viewColumns(ofGroup, 'thread', 'name', 'source'),
-      group: viewColumns(ofGroup, 'lane').lane,
-      revision: ofGroup.revision,
+      ...viewColumns(groupColumns, 'thread', 'lane', 'name', 'source'),
+      revision: groupColumns.revision,
     },
     slices: viewColumns(slices, 'task', 'previous', 'startNs', 'endNs', 'depth'),
     waits: viewColumns(waits, 'task', 'previous', 'startNs', 'readyNs', 'endNs', 'reason', 'source', 'wokenBy', 'awaited'),

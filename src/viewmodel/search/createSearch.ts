@@ -82,7 +82,7 @@ function scanTasks({ index, query, names, lanes, found }: Scan): void {
   const { tasks } = index.trace;
   const filtersDuration = hasDurationFilter(query);
   for (let task = 0; task < tasks.count; task++) {
-    if (names[tasks.name[task]] === 0 || lanes[tasks.group[task]] === 0) continue;
+    if (names[tasks.name[task]] === 0 || lanes[tasks.lane[task]] === 0) continue;
     if (filtersDuration && !matchesDuration(query, lengthOf(index, { kind: 'task', index: task }))) continue;
     found.offer(index.trace.tasks.createdNs.at(task), () => ({ kind: 'task', index: task }));
   }
@@ -98,7 +98,7 @@ function scanOfTasks({ index, query, names, lanes, found }: Scan, kind: 'slice' 
   for (let at = 0; at < count; at++) {
     if (!matchesDuration(query, durationOf(intervals, at))) continue;
     const task = owner[at];
-    if (names[tasks.name[task]] === 0 || lanes[tasks.group[task]] === 0) continue;
+    if (names[tasks.name[task]] === 0 || lanes[tasks.lane[task]] === 0) continue;
     found.offer(startNs.at(at), () => ({ kind, index: at }));
   }
 }

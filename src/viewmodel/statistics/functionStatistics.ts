@@ -17,13 +17,13 @@ export function functionStatistics(index: TraceIndex): readonly FunctionRow[] {
   const own = selfTimes(index.trace);
   const { rows, rowOfLane } = rowsByFunction(index);
   for (let task = 0; task < tasks.count; task++) {
-    const row = rowOfLane[tasks.group[task]];
+    const row = rowOfLane[tasks.lane[task]];
     row.tasks++;
     row.runningNs += own[task];
     if (tasks.outcome[task] === pending) row.pending++;
   }
   for (let wait = 0; wait < waits.count; wait++) {
-    const row = rowOfLane[tasks.group[waits.task[wait]]];
+    const row = rowOfLane[tasks.lane[waits.task[wait]]];
     row.waitingNs += waitLength(index.trace, wait);
     row.readyNs += readyLength(index.trace, wait);
   }

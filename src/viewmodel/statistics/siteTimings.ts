@@ -4,7 +4,7 @@ import { selfTimes, waitLength } from '../../analysis/selfTime.ts';
 import type { SourceIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
-import { codeOf, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
+import { codeOf, spanKinds, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import type { Percentiles, SiteTiming } from '../../protocol/siteTiming.ts';
 import { percentiles } from './distribution.ts';
 
@@ -18,8 +18,9 @@ interface Samples {
   pending: number;
 }
 
-/** Combines all threads. O(tasks + slices + waits). */
+/** Combines all threads. Empty if a debugger has stopped the program, which makes all waits longer. O(tasks + slices + waits). */
 export function siteTimings(trace: Trace): readonly SiteTiming[] {
+  if ([...trace.spans.kind].includes(codeOf(spanKinds, 'paused'))) return [];
   return Array.from(collectSamples(trace), ([source, { kind, runningNs, waitingNs, pending }]) => ({
     kind,
     name: trace.strings[trace.sources.name[source]],

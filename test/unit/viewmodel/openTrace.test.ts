@@ -38,13 +38,13 @@ describe('locate', () => {
   it('returns the row of a visible item, and the lanes to expand for a hidden one', async () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     await source.rows({ ...defaultRowOptions, toggled: [process] });
-    const task = [...trace.tasks.group].findIndex((lane) => trace.threads[trace.lanes[lane].thread].lane === trace.threads[0].lane);
+    const task = [...trace.tasks.lane].findIndex((lane) => trace.threads[trace.lanes[lane].thread].lane === trace.threads[0].lane);
     const hidden = await source.locate({ kind: 'task', index: task });
     expect(hidden).toMatchObject({ row: -1, lanes: [process] });
     const { rows } = await source.rows(defaultRowOptions);
     const place = await source.locate({ kind: 'task', index: task });
     expect(place.lanes).toEqual([]);
-    expect(rows[place.row].lane).toBe(trace.tasks.group[task]);
+    expect(rows[place.row].lane).toBe(trace.tasks.lane[task]);
   });
   it('does not ask to expand a machine row that is not shown', async () => {
     const lanes = await Promise.all(Array.from({ length: 50 }, (_, m) => source.locate({ kind: 'message', index: m })));
