@@ -105,6 +105,10 @@ describe('attach', () => {
     await expectRefusal(await startProgram([`--inspect-port=${(await listen()).port}`]), 'another process uses port');
   });
 
+  it('reports an inspector that has opened on an address which the title of the process hides', async () => {
+    await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
+  });
+
   it.each([
     ['--inspect-port=192.0.2.1:0', 'would listen on 192.0.2.1'],
     ['--inspect-publish-uid=stderr', 'does not publish'],

@@ -64,6 +64,10 @@ async function openInspector({ identity, handlesSignal }: NodeProcess, { host, p
     const added = listeningPorts(identity.pid).own.filter((each) => !before.own.includes(each));
     if (added.length > 0) return added.includes(port) ? port : added[0]!;
   }
+  // `process.title` overwrites the command line, and so hides the configured address.
+  const exposed = listeningPorts(identity.pid).elsewhere.find((each) => !before.elsewhere.includes(each));
+  if (exposed !== undefined)
+    throw new Error(`it has opened port ${exposed}, but not on 127.0.0.1. If that is its inspector, it stays open: restart the process`);
   throw new Error('SIGUSR1 did not open its inspector. It handles the signal itself, or it is blocked and will open the inspector later');
 }
 
