@@ -18,8 +18,8 @@ export class TraceTexts {
   readonly #fileOf = [0];
   readonly #nameOf = [0];
   #table: SourceTable | null = null;
-  /** By path and checksum: the versions of the file that threads have loaded, with the index of each version's first source. */
-  readonly #files = new Map<string, { readonly sites: readonly Site[]; readonly firstSource: number }[]>();
+  /** By the path and the sites of a version of a file: its first source. */
+  readonly #files = new Map<string, number>();
 
   intern(text: string): number {
     let id = this.#ids.get(text);
@@ -32,13 +32,11 @@ export class TraceTexts {
 
   /** Returns the source of the first site; the others follow. Threads that loaded the same version of a file share its sources. */
   addFile(path: string, sites: readonly Site[]): number {
-    const key = `${checksumOf(sites)} ${path}`;
-    const versions = this.#files.get(key) ?? [];
-    this.#files.set(key, versions);
-    const known = versions.find((version) => equalSites(version.sites, sites));
-    if (known !== undefined) return known.firstSource;
+    const key = JSON.stringify([path, sites.map(({ kind, name, line, column }) => [kind, name, line, column])]);
+    const known = this.#files.get(key);
+    if (known !== undefined) return known;
     const firstSource = this.sites.length;
-    versions.push({ sites, firstSource });
+    this.#files.set(key, firstSource);
     const file = this.intern(path);
     const lastFunction = new Map<string, number>();
     for (const site of sites) {
@@ -77,18 +75,4 @@ export class TraceTexts {
     };
     return this.#table;
   }
-}
-
-function checksumOf(sites: readonly Site[]): number {
-  return sites.reduce((sum, { line, column }) => (Math.imul(sum, 31) + line * 1000 + column) | 0, sites.length);
-}
-
-function equalSites(a: readonly Site[], b: readonly Site[]): boolean {
-  return (
-    a.length === b.length &&
-    a.every(
-      (site, index) =>
-        site.line === b[index].line && site.column === b[index].column && site.kind === b[index].kind && site.name === b[index].name,
-    )
-  );
 }

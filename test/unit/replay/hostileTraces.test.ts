@@ -78,6 +78,12 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
       ]),
     ),
   ],
+  'thousands of versions of a file that differ only in a name': () => [
+    thread(
+      {},
+      times(50_000, (index) => [['sourceFile', '/app/app.ts', [[0, `${index}`, 1, 1]]]]),
+    ),
+  ],
   'ids in front of thousands of gaps': () => [
     thread(
       {},
