@@ -3,6 +3,10 @@
 import type { Probes } from '../probes.ts';
 import type { DebuggedTasks } from './debuggedTasks.ts';
 
+// Captured at startup, because the program may replace them.
+const toNumber = Number;
+const OriginalProxy = Proxy;
+
 /** Those without a comment mean the same as in {@link Probes}. */
 export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object {
   const suspending = (probe: Probes['s']): object =>
@@ -46,19 +50,19 @@ export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object 
 
 /** `result[id]` calls `read(id)`. */
 function byId(read: (id: number) => unknown): object {
-  return new Proxy({}, { get: (_target, key) => (isId(key) ? read(Number(key)) : undefined) });
+  return new OriginalProxy({}, { get: (_target, key) => (isId(key) ? read(toNumber(key)) : undefined) });
 }
 
 /** `result[id] = value` calls `probe(id, value)`. */
 function onAssign(probe: (id: number, value: unknown) => void): object {
   const set = (_target: object, key: string | symbol, value: unknown): boolean => {
-    probe(Number(key), value);
+    probe(toNumber(key), value);
     return true;
   };
-  return new Proxy({}, { set });
+  return new OriginalProxy({}, { set });
 }
 
 /** Code that inspects the global object reads other keys. */
 function isId(key: string | symbol): boolean {
-  return typeof key === 'string' && Number(key) >= 0;
+  return typeof key === 'string' && toNumber(key) >= 0;
 }

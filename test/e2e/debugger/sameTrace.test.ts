@@ -63,6 +63,18 @@ it.each(['full', 'light'] as const)('random programs have the same trace under a
   await expectSameTrace(process.execPath, file, level);
 });
 
+it('a program that replaces global classes has the same trace under a debugger', async () => {
+  const file = join(makeFolder(), 'stubs.mjs');
+  writeFileSync(
+    file,
+    `const originals = { Number, Proxy };
+    Number = Proxy = undefined;
+    await (async () => await 1)();
+    Object.assign(globalThis, originals);`,
+  );
+  await expectSameTrace(process.execPath, file, 'full');
+});
+
 describe.each(nodes)('under Node $version', ({ path }) => {
   it.each(['../fixtures/transform/order.mjs', 'findings/deadlock.ts'])('%s has the same trace under a debugger', (file) =>
     expectSameTrace(path, join(programs, file), 'full'),
