@@ -5,7 +5,7 @@ export const mask = '***';
 
 /** The names of options, variables and parameters that contain secrets: `--db-password`, `API_KEYS`, `accessToken`, `TOKEN_1`. */
 const secretName =
-  /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|authorization|cookie|secret[-_]key[-_]base|(?:^|[-_.])(?:key|(?:db)?pass|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i;
+  /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|(?:db)?pass|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i;
 /** Options of language models, such as `--max-tokens`. */
 const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 /** Options without a value, such as `--no-password`. */

@@ -22,3 +22,10 @@ describe('servers', () => {
     expect(requests[0].endNs).toBeLessThanOrEqual(requests[1].startNs as number);
   });
 });
+
+it('a scan leaves lanes for known routes, and a session id in a path is masked', async () => {
+  const { trace } = await runTraced(['servers/scanned.mjs'], { node: process.execPath });
+  const lines = exportLines(trace);
+  expect.soft(lines.filter(({ kind }) => kind === 'request').at(-1)?.name).toBe('GET /items/:name');
+  expect(JSON.stringify(lines)).not.toContain('planted');
+});

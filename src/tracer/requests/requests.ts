@@ -29,9 +29,10 @@ export class Requests {
   readonly #mayRecord = createRequestBudget((text) => this.#recorder.note(text));
   /** By the handle of the connection, in the order of their responses. */
   readonly #open = new WeakMap<object, OpenRequest[]>();
-  /** The route is known only at the end. Separate limits keep the provisional names from using up those for routes. */
+  /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
   readonly #provisionalName = createNameLimit();
-  readonly #finalName = createNameLimit();
+  readonly #pathName = createNameLimit();
+  readonly #routeName = createNameLimit();
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
@@ -61,8 +62,8 @@ export class Requests {
 
   #end({ exchange: { request, response, server }, path, normalized, end }: OpenRequest, isSent: boolean): void {
     const status = response.statusCode;
-    const route = this.#routes.find(request, path, server) ?? (status === 404 ? '(not found)' : normalized);
-    const name = this.#finalName(request.method!, route);
+    const route = this.#routes.find(request, path, server) ?? (status === 404 ? '(not found)' : undefined);
+    const name = route === undefined ? this.#pathName(request.method!, normalized) : this.#routeName(request.method!, route);
     if (isSent) end({ name, outcome: status < 500 ? 'succeeded' : 'failed', detail: `HTTP ${status}` });
     else end({ name, outcome: 'unfinished' });
   }

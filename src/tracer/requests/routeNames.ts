@@ -1,5 +1,7 @@
 // Names for the lanes of requests: few, and without ids, tokens or query strings.
 
+import { maskUrls } from '../../model/secrets.ts';
+
 const maxNames = 100;
 const maxSegments = 6;
 
@@ -25,7 +27,7 @@ export function normalizePath(path: string): string {
 }
 
 export function normalizeSegment(segment: string): string {
-  return word.test(segment) ? segment : ':id';
+  return word.test(segment) && maskUrls(segment) === segment ? segment : ':id';
 }
 
 /** Returns a function that gives `GET /users` for the first {@link maxNames} routes, and `GET (other)` for further ones. */

@@ -8,6 +8,7 @@ describe('route names', () => {
     ['/', '/'],
     ['/api/v2/userGroups/17?token=abc', '/api/v2/userGroups/:id'],
     ['/reset/xKqPZrTbWm/ann@example.com', '/reset/:id/:id'],
+    ['/keys/sk_test_abcdefghijkl', '/keys/:id'],
     ['/cart;session=abc', '/cart'],
     ['http://ann:password@example.com/sign-in', '/sign-in'],
     ['/src/App.vue?type=style', '*.vue'],
