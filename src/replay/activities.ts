@@ -3,9 +3,9 @@
 import { spanTraits } from '../model/kinds/spanKinds.ts';
 import { activityOutcomes, codeOf, spanKinds } from '../model/vocabulary.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
+import { createSpan } from './replayedSpan.ts';
 
 interface ActivitySpan extends ReplayedSpan {
-  endNs: number;
   name: number;
   readonly activity: ReplayedActivity;
 }
@@ -24,7 +24,7 @@ export class Activities {
   start(timeNs: number, id: number, kind: number, name: number): void {
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
     const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0 };
-    const span = { kind, startNs: timeNs, endNs: Number.NaN, name, task: -1, delayed: -1, waitedNs: 0, activity };
+    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
     this.#open.set(id, span);
   }

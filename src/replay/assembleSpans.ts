@@ -4,29 +4,32 @@ import { Times } from '../model/times.ts';
 import type { SpanTable } from '../model/trace.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
+import type { TypedArray } from './rows/growColumn.ts';
 
 /** By thread, then start, except that the spans of an earlier snapshot keep their indexes. O(spans log spans). */
-export function assembleSpans(parts: readonly ThreadPart[], indexOf: Map<string, number> = new Map()): SpanTable {
-  const found = parts.flatMap(({ spans, replay }, thread) => {
-    const byKey = Map.groupBy(spans, ({ kind, startNs }) => `${replay.state.root} ${kind} ${startNs}`);
-    const own = [...byKey].flatMap(([key, alike]) => alike.map((span, ordinal) => ({ ...span, thread, key: `${key} ${ordinal}` })));
-    return own.sort((a, b) => a.startNs - b.startNs);
-  });
-  const rows = keepIndexes(found, ({ key }) => indexOf.get(key));
-  for (const [index, { key }] of rows.entries()) indexOf.set(key, index);
+export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
+  const found = parts.flatMap(({ spans }, thread) => spans.toSorted((a, b) => a.startNs - b.startNs).map((span) => ({ span, thread })));
+  const rows = keepIndexes(found, ({ span }) => span.row.index);
+  const count = rows.length;
+  const fill = <Values extends TypedArray>(column: Values, read: (span: ReplayedSpan, thread: number) => number): Values => {
+    for (let index = 0; index < count; index++) column[index] = read(rows[index].span, rows[index].thread);
+    return column;
+  };
+  for (let index = 0; index < count; index++) rows[index].span.row.index = index;
   return {
-    count: rows.length,
-    thread: Uint16Array.from(rows, ({ thread }) => thread),
-    kind: Uint8Array.from(rows, ({ kind }) => kind),
-    startNs: Times.view(Float64Array.from(rows, ({ startNs }) => startNs)),
-    endNs: Times.view(Float64Array.from(rows, ({ endNs }) => endNs)),
-    name: Uint32Array.from(rows, ({ name }) => name),
-    task: Int32Array.from(rows, ({ task }) => task),
-    delayed: Int32Array.from(rows, ({ delayed }) => delayed),
-    waitedNs: Float64Array.from(rows, ({ waitedNs }) => waitedNs),
-    lane: Int32Array.from(rows, ({ activity }) => activity?.lane ?? -1),
-    outcome: Uint8Array.from(rows, ({ activity }) => activity?.outcome ?? 0),
-    detail: Uint32Array.from(rows, ({ activity }) => activity?.detail ?? 0),
-    source: Uint32Array.from(rows, ({ activity }) => activity?.source ?? 0),
+    count,
+    thread: fill(new Uint16Array(count), (_, thread) => thread),
+    kind: fill(new Uint8Array(count), ({ kind }) => kind),
+    startNs: Times.view(fill(new Float64Array(count), ({ startNs }) => startNs)),
+    endNs: Times.view(fill(new Float64Array(count), ({ endNs }) => endNs)),
+    name: fill(new Uint32Array(count), ({ name }) => name),
+    task: fill(new Int32Array(count), ({ task }) => task),
+    delayed: fill(new Int32Array(count), ({ delayed }) => delayed),
+    waitedNs: fill(new Float64Array(count), ({ waitedNs }) => waitedNs),
+    lane: fill(new Int32Array(count), ({ activity }) => activity?.lane ?? -1),
+    outcome: fill(new Uint8Array(count), ({ activity }) => activity?.outcome ?? 0),
+    detail: fill(new Uint32Array(count), ({ activity }) => activity?.detail ?? 0),
+    source: fill(new Uint32Array(count), ({ activity }) => activity?.source ?? 0),
   };
 }

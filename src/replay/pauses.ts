@@ -2,6 +2,7 @@
 
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
+import { createSpan } from './replayedSpan.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const pausedKind = codeOf(spanKinds, 'paused');
@@ -9,7 +10,7 @@ const pausedKind = codeOf(spanKinds, 'paused');
 export class Pauses {
   readonly #thread: ThreadTasks;
   readonly #spans: ReplayedSpan[];
-  #open: Omit<ReplayedSpan, 'endNs'> | null = null;
+  #open: ReplayedSpan | null = null;
 
   /** @param spans - the list to add pauses to when they end */
   constructor(thread: ThreadTasks, spans: ReplayedSpan[]) {
@@ -28,14 +29,15 @@ export class Pauses {
 
   start(timeNs: number): void {
     this.end(timeNs);
-    this.#open = { kind: pausedKind, startNs: timeNs, name: 0, task: this.#thread.stack.task, delayed: -1, waitedNs: 0 };
+    this.#open = createSpan(pausedKind, timeNs, Number.NaN, 0, this.#thread.stack.task);
     this.#thread.beginPause();
   }
 
   end(timeNs: number): void {
     this.#thread.nowNs = timeNs;
     if (this.#open === null) return;
-    this.#spans.push(...this.openUntil(timeNs));
+    this.#open.endNs = timeNs;
+    this.#spans.push(this.#open);
     this.#open = null;
     this.#thread.endPause();
   }

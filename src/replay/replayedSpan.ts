@@ -3,7 +3,7 @@
 export interface ReplayedSpan {
   readonly kind: number;
   readonly startNs: number;
-  readonly endNs: number;
+  endNs: number;
   readonly name: number;
   readonly task: number;
   /** For a stall: a task that had to wait; −1 if none is known. */
@@ -11,6 +11,12 @@ export interface ReplayedSpan {
   /** For a stall: see `SpanTable.waitedNs`. */
   readonly waitedNs: number;
   readonly activity?: ReplayedActivity;
+  /** Its index in the last snapshot. An object, so that copies of the span share it. */
+  readonly row: { index: number | undefined };
+}
+
+export function createSpan(kind: number, startNs: number, endNs: number, name: number, task: number): ReplayedSpan {
+  return { kind, startNs, endNs, name, task, delayed: -1, waitedNs: 0, row: { index: undefined } };
 }
 
 /** See the columns of `SpanTable`. */

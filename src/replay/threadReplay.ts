@@ -15,6 +15,7 @@ import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts
 import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
+import { createSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
 import type { GrowingRange } from './rows/eventRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
@@ -336,15 +337,7 @@ export class ThreadReplay implements Records {
   /** Adds the span of a gap, and suspends all tasks, because it is unknown which ones are still running. */
   #endGap(time: number, text: string): void {
     const { state } = this;
-    this.spans.push({
-      kind: gapKind,
-      startNs: state.nowNs,
-      endNs: time,
-      name: state.texts.intern(text),
-      task: -1,
-      delayed: -1,
-      waitedNs: 0,
-    });
+    this.spans.push(createSpan(gapKind, state.nowNs, time, state.texts.intern(text), -1));
     this.activities.skipGap(state.nowNs, time);
     this.pauses.end(state.nowNs);
     state.suspendAll();
@@ -475,7 +468,7 @@ export class ThreadReplay implements Records {
     // Stalls of a thread can't overlap.
     const startNs = kind === stallKind ? Math.max(fromNs, this.#lastStallNs) : fromNs;
     const endNs = Math.max(startNs, fromNs + duration);
-    const span = { kind, startNs, endNs, name: state.texts.intern(text), task: state.stack.task, delayed: -1, waitedNs: 0 };
+    const span = createSpan(kind, startNs, endNs, state.texts.intern(text), state.stack.task);
     if (kind !== stallKind) {
       this.spans.push(span);
       return;

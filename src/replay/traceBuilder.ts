@@ -32,7 +32,6 @@ export class TraceBuilder {
   readonly #segments: SegmentReplay[] = [];
   readonly #laneList = new LaneList();
   readonly #groupColumns = new GroupColumns();
-  readonly #spanIndexes = new Map<string, number>();
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
   #openWaits: number[] = [];
@@ -101,7 +100,7 @@ export class TraceBuilder {
     const { events, texts } = this.#rows;
     events.unlinkAll();
     linkThreads(metadata, events);
-    const spans = assembleSpans(metadata.parts, this.#spanIndexes);
+    const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
     return {
       aggregates: assembleAggregates(metadata.parts),

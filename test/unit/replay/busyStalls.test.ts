@@ -18,7 +18,16 @@ const series = (kind: CounterKind, share: number): SampledSeries => {
 function stallOf(lengthMs: number, hasDelayed: boolean): ReplayedSpan {
   const startNs = 1000 * ms;
   const endNs = startNs + lengthMs * ms;
-  return { kind: codeOf(spanKinds, 'stall'), startNs, endNs, name: 0, task: -1, delayed: hasDelayed ? 0 : -1, waitedNs: 0 };
+  return {
+    row: { index: undefined },
+    kind: codeOf(spanKinds, 'stall'),
+    startNs,
+    endNs,
+    name: 0,
+    task: -1,
+    delayed: hasDelayed ? 0 : -1,
+    waitedNs: 0,
+  };
 }
 
 /**
