@@ -1,11 +1,14 @@
 // Replays the times in which a debugger holds a thread.
 
+import { TraceFormatError } from '../model/errors.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const pausedKind = codeOf(spanKinds, 'paused');
+/** A pause takes two bytes in a file, and hundreds in memory. */
+const maxPauses = 100_000;
 
 export class Pauses {
   readonly #thread: ThreadTasks;
@@ -27,8 +30,11 @@ export class Pauses {
     return this.#open === null ? [] : [{ ...this.#open, endNs }];
   }
 
+  /** @throws TraceFormatError if there are implausibly many */
   start(timeNs: number): void {
     this.end(timeNs);
+    if (++this.#thread.waits.pauseCount > maxPauses)
+      throw new TraceFormatError('TRACE_DAMAGED', `expected at most ${maxPauses} pauses in a debugger, found more`);
     this.#open = createSpan(pausedKind, timeNs, Number.NaN, 0, this.#thread.stack.task);
     this.#thread.beginPause();
   }

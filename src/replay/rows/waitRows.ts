@@ -16,6 +16,8 @@ export class WaitRows extends GrowableColumns {
   awaited: Int32Array = empty.int32;
   /** Number of waits that `Atomics.wait` has added. */
   sleepCount = 0;
+  /** Number of times that a debugger has stopped a thread. */
+  pauseCount = 0;
 
   add(task: number, startNs: number, reason: number, source: number): number {
     const row = this.nextRow();

@@ -207,6 +207,20 @@ it('the replay of a thread ends at a call that no stack has room for', () => {
   expect(header.gaps.join()).toContain('expected at most 65535 nested calls');
 });
 
+it('the replay of a run ends after more pauses than a debugger can cause', () => {
+  const { threads, manifest } = readRun(
+    traceBytes(
+      [1, 2].map((pid) =>
+        thread(
+          { pid },
+          times(60_000, () => [['pauseStart', 1]]),
+        ),
+      ),
+    ),
+  );
+  expect(replay(manifest, threads).header.gaps.join()).toContain('expected at most 100000 pauses');
+});
+
 describe('every reader finishes a small trace with', () => {
   it.each(Object.entries(traces))('%s', async (_, create) => {
     expect(await reader.read(traceBytes(create()))).toEqual([]);
