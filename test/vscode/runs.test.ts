@@ -186,7 +186,7 @@ describe('runs and traces', () => {
       await page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor({ timeout: 20_000 });
       return true;
     }, 'the line of the function');
-    await page.locator('.tab.active', { hasText: 'two words.ts' }).waitFor();
+    await page.locator('.tab.active', { hasText: /^two words/ }).waitFor();
   });
 
   it('writes no other files into the workspace', () => {
