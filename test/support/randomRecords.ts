@@ -20,7 +20,7 @@ export const randomRecords: fc.Arbitrary<readonly RandomRecord[]> = fc.array(
 const types = ['Timeout', 'Immediate', 'TickObject', 'Microtask', 'FSREQCALLBACK', 'TCPWRAP', 'HTTPINCOMINGMESSAGE', 'MyPool'];
 
 /** Writes the records. Ids are small numbers, so that they often refer to existing tasks and promises. */
-export function writeRandomRecords(records: RecordWriter, random: readonly RandomRecord[]): void {
+export function writeRandomRecords(records: RecordWriter, random: readonly RandomRecord[], startNs = 0): void {
   records.sourceFile('/app/app.ts', [
     site('async function', 'f', 1),
     site('await', 'f', 2),
@@ -29,7 +29,7 @@ export function writeRandomRecords(records: RecordWriter, random: readonly Rando
     site('call', 'setTimeout', 8),
   ]);
   for (const type of types) records.string(type);
-  let time = 0;
+  let time = startNs;
   for (const record of random) {
     time += record.passed;
     writeOne(records, record, time);

@@ -13,8 +13,12 @@ export const headers: readonly Partial<ThreadHeader>[] = [
 ];
 
 /** Splits records into frames. `sizes`: the numbers of records per frame, used in rotation. */
-export function framesOf(header: object, random: readonly RandomRecord[], sizes: readonly number[]): { readonly payload: Uint8Array }[] {
-  const write = (count: number) => recordedBytes(header, (records) => writeRandomRecords(records, random.slice(0, count)));
+export function framesOf(
+  header: Partial<ThreadHeader>,
+  random: readonly RandomRecord[],
+  sizes: readonly number[],
+): { readonly payload: Uint8Array }[] {
+  const write = (count: number) => recordedBytes(header, (records) => writeRandomRecords(records, random.slice(0, count), header.startNs));
   const frames = [{ payload: write(0) }];
   let bytes = frames[0].payload.length;
   for (let count = 0, turn = 0; count < random.length; turn++) {

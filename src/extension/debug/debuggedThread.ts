@@ -76,7 +76,7 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
     this.#stopped = stopped;
     // VS Code opens the source in the active editor group, where it would cover the timeline.
     if (activeTrace() !== null) void vscode.commands.executeCommand('workbench.action.focusPreviousGroup');
-    await this.#edits.fetch((expression) => this.#evaluate(expression));
+    await this.#edits.load((expression) => this.#evaluate(expression));
     const frame = (await this.#request('stackTrace', { threadId: stopped.threadId, levels: 1 })).stackFrames?.[0];
     if (frame === undefined) return;
     const reported = await this.#evaluate<DebugPosition>(positionExpression, frame.id);

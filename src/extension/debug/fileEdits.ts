@@ -12,7 +12,7 @@ import { realPath } from '../workspacePath.ts';
 export class FileEdits {
   readonly #dist: string;
   readonly #byPath = new Map<string, ColumnEdits>();
-  /** The files that the thread has loaded since the last {@link fetch}. */
+  /** The files that the thread has loaded since the last {@link load}. */
   readonly #loaded: string[] = [];
 
   constructor(dist: string) {
@@ -24,7 +24,7 @@ export class FileEdits {
   }
 
   /** Asks the stopped thread for the edits that it has applied. */
-  async fetch(evaluate: (expression: string) => Promise<readonly (ColumnEdits | null)[] | null>): Promise<void> {
+  async load(evaluate: (expression: string) => Promise<readonly (ColumnEdits | null)[] | null>): Promise<void> {
     const paths = this.#loaded.splice(0);
     if (paths.length === 0) return;
     const edits = await evaluate(`'[' + [${paths.map((path) => columnEditsExpression(realPath(path))).join()}] + ']'`);

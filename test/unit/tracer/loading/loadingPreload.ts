@@ -24,7 +24,7 @@ const runtime = {
   y: last,
   f: last,
   k: last,
-  p: (_site: number, members: unknown) => members,
+  p: last,
   a: (promise: unknown) => promise,
 };
 Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze(runtime) });
