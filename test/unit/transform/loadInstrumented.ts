@@ -34,7 +34,7 @@ const runtime = {
   y: same,
   t: same,
   k: same,
-  p: second,
+  p: (_site: number, _mode: number, members: unknown): unknown => members,
   a: (promise: unknown): unknown => promise,
 };
 Object.defineProperty(globalThis, runtimeGlobal, { value: runtime });

@@ -50,7 +50,7 @@ export function createTaskModel(): TaskModel {
     y: resume,
     t: (_task: number, value: unknown): unknown => value,
     k: (_site: number, value: unknown): unknown => value,
-    p: (_site: number, value: unknown): unknown => value,
+    p: (_site: number, _mode: number, value: unknown): unknown => value,
     a: (value: unknown): unknown => value,
   };
   const same = (task: number): void => {
