@@ -42,7 +42,8 @@ export class Requests {
 
   /** To be called when the handle of a socket is closed. */
   closing(handle: object): void {
-    for (const open of this.#open.get(handle)?.splice(0) ?? []) this.#end(open, false);
+    const queue = this.#open.get(handle);
+    while (queue?.length) this.#end(queue.shift()!, false);
   }
 
   #start(exchange: Exchange): void {
