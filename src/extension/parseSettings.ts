@@ -1,6 +1,6 @@
 // Validates the values of the extension's settings. Missing or invalid values get their defaults.
 
-import { tracesFolderName } from '../host/tracesFolder.ts';
+import { tracesFolderName } from '../model/launch.ts';
 import type { LimitTexts } from './runs/limitArguments.ts';
 
 export interface Settings {

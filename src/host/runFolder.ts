@@ -2,9 +2,16 @@
 
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { manifestFileName, parseSegmentFileName, type RunManifest, type SegmentName, segmentFileName } from '../model/launch.ts';
+import {
+  manifestFileName,
+  parseSegmentFileName,
+  type RunManifest,
+  type SegmentName,
+  segmentFileName,
+  tracesFolderName,
+} from '../model/launch.ts';
 import { describeSystemError, HostError } from './errors.ts';
-import { makeTracesFolder, traceNameOf, tracesFolderName } from './tracesFolder.ts';
+import { makeTracesFolder, traceNameOf } from './tracesFolder.ts';
 
 export interface RunPaths {
   /** Absolute path of the folder of the run, which exists while the program runs. */

@@ -4,9 +4,6 @@ import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { HostError } from './errors.ts';
 
-/** Name of the default folder for traces, in the current folder or the workspace folder. */
-export const tracesFolderName = '.trace-concurrency';
-
 const writableByAll = 0o002;
 
 /**

@@ -62,6 +62,9 @@ export type WriteMode = 'mapped' | 'buffered';
 /** Maximum length of a recorded console or output line, in UTF-16 code units. */
 export const textLimit = 200;
 
+/** Name of the default folder for traces, in the current folder or the workspace folder. */
+export const tracesFolderName = '.trace-concurrency';
+
 /** Recording is paused while a file with this name exists in the run's folder. */
 export const pauseFileName = 'paused';
 

@@ -103,7 +103,15 @@ export function startTracing(launch: Launch): void {
   if (!contract.isDebugged) attempt('garbage collections', () => installGcSpans(recorder));
   attempt('child processes', () => installChildProcesses(recorder, contract, registerPatch));
   const memory = attempt('shared memory', () =>
-    installSynchronization({ recorder, resources, promises, flag: launch.memoryFlag, registerPatch, ownFolders: tracerFolders(contract) }),
+    installSynchronization({
+      recorder,
+      resources,
+      promises,
+      flag: launch.memoryFlag,
+      registerPatch,
+      ownFolders: tracerFolders(contract),
+      runFolder: contract.folder,
+    }),
   );
   attempt('workers', () =>
     installWorkerThreads(recorder, contract, (source) => loading?.instrumentForThread(source), memory?.flag, registerPatch),

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { exportLines, type Line, programs, runTraced } from './support/runs.ts';
+import { exportLines, type Line, makeFolder, programs, runTraced } from './support/runs.ts';
 
 const folder = `${programs}/synchronization`;
 
@@ -38,6 +38,11 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
     const counts = JSON.parse(traced.stdout) as { readonly file: string; readonly event: number; readonly stat: number };
     const marks = exportLines(traced.trace).filter((line) => line.mark === 'fs.watch');
     expect(marks.map(({ name }) => name)).toEqual(Array.from({ length: counts.event + counts.stat }, () => counts.file));
+  });
+
+  it('a watcher does not report changes of recordings, which would cause further records', async () => {
+    const traced = await runTraced([`${folder}/watchesTraces.mjs`], { node: path, cwd: makeFolder() });
+    expect(traced).toMatchObject({ stdout: 'src\n', stderr: '', code: 0 });
   });
 
   it.each(['full', 'light'])(

@@ -3,7 +3,7 @@
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
-import { tracesFolderName } from '../../host/tracesFolder.ts';
+import { tracesFolderName } from '../../model/launch.ts';
 import { maskCommand } from '../../model/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
 import type { Problems } from '../findings/problems.ts';

@@ -21,6 +21,7 @@ export interface SynchronizationDependencies {
   readonly registerPatch: RegisterPatch;
   /** Folders in which the tracer itself reads and writes. */
   readonly ownFolders: readonly string[];
+  readonly runFolder: string;
 }
 
 /** To be called before any code of the program runs. @returns the shared buffers, to be passed to `installMessages` */
@@ -31,6 +32,7 @@ export function installSynchronization({
   flag,
   registerPatch,
   ownFolders,
+  runFolder,
 }: SynchronizationDependencies): SharedBuffers {
   const { isMainThread, threadId } = workerThreads;
   const buffers = new SharedBuffers(recorder, threadId, flag);
@@ -39,7 +41,7 @@ export function installSynchronization({
     buffers.watch(registerPatch);
     installAtomics({ recorder, buffers, registerPatch, idOf, isWorker: !isMainThread });
   });
-  guarded(() => installFileWatchMarks(recorder, resources, registerPatch));
+  guarded(() => installFileWatchMarks(recorder, resources, runFolder, registerPatch));
   guarded(() => installFileMarks(recorder, resources, ownFolders, registerPatch));
   guarded(() => installAborts(recorder, resources, registerPatch));
   if (!isMainThread) buffers.started(workerThreads);
