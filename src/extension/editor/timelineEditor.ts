@@ -18,7 +18,16 @@ export const timelineViewType = 'traceConcurrency.timeline';
 /** Opens the timeline of a trace, which may still be recorded. Without `viewColumn`, reveals an existing tab if there is one. */
 export async function openTimeline(trace: vscode.Uri, options: vscode.TextDocumentShowOptions = {}): Promise<void> {
   const viewColumn = options.viewColumn ?? columnOf(trace) ?? vscode.ViewColumn.Active;
+  const activeColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
   await vscode.commands.executeCommand('vscode.openWith', trace, timelineViewType, { preview: false, ...options, viewColumn });
+  if (options.preserveFocus && viewColumn >= vscode.ViewColumn.One) await activateSourceIn(activeColumn);
+}
+
+/** Opening an editor in a numbered column activates its group even with `preserveFocus`. This undoes that. */
+async function activateSourceIn(viewColumn: vscode.ViewColumn): Promise<void> {
+  const input = vscode.window.tabGroups.all.find((group) => group.viewColumn === viewColumn)?.activeTab?.input;
+  if (input instanceof vscode.TabInputText)
+    await vscode.commands.executeCommand('vscode.open', input.uri, { viewColumn, preserveFocus: true });
 }
 
 /** The column in which the timeline is open. Prefers the active editor group. */
