@@ -12,7 +12,7 @@ import { findNode } from '../programs/findNode.ts';
 import { currentFile } from '../programs/program.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings } from '../settings.ts';
-import { debugTag } from './debugRuns.ts';
+import { debugTag, noDebugTag } from './debugRuns.ts';
 import { hasRecordedTerminal } from './debugTerminals.ts';
 
 /** The types of js-debug. It has replaced `node` by the first one when variables are substituted. */
@@ -22,8 +22,9 @@ export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode
   const provider: vscode.DebugConfigurationProvider = {
     resolveDebugConfigurationWithSubstitutedVariables(folder, config) {
       if (!shouldRecord(folder, config)) return withoutRecording(folder, config);
-      if (config.traceConcurrency === true) void warnAboutOldNode(config);
-      const request = { folder, tag: debugTag, isDebugged: config.noDebug !== true };
+      void warnAboutOldNode(config);
+      const isDebugged = config.noDebug !== true;
+      const request = { folder, tag: isDebugged ? debugTag : noDebugTag, isDebugged };
       const env = { ...config.env, ...autoRuns.environmentFor(request, configuredEnvironment(config)) };
       const skipFiles = [...(config.skipFiles ?? []), `${dist.replaceAll(sep, '/')}/**`];
       // With validation, js-debug would show the instrumented code, because it differs from the file.

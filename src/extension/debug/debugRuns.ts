@@ -13,6 +13,8 @@ import { addBreakpoint } from './generatedBreakpoints.ts';
 
 /** Distinguishes these runs from other runs that start by themselves. */
 export const debugTag = 'debug';
+/** For Run Without Debugging, which ignores breakpoints. */
+export const noDebugTag = 'noDebug';
 
 export class DebugRuns implements TimelineDebugger {
   /** By the id of their debug session. */
@@ -28,9 +30,9 @@ export class DebugRuns implements TimelineDebugger {
   }
 
   /** Resolves when the run has ended. */
-  async follow(run: AdoptedRun): Promise<void> {
+  async follow(run: AdoptedRun, isDebugged: boolean): Promise<void> {
     const when = readSettings(run.program.folder?.uri).openTimeline;
-    this.#runs.add(run);
+    if (isDebugged) this.#runs.add(run);
     try {
       if (when === 'whileRunning') await this.#open(run);
       if ((await run.ended).trace && when === 'afterwards') await this.#open(run);

@@ -7,7 +7,7 @@ import type { AutoRuns } from '../runs/autoRuns.ts';
 import { realPath } from '../workspacePath.ts';
 import { debugCurrentFile, isRecordedThread, nodeDebugTypes, registerConfigurations } from './configurations.ts';
 import { DebuggedThread } from './debuggedThread.ts';
-import { type DebugRuns, debugTag } from './debugRuns.ts';
+import { type DebugRuns, debugTag, noDebugTag } from './debugRuns.ts';
 import { openDebugTerminal, registerDebugTerminals } from './debugTerminals.ts';
 
 export function registerDebugging(runs: DebugRuns, autoRuns: AutoRuns, extensionPath: string): vscode.Disposable {
@@ -23,7 +23,7 @@ export function registerDebugging(runs: DebugRuns, autoRuns: AutoRuns, extension
     registerDebugTerminals(autoRuns),
     ...nodeDebugTypes.map((type) => vscode.debug.registerDebugAdapterTrackerFactory(type, { createDebugAdapterTracker })),
     autoRuns.onDidStart((run, tag) => {
-      if (tag === debugTag) void runs.follow(run);
+      if (tag === debugTag || tag === noDebugTag) void runs.follow(run, tag === debugTag);
     }),
     vscode.debug.onDidChangeActiveStackItem((item) => {
       if (item instanceof vscode.DebugStackFrame) void runs.threads.get(item.session.id)?.focusFrame(item.frameId);
