@@ -34,6 +34,8 @@ export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
     item.text = `$(${newest.isPaused ? 'debug-pause' : 'record'}) ${textOf(newest, recordsOf(newest), activeRuns.running.length - 1)}`;
     item.tooltip = tooltipOf(newest);
   };
+  // After a reload of the window, runs are already active.
+  update();
   const listening = activeRuns.onChange(update);
   return {
     dispose() {
