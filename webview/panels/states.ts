@@ -91,7 +91,7 @@ function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): st
 export function createBanner(overview: Overview, onResize: () => void): HTMLElement | null {
   const lines = [
     ...(overview.failed && overview.ended !== null ? [t('The program failed: {0}.', overview.ended)] : []),
-    ...(overview.stopped && overview.ended !== null ? [t('The program was stopped: {0}.', overview.ended)] : []),
+    ...(overview.stopped && overview.ended !== null ? [t('The program has ended: {0}.', overview.ended)] : []),
     ...(overview.excerpt === null ? [] : [excerptText(overview.excerpt, overview.ended !== null)]),
     ...overview.gaps,
   ];
