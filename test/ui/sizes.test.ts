@@ -70,7 +70,7 @@ describe('window sizes and toolbar', () => {
     const { page } = await fixture.openSynthetic();
     await page.keyboard.press('l');
     const dialog = page.getByRole('dialog', { name: 'Legend' });
-    expect(await dialog.locator('dt canvas').count()).toBe(16);
+    expect(await dialog.locator('dt canvas').count()).toBe(17);
     const blank = await dialog.locator('dt canvas').evaluateAll(
       (canvases) =>
         canvases.filter((canvas) => {

@@ -11,8 +11,13 @@ import type { Workbench } from '../support/vscode/workbench.ts';
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
 let workbench: Workbench;
+/** The server keeps the terminals of closed windows for a while. */
+let earlierTerminals: readonly number[] = [];
+const findTerminals = (): readonly number[] =>
+  findProcesses(workbench.server, 'terminalMain.cjs').filter((pid) => !earlierTerminals.includes(pid));
 useSharedWorkbench((shared) => {
   workbench = shared;
+  earlierTerminals = findTerminals();
 });
 
 const waitForOutput = (text: RegExp): Promise<void> =>
@@ -37,7 +42,7 @@ describe('repeated runs', () => {
     await workbench.timeline('.findings:has-text("out of stock")');
     const tabs = workbench.page.locator('.tab .label-name', { hasText: /Timeline|ctrace/ });
     await expect.poll(() => tabs.allInnerTexts()).toEqual([expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
-    await expect.poll(() => findProcesses(workbench.server, 'terminalMain.cjs')).toHaveLength(1);
+    await expect.poll(findTerminals).toHaveLength(1);
     await workbench.takeScreenshot('replaced');
   });
 
