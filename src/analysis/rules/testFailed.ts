@@ -11,6 +11,9 @@ import { type OpenWait, testsOf, waitsAtEndOf } from '../tests.ts';
 
 type Found = ReturnType<Rule['find']>[number];
 
+/** After Ctrl+C. */
+const interruptedExitCode = 130;
+
 export const testFailed: Rule = {
   name: 'test-failed',
   question: 'Which tests failed or hung?',
@@ -21,13 +24,35 @@ export const testFailed: Rule = {
     const tests = testsOf(trace).filter((test) => isProblem(trace, test));
     const waits = waitsAtEndOf(trace, tests);
     const found = tests.map((test) => describeTest(trace, test, waits.get(test) ?? []));
+    const fixed = findFixed(trace);
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
-      ...alike[0],
+      ...(fixed.has(alike[0].name) ? asFixed(alike[0]) : alike[0]),
       count: alike.length,
       evidence: alike.flatMap(({ evidence }) => evidence),
     }));
   },
 };
+
+/** The names whose last test has passed, as in watch mode after a fix. None if the run has failed, because names need not be unique. */
+function findFixed(trace: Trace): ReadonlySet<string> {
+  const { header, spans, strings } = trace;
+  const fixed = new Set<string>();
+  const exitCode = header.ended?.code ?? header.excerpt?.exitCode ?? 0;
+  if (exitCode !== 0 && exitCode !== interruptedExitCode) return fixed;
+  for (const test of testsOf(trace)) {
+    if (activityOutcomes[spans.outcome[test]] === 'succeeded') fixed.add(strings[spans.name[test]]);
+    else if (isProblem(trace, test)) fixed.delete(strings[spans.name[test]]);
+  }
+  return fixed;
+}
+
+function asFixed(found: Found): Found {
+  return {
+    ...found,
+    severity: 'information',
+    message: translatableText('Test "{0}" did not pass, but a later test with this name did.', found.name),
+  };
+}
 
 function isProblem({ spans, header }: Trace, test: SpanIndex): boolean {
   const outcome = activityOutcomes[spans.outcome[test]];

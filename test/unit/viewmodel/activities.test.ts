@@ -29,7 +29,8 @@ function indexOf(...steps: readonly string[]): TraceIndex {
 
 const rowsOf = (index: TraceIndex): readonly string[] =>
   layoutRows(index, defaultRowOptions).rows.flatMap(({ kind, label, facts }) => (kind === 'activity' ? [`${label} ${facts}`.trim()] : []));
-const findingsOf = ({ trace }: TraceIndex): readonly string[] => collectFindings(trace).map(({ severity, name }) => `${severity} ${name}`);
+const findingsOf = ({ trace }: Pick<TraceIndex, 'trace'>): readonly string[] =>
+  collectFindings(trace).map(({ severity, name }) => `${severity} ${name}`);
 
 describe('activities', () => {
   it('have a lane for each final name, with more rows where they overlap', () => {
@@ -48,6 +49,13 @@ describe('activities', () => {
 describe('a test', () => {
   it('is a finding if it still runs when the program is killed', () => {
     expect(findingsOf(indexOf('1 hangs'))).toEqual(['warning hangs']);
+  });
+
+  it('is no longer an error when its last run has passed, unless the runner reports a failure', () => {
+    const { trace } = indexOf('1 adds failed', '2 adds', '2 adds succeeded');
+    expect(findingsOf({ trace })).toEqual(['information adds']);
+    expect(findingsOf({ trace: { ...trace, header: { ...trace.header, ended: { code: 1, signal: null } } } })).toEqual(['error adds']);
+    expect(findingsOf(indexOf('1 adds succeeded', '2 adds', '2 adds failed'))).toEqual(['error adds']);
   });
 
   it('is no finding if it may have ended in a gap', () => {
