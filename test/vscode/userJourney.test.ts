@@ -88,9 +88,15 @@ describe('packaged extension', () => {
     // The rows are replaced when the recording ends.
     const { y, height } = await waitFor(() => row.boundingBox(), 'the row');
     const lanes = (await timeline.locator('.timeline').boundingBox())!;
-    await workbench.page.mouse.dblclick(lanes.x + lanes.width / 2, y + height / 2);
     const detail = timeline.locator('.panel', { hasText: /step #\d/ });
-    await detail.waitFor();
+    // On a busy machine, the start and the exit of the program can fill much of the run.
+    const parts = [0.8, 0.5, 0.9, 0.65, 0.3];
+    let attempt = 0;
+    await waitFor(async () => {
+      await workbench.page.mouse.dblclick(lanes.x + lanes.width * parts[attempt++ % parts.length], y + height / 2);
+      await detail.waitFor({ timeout: 10_000 });
+      return true;
+    }, 'a call of the function');
     await workbench.takeScreenshot('selected');
     // The clicks hit a wait in a short run, and a slice in a long one. The line of the item is the first one in its details.
     const line = /slow\.ts:([89])/.exec((await detail.textContent()) ?? '')?.[1];
@@ -114,8 +120,11 @@ describe('packaged extension', () => {
             document.body.append(wanted);
             const { color } = getComputedStyle(wanted);
             wanted.remove();
-            const [red, green, blue] = canvas.getContext('2d')!.getImageData(canvas.width - 2, canvas.height - 2, 1, 1).data;
-            return color === `rgb(${red}, ${green}, ${blue})`;
+            // A line of the time grid can cover one of the pixels.
+            return [2, 6].some((fromRight) => {
+              const [red, green, blue] = canvas.getContext('2d')!.getImageData(canvas.width - fromRight, canvas.height - 2, 1, 1).data;
+              return color === `rgb(${red}, ${green}, ${blue})`;
+            });
           }),
         'the canvas in the new theme',
       );
