@@ -20,6 +20,8 @@ const featureTests = ['fakes a year', 'overlaps a', 'overlaps b', 'writes snapsh
 export const env = { PATH: process.env.PATH, HOME: process.env.HOME, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NO_COLOR: '1' };
 /** These depend on which other timers exist, including that of the tracer: see docs/differences.md. */
 const timerFrame = /\b(?:runNextTicks|listOnTimeout|processTimers) \(?node:internal/;
+/** On a slow machine, Vitest prints advice below the duration. */
+const speedHints = /^ +Duration .*(?:\n(?: .*)?$)*/m;
 const dayNs = 24 * 3600e9;
 
 /** `packages`: the folder whose node_modules contains the runner. @throws AssertionError */
@@ -78,7 +80,7 @@ export function createProject(folder: string, { header, manifest, hasFeatures }:
 
 /** Lines are sorted and have no times, because both vary between runs. */
 export function resultsOf({ stdout, stderr, code }: Ending, folder: string): { code: number | null; lines: string[]; files: string[] } {
-  const output = stripVTControlCharacters(`${stdout}\n${stderr}`).replace(
+  const output = stripVTControlCharacters(`${stdout.replace(speedHints, '')}\n${stderr}`).replace(
     /(?:Start at|Duration|Time:|duration_ms).*| ?\(?[\d.]+ ?m?s\b\)?|\(node:\d+\)/g,
     '',
   );
