@@ -5,7 +5,7 @@ export const expectedWaitWakers: readonly (readonly [line: string, wokenBy: read
   ['await Promise.all([slow(), 1, quick()])', ['slow']],
   ['await Promise.race([slow(), quick()])', ['quick']],
   ['await Promise.any([fails(), slow()])', ['slow']],
-  ['await Promise.allSettled(new Set([fails(), quick()]))', ['fails']],
+  ['await Promise.allSettled(new Set([quick(), fails()]))', ['fails']],
   ['await Promise.all([quick(), fails(), slow()]).catch', ['fails']],
   ['await returnsBoth()', ['returnsBoth']],
   ['await Promise.race([Promise.all([quick(), slow()]), sleep(10)])', ['timer of combines']],
@@ -53,7 +53,7 @@ export const expectedCombinations: readonly (readonly [line: string, mode: strin
   ['await Promise.all([slow(), 1, quick()])', 'all', ['slow', 'value', 'quick']],
   ['await Promise.race([slow(), quick()])', 'race', ['slow', 'quick']],
   ['await Promise.any([fails(), slow()])', 'any', ['fails', 'slow']],
-  ['await Promise.allSettled(new Set([fails(), quick()]))', 'allSettled', ['fails', 'quick']],
+  ['await Promise.allSettled(new Set([quick(), fails()]))', 'allSettled', ['quick', 'fails']],
   ['await Promise.race([Promise.all([quick(), slow()]), sleep(10)])', 'race', ['promise', 'promise']],
   ['await Promise.all([limit(quick), limit(slow)])', 'all', ['Promise', 'Promise']],
 ];

@@ -29,7 +29,7 @@ async function combines(): Promise<void> {
   await Promise.all([slow(), 1, quick()]);
   await Promise.race([slow(), quick()]);
   await Promise.any([fails(), slow()]);
-  await Promise.allSettled(new Set([fails(), quick()]));
+  await Promise.allSettled(new Set([quick(), fails()]));
   await Promise.all([quick(), fails(), slow()]).catch(() => {});
   await returnsBoth();
   await Promise.race([Promise.all([quick(), slow()]), sleep(10)]);
