@@ -2,21 +2,29 @@
 
 import type { Trace } from '../model/trace.ts';
 import { type TranslatableText, translatableText } from '../model/translatableText.ts';
-import type { Finding, Severity } from './finding.ts';
+import type { Evidence, Finding, Severity } from './finding.ts';
 
 export interface Rule {
   /** Identifies the rule in exports: `never-settled`. */
   readonly name: string;
-  /** The question that the rule answers. English, for code scanning. */
+  /** The question that the rule answers. English, for its page and for code scanning. */
   readonly question: string;
-  /** What the problem means and how to solve it. English, for code scanning. */
+  /** What the problem means and how to solve it. English, for its page and for code scanning. */
   readonly help: string;
   /** The highest severity of its findings. */
   readonly severity: Severity;
   /** What to try next, in one sentence. Null if that depends on the program. */
   readonly suggestion: TranslatableText | null;
   /** Returns the most important findings first. */
-  readonly find: (trace: Trace) => readonly Omit<Finding, 'rule' | 'suggestion'>[];
+  readonly find: (trace: Trace) => readonly Found[];
+}
+
+/** A finding as its rule returns it. */
+export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {
+  /** Replaces the rule's suggestion. */
+  readonly suggestion?: TranslatableText | null;
+  /** Rows that are symptoms of this problem; a task includes its waits. Less important findings that have no other evidence are folded in. */
+  readonly explains?: readonly Evidence[];
 }
 
 /** The name of a function within a sentence. Top-level code has none. */

@@ -8,4 +8,15 @@ import { uncaughtException } from './rules/uncaughtException.ts';
 import { unhandledRejection } from './rules/unhandledRejection.ts';
 
 /** The most important first. */
-export const rules: readonly Rule[] = [testFailed, uncaughtException, unhandledRejection, neverSettled, eventLoopBlocked];
+export const rules: readonly Rule[] = [
+  // The run failed.
+  testFailed,
+  uncaughtException,
+  unhandledRejection,
+  neverSettled,
+  // The result may be wrong.
+
+  // Harm.
+  eventLoopBlocked,
+  // Advice.
+];

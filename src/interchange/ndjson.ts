@@ -2,6 +2,7 @@
 
 import { formatVersion } from '../model/container.ts';
 import type { EventIndex } from '../model/indexes.ts';
+import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { Trace, TraceHeader } from '../model/trace.ts';
 import {
   activityOutcomes,
@@ -22,7 +23,7 @@ import { NdjsonText } from './ndjsonText.ts';
 
 /**
  * Yields the export line by line, including line breaks: the trace, lanes (parents first), tasks, slices, waits, events in order
- * of time with their vector clocks, messages, spans, counters, other texts. O(events × threads in the past of an event).
+ * of time with their vector clocks, messages, spans, observations, counters, other texts. O(events × threads in the past of an event).
  */
 export function* exportNdjson(trace: Trace): Generator<string, void> {
   const text = new NdjsonText(trace);
@@ -34,6 +35,7 @@ export function* exportNdjson(trace: Trace): Generator<string, void> {
   yield* eventLines(trace, text);
   yield* messageLines(trace, text);
   yield* spanLines(trace, text);
+  yield* observationLines(trace, text);
   yield* counterLines(trace, text);
   for (const unused of text.unusedStrings()) yield `{"type":"text","text":${unused}}\n`;
 }
@@ -147,6 +149,14 @@ function activityFields({ spans }: Trace, span: number, text: NdjsonText): strin
     `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
     `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}`
   );
+}
+
+function* observationLines({ observations }: Trace, text: NdjsonText): Generator<string, void> {
+  const { count, kind, timeNs, task, source, object, value, name } = observations;
+  for (let row = 0; row < count; row++) {
+    yield `{"type":"observation","kind":"${observationKinds[kind[row]]}","timeNs":${text.time(timeNs.at(row))},"task":"t${task[row]}"` +
+      `,"source":${text.source(source[row])},"object":${object[row]},"value":${value[row]},"name":${text.string(name[row])}}\n`;
+  }
 }
 
 function* counterLines(trace: Trace, text: NdjsonText): Generator<string, void> {

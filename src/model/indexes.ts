@@ -9,6 +9,7 @@ export type WaitIndex = IndexOf<'waits'>;
 export type EventIndex = IndexOf<'events'>;
 export type MessageIndex = IndexOf<'messages'>;
 export type SpanIndex = IndexOf<'spans'>;
+export type ObservationIndex = IndexOf<'observations'>;
 export type LaneIndex = IndexOf<'lanes'>;
 export type ThreadIndex = IndexOf<'threads'>;
 export type SourceIndex = IndexOf<'sources'>;

@@ -11,6 +11,7 @@ import type {
   EventIndex,
   LaneIndex,
   MessageIndex,
+  ObservationIndex,
   SliceIndex,
   SourceIndex,
   SpanIndex,
@@ -43,6 +44,7 @@ export interface Trace {
   readonly events: EventTable;
   readonly messages: MessageTable;
   readonly spans: SpanTable;
+  readonly observations: ObservationTable;
   readonly counters: CounterTable;
 }
 
@@ -266,4 +268,19 @@ export interface SpanTable {
   readonly detail: Column<SpanIndex, StringIndex>;
   /** For an activity: where its error was created. */
   readonly source: Column<SpanIndex, SourceIndex>;
+}
+
+/** See `observationKinds.ts`. Those of one thread are in order of time. */
+interface ObservationTable {
+  readonly count: number;
+  readonly timeNs: Times<ObservationIndex>;
+  /** Code in observationKinds. */
+  readonly kind: Column<ObservationIndex>;
+  /** The task that was running; the thread's top-level code if none was. */
+  readonly task: Column<ObservationIndex, TaskIndex>;
+  readonly source: Column<ObservationIndex, SourceIndex>;
+  /** Identifies what was observed, such as a lock, within the thread. */
+  readonly object: Column<ObservationIndex>;
+  readonly value: Column<ObservationIndex>;
+  readonly name: Column<ObservationIndex, StringIndex>;
 }

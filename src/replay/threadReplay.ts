@@ -1,5 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
+import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { RunManifest, ThreadHeader } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
 import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
@@ -104,11 +105,13 @@ export class ThreadReplay implements Records {
 
   readonly eventRanges: GrowingRange[] = [];
   readonly #ids: ThreadTexts;
+  readonly #observations: RunRows['observations'];
 
   constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
     const state = new ThreadTasks(rows, level === 'full');
     this.#ids = new ThreadTexts(rows.texts);
+    this.#observations = rows.observations;
     this.messages = messages;
     this.state = state;
     this.#settling = new Settling(state);
@@ -486,6 +489,14 @@ export class ThreadReplay implements Records {
     const { texts } = this.state;
     this.state.nowNs = time;
     this.activities.end(time, id, kind, texts.intern(name), { outcome, detail: texts.intern(detail), source: this.#ids.sourceOf(site) });
+  }
+
+  observation(time: number, kind: number, site: number, object: number, value: number, name: string): void {
+    const { stack, root, texts } = this.state;
+    this.state.nowNs = time;
+    const task = stack.task < 0 ? root : stack.task;
+    const known = kind < observationKinds.length ? kind : 0;
+    if (task >= 0) this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
   }
 
   pauseStart(time: number): void {

@@ -134,6 +134,12 @@ export class Recorder extends TaskRecorder {
     this.mark(codeOf(markKinds, 'note'), text);
   }
 
+  /** `kind`: code in `observationKinds`, which documents the other parameters. `object` and `value` are less than 2³². */
+  observe(kind: number, site: number, object: number, value = 0, name = ''): void {
+    const short = truncate(name);
+    this.begin(short.length).observation(this.clock.read(), kind, site, object, value, short);
+  }
+
   /** Records a span that has just ended. */
   span(kind: number, startedAgoNs: number, durationNs: number, text: string): void {
     const short = truncate(text);

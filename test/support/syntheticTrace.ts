@@ -16,6 +16,8 @@ import {
   transports,
   unmatchedReasons,
 } from '../../src/model/vocabulary.ts';
+import { ObservationRows } from '../../src/replay/rows/observationRows.ts';
+import { viewColumns } from '../../src/replay/rows/viewTables.ts';
 import { NumberList } from './numberList.ts';
 import { type Recording, simulateThreads } from './simulateThreads.ts';
 
@@ -121,6 +123,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     messages: messagesOf(recording, messageText),
     aggregates: noAggregates,
     spans: spansOf(recording, strings.length - 1),
+    observations: viewColumns(new ObservationRows(), 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
     counters: noCounters,
   };
 }

@@ -6,10 +6,8 @@ import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { findingId } from '../finding.ts';
-import { capitalizedFunctionName, type Rule } from '../rule.ts';
+import { capitalizedFunctionName, type Found, type Rule } from '../rule.ts';
 import { type OpenWait, testsOf, waitsAtEndOf } from '../tests.ts';
-
-type Found = ReturnType<Rule['find']>[number];
 
 /** After Ctrl+C. */
 const interruptedExitCode = 130;

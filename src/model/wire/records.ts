@@ -200,6 +200,8 @@ export interface Records {
    * `outcome`: code in {@link activityOutcomes}. `detail`: more about the outcome, such as the error.
    */
   activityEnd(time: Nanoseconds, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void;
+  /** A fact for the rules. `kind`: code in `observationKinds`, which documents the other fields. */
+  observation(time: Nanoseconds, kind: number, site: number, object: number, value: number, name: string): void;
   /** A debugger has stopped the thread. Records before {@link pauseEnd} come from code that it evaluates. */
   pauseStart(time: Nanoseconds): void;
   pauseEnd(time: Nanoseconds): void;

@@ -3,6 +3,7 @@
 import type { ReplayedGroup } from '../taskGroups.ts';
 import { TraceTexts } from '../traceTexts.ts';
 import { EventRows } from './eventRows.ts';
+import { ObservationRows } from './observationRows.ts';
 import { SliceRows } from './sliceRows.ts';
 import { TaskRows } from './taskRows.ts';
 import { WaitRows } from './waitRows.ts';
@@ -14,9 +15,11 @@ export interface RunRows {
   readonly tasks: TaskRows;
   readonly slices: SliceRows;
   readonly waits: WaitRows;
+  /** Totals don't need them. */
+  readonly observations?: ObservationRows;
 }
 
-export function createRows(): RunRows {
+export function createRows(): Required<RunRows> {
   return {
     texts: new TraceTexts(),
     groups: [],
@@ -24,5 +27,6 @@ export function createRows(): RunRows {
     tasks: new TaskRows(),
     slices: new SliceRows(),
     waits: new WaitRows(),
+    observations: new ObservationRows(),
   };
 }

@@ -7,10 +7,10 @@ import type { GrowableColumns } from './growableColumns.ts';
 import type { TypedArray } from './growColumn.ts';
 import type { RunRows } from './runRows.ts';
 
-export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events'>;
+export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events' | 'observations'>;
 
 /** O(1). */
-export function viewTables({ tasks, slices, waits, events }: RunRows, groupColumns: GroupColumns): RowTables {
+export function viewTables({ tasks, slices, waits, events, observations }: Required<RunRows>, groupColumns: GroupColumns): RowTables {
   return {
     tasks: {
       ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
@@ -21,6 +21,7 @@ export function viewTables({ tasks, slices, waits, events }: RunRows, groupColum
     slices: viewColumns(slices, 'task', 'previous', 'startNs', 'endNs', 'depth'),
     waits: viewColumns(waits, 'task', 'previous', 'startNs', 'readyNs', 'endNs', 'reason', 'source', 'wokenBy', 'awaited'),
     events: { ...viewColumns(events, 'timeNs', 'kind', 'task', 'name', 'source', 'cause', 'detail'), ranges: events.ranges },
+    observations: viewColumns(observations, 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
   };
 }
 

@@ -1,0 +1,11 @@
+// The event is emitted before anybody listens.
+import { EventEmitter, once } from 'node:events';
+
+const database = new EventEmitter();
+
+async function connect() {
+  database.emit('connected');
+  await once(database, 'connected'); // finds: never-settled: connect never settled…
+}
+
+connect().then(() => console.log('ready'));

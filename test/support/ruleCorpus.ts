@@ -1,0 +1,73 @@
+// Runs the programs in test/programs/rules, and compares their findings with their comments.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { Finding } from '../../src/analysis/finding.ts';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import { translateText } from '../../src/text/translate.ts';
+import { commandLine, makeFolder, programs } from '../e2e/support/runs.ts';
+
+export const corpusFolder: string = join(programs, 'rules');
+
+/** `deadlock/twoLocks.ts`. Each folder is named after a rule. */
+export const corpus: readonly string[] = readdirSync(corpusFolder).flatMap((rule) =>
+  readdirSync(join(corpusFolder, rule))
+    .filter((file) => /\.[cm]?[jt]s$/.test(file))
+    .map((file) => `${rule}/${file}`),
+);
+
+/** A busy machine can make any program slow, so these rules may report programs in the folders of other rules. */
+const timingRules: ReadonlySet<string> = new Set(['event-loop-blocked', 'slow-await', 'pool-size', 'chatty-messages']);
+/** After a program has printed `stop me`. Rules ignore shorter waits when a program is stopped. */
+const stopDelayMs = 1300;
+
+export interface Verdict {
+  /** Announced by a comment, and among the first three findings. */
+  readonly found: readonly string[];
+  readonly missed: readonly string[];
+  readonly unexpected: readonly string[];
+}
+
+export async function checkProgram(program: string, node: string = process.execPath): Promise<Verdict> {
+  const findings = (await findingsOf(program, node)).filter(({ rule }) => !timingRules.has(rule) || program.startsWith(`${rule}/`));
+  const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
+  const expected = announcedIn(program);
+  const found = expected.filter((pattern) => actual.slice(0, 3).some((text) => matches(text, pattern)));
+  return {
+    found,
+    missed: expected.filter((pattern) => !found.includes(pattern)),
+    unexpected: actual.filter((text) => !expected.some((pattern) => matches(text, pattern))),
+  };
+}
+
+/** `// finds: never-settled: load never settled…`, where `…` stands for any text. */
+function announcedIn(program: string): readonly string[] {
+  const lines = readFileSync(join(corpusFolder, program), 'utf8').split('\n');
+  return lines.flatMap((line, at) =>
+    line
+      .split('// finds: ')
+      .slice(1)
+      .map((text) => `${at + 1}: ${text.trim()}`),
+  );
+}
+
+function matches(text: string, pattern: string): boolean {
+  return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
+}
+
+async function findingsOf(program: string, node: string): Promise<readonly Finding[]> {
+  const cwd = makeFolder();
+  const args = [commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, join(corpusFolder, program)];
+  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
+  child.stdout.on('data', (chunk: Buffer) => {
+    if (chunk.includes('stop me')) void setTimeout(stopDelayMs).then(() => child.kill('SIGTERM'));
+  });
+  await once(child, 'close');
+  const findings = collectFindings(loadTrace(join(cwd, 'run.ctrace')).trace);
+  rmSync(cwd, { recursive: true });
+  return findings;
+}
