@@ -152,6 +152,8 @@ export interface TaskTable {
   readonly settledNs: Times<TaskIndex>;
   /** Code in outcomes. */
   readonly outcome: Column<TaskIndex>;
+  /** 1 if its promise was awaited, returned, combined or given a handler. A 0 is certain only at level `full`, in a thread without gaps. */
+  readonly isObserved: Column<TaskIndex>;
   readonly createEvent: Column<TaskIndex, EventIndex>;
   readonly settleEvent: Column<TaskIndex, EventIndex>;
   /** Leads to the earlier ones through the column `previous`. See `taskHistory.ts`. */

@@ -146,6 +146,7 @@ export class Coroutines {
     thread.pop();
     this.#identifyFunction(task, site);
     const isYield = thread.texts.sites[site]?.kind === yieldSite;
+    thread.observe(awaited, task);
     const isThenable = awaited === foreignThenable;
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
@@ -207,6 +208,7 @@ export class Coroutines {
     if (task < 0) return;
     if (promise === 0) thread.setFlag(task, taskFlags.followsUnknown);
     if (!promises.has(promise)) return;
+    thread.observe(promise, task);
     const own = tasks.promise[task];
     if (own !== promise && tasks.kind[task] === taskCode['async function']) promises.follows[own] = promise;
   }

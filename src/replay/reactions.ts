@@ -18,6 +18,7 @@ export class Reactions {
   promise(parent: number, creator: number, site: number): number {
     const { promises, stack, nowNs } = this.#thread;
     const { top } = stack;
+    this.#thread.observe(parent, creator);
     if (parent === 0 || top === undefined) return promises.add(parent, creator, nowNs, site);
     top.lastAwaited = parent;
     const isSettled = promises.has(parent) && promises.settleEvent[parent] >= 0;
@@ -79,6 +80,7 @@ export class Reactions {
     const task = thread.createLate(taskCode.promise, group, promises.creator[promise], createdNs);
     promises.owner[promise] = task;
     tasks.promise[task] = promise;
+    tasks.isObserved[task] = Math.min(1, promises.observers[promise]);
     const wait = thread.openWait(task, createdNs, reasonCode.start, site);
     if (promises.enabledBy[promise] < 0) thread.waitFor(task, wait, promises.parent[promise]);
     else {

@@ -4,7 +4,7 @@
 import { TraceFormatError } from '../model/errors.ts';
 import { eventCode, outcomeCode, reasonCode, taskCode } from './codes.ts';
 import type { EventRows } from './rows/eventRows.ts';
-import { ofAggregate, PromiseRows } from './rows/promiseRows.ts';
+import { maxObservers, ofAggregate, PromiseRows } from './rows/promiseRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
 import type { RunRows } from './rows/runRows.ts';
 import type { SliceRows } from './rows/sliceRows.ts';
@@ -171,6 +171,17 @@ export class ThreadTasks {
   waitFor(task: number, wait: number, promise: number): void {
     this.tasks.awaited[task] = promise;
     this.aggregates.waitFor(wait, promise);
+  }
+
+  /** `observer` awaits the promise, returns it, or derives another one from it. */
+  observe(promise: number, observer: number): void {
+    const { promises, tasks } = this;
+    if (!promises.has(promise)) return;
+    const owner = promises.owner[promise];
+    // V8 derives the wrapper of an awaited value from the promise of the function that awaits it.
+    if (owner >= 0 && owner === observer) return;
+    if (promises.observers[promise] < maxObservers) promises.observers[promise]++;
+    if (owner >= 0) tasks.isObserved[owner] = 1;
   }
 
   /** Marks a wait as ready, by default from its start. `event`: its waker. */

@@ -84,6 +84,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
       settleEvent: Int32Array.from(taskOrder, (task) => recording.settleEvent.at(task)),
       revision: 0,
       id: new Uint32Array(taskCount),
+      isObserved: new Uint8Array(taskCount),
       lastSlice,
       lastWait,
     },

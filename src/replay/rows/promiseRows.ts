@@ -6,11 +6,14 @@ import { growColumn } from './growColumn.ts';
 /** Value of {@link PromiseRows.enabledBy} for the reactions of a combinator such as `Promise.all` to its members. */
 export const ofAggregate = -2;
 
+export const maxObservers = 255;
+
 /** Columns with only row 0, which is never changed. Shared, because many threads have no promises. */
 const none = {
   missing: new Int32Array(1).fill(-1),
   int32: new Int32Array(1),
   float64: new Float64Array(1),
+  uint8: new Uint8Array(1),
   uint32: new Uint32Array(1),
 };
 
@@ -30,6 +33,8 @@ export class PromiseRows extends GrowableColumns {
   createdNs: Float64Array = none.float64;
   /** The site that created the promise; 0 if unknown. */
   site: Uint32Array = none.uint32;
+  /** How often it was awaited, returned or derived from, up to {@link maxObservers}. */
+  observers: Uint8Array = none.uint8;
 
   /**
    * For a derived promise whose parent had already settled: the event during which it was created, which made its reaction ready.
@@ -84,6 +89,7 @@ export class PromiseRows extends GrowableColumns {
     this.creator = growColumn(this.creator, new Int32Array(capacity));
     this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
     this.enabledBy = growColumn(this.enabledBy, new Int32Array(capacity));
+    this.observers = growColumn(this.observers, new Uint8Array(capacity));
     this.site = growColumn(this.site, new Uint32Array(capacity));
   }
 }

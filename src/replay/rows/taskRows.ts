@@ -12,6 +12,7 @@ export class TaskRows extends GrowableColumns {
   createdNs: Float64Array = empty.float64;
   settledNs: Float64Array = empty.float64;
   outcome: Uint8Array = empty.uint8;
+  isObserved: Uint8Array = empty.uint8;
   createEvent: Int32Array = empty.int32;
   settleEvent: Int32Array = empty.int32;
   lastSlice: Int32Array = empty.int32;
@@ -57,6 +58,7 @@ export class TaskRows extends GrowableColumns {
     this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
     this.settledNs = growColumn(this.settledNs, new Float64Array(capacity));
     this.outcome = growColumn(this.outcome, new Uint8Array(capacity));
+    this.isObserved = growColumn(this.isObserved, new Uint8Array(capacity));
     this.createEvent = growColumn(this.createEvent, new Int32Array(capacity));
     this.settleEvent = growColumn(this.settleEvent, new Int32Array(capacity));
     this.lastSlice = growColumn(this.lastSlice, new Int32Array(capacity));

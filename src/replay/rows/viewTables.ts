@@ -14,7 +14,7 @@ export function viewTables({ tasks, slices, waits, events, observations }: Requi
   return {
     tasks: {
       ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
-      id: viewColumns(tasks, 'id').id,
+      ...viewColumns(tasks, 'id', 'isObserved'),
       ...viewColumns(groupColumns, 'thread', 'lane', 'name', 'source'),
       revision: groupColumns.revision,
     },
