@@ -3,11 +3,14 @@
 import type { Trace } from '../model/trace.ts';
 import type { Finding, Severity } from './finding.ts';
 import { foldSymptoms } from './foldSymptoms.ts';
+import { withoutIgnored } from './ignoredFindings.ts';
 import { rules } from './rules.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
 
-/** The most severe first, then in the order of the rules. O(size of the trace) for each rule. */
+const ruleOrder: ReadonlyMap<string, number> = new Map(rules.map(({ name }, index) => [name, index]));
+
+/** The most important first. O(size of the trace) for each rule. */
 export function collectFindings(trace: Trace): readonly Finding[] {
   const found = rules.flatMap((rule) =>
     rule.find(trace).map((each) => {
@@ -16,10 +19,12 @@ export function collectFindings(trace: Trace): readonly Finding[] {
       return { suggestion: isReduced ? null : rule.suggestion, ...each, rule: rule.name };
     }),
   );
-  return foldSymptoms(trace, found.sort(compareSeverity));
+  return withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)));
 }
 
-/** Sorts the most severe first. */
-export function compareSeverity(a: Pick<Finding, 'severity'>, b: Pick<Finding, 'severity'>): number {
-  return severities.indexOf(a.severity) - severities.indexOf(b.severity);
+type Ranked = Pick<Finding, 'severity' | 'rule'>;
+
+/** Sorts the most severe first, then in the order of the rules. */
+export function compareRank(a: Ranked, b: Ranked): number {
+  return severities.indexOf(a.severity) - severities.indexOf(b.severity) || ruleOrder.get(a.rule)! - ruleOrder.get(b.rule)!;
 }

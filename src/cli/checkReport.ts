@@ -12,14 +12,16 @@ import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { formatDuration } from '../text/format.ts';
 import { translateText } from '../text/translate.ts';
-import { headlineOf } from './headline.ts';
+import { describeOutcome } from './outcome.ts';
 import { missingTexts } from './summaryText.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport {
   readonly version: 1;
-  /** One sentence. */
+  /** The message of the first finding; without findings, the outcome. */
   readonly headline: string;
+  /** One sentence: how the run ended, how long it took, and where most of the time went. */
+  readonly outcome: string;
   /** The most important first. */
   readonly findings: readonly ReportedFinding[];
   /** Empty if unknown. */
@@ -62,10 +64,13 @@ export function withoutFindings({ missing }: CheckReport): string {
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
   const path = criticalPath(trace);
+  const outcome = describeOutcome(trace.header, path);
+  const findings = [...reportFindings(trace).values()];
   return {
     version: 1,
-    headline: headlineOf(trace.header, path),
-    findings: [...reportFindings(trace).values()],
+    headline: findings[0]?.message ?? outcome,
+    outcome,
+    findings,
     criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
     missing: [
       ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
@@ -73,6 +78,10 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...missingTexts(trace.header),
     ],
   };
+}
+
+export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {
+  return { ...report, headline: findings[0]?.message ?? report.outcome, findings };
 }
 
 function uncheckedTexts({ fromNs, toNs, runNs }: RunExcerpt, checkedFromNs = fromNs): readonly string[] {

@@ -1,16 +1,16 @@
 // Checks a run of any length, one excerpt at a time.
 
-import { compareSeverity } from '../analysis/findings.ts';
+import { compareRank } from '../analysis/findings.ts';
 import { divideRun, excerptOf } from '../model/excerpt.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { Trace } from '../model/trace.ts';
-import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings } from './checkReport.ts';
+import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 import { missingTexts } from './summaryText.ts';
 
 /** Excerpts share the sections that overlap them. This limits the average number of reads per record, because a trace is untrusted. */
 const maxReadsPerRecord = 4;
 
-/** The headline, the critical path and the returned trace are those of the last excerpt. `maxRecords`: of one excerpt. */
+/** The outcome, the critical path and the returned trace are those of the last excerpt. `maxRecords`: of one excerpt. */
 export function checkRun(
   run: RecordedRun,
   maxRecords: number,
@@ -25,7 +25,10 @@ export function checkRun(
   const last = createCheckReport(trace, run.damage, parts[0]!.manifest.excerpt?.fromNs);
   if (earlier.length === 0) return { report: last, trace };
   const findings = mergeFindings([...earlier.map((part) => part.findings), reportFindings(trace)]);
-  return { report: { ...last, findings, missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))] }, trace };
+  return {
+    report: { ...withFindings(last, findings), missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))] },
+    trace,
+  };
 }
 
 /** Returns at least one excerpt, in the order of time. If they overlap too much, the first ones are missing. */
@@ -47,7 +50,7 @@ function mergeFindings(parts: readonly ReadonlyMap<string, ReportedFinding>[]): 
   const merged = new Map<string, ReportedFinding>();
   for (const [id, finding] of parts.flatMap((part) => [...part])) {
     const known = merged.get(id);
-    if (known === undefined || (compareSeverity(finding, known) || known.count - finding.count) < 0) merged.set(id, finding);
+    if (known === undefined || (compareRank(finding, known) || known.count - finding.count) < 0) merged.set(id, finding);
   }
-  return [...merged.values()].sort(compareSeverity);
+  return [...merged.values()].sort(compareRank);
 }

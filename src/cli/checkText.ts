@@ -1,4 +1,4 @@
-// The text output of `check`: the headline, all findings, and the critical path.
+// The text output of `check`: all findings, the outcome, and the critical path.
 
 import { formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, type ReportedStep, withoutFindings } from './checkReport.ts';
@@ -17,11 +17,10 @@ const stepColumns: readonly Column[] = [
 ];
 
 export function checkLines(report: CheckReport, style: TextStyle): readonly string[] {
-  const { headline, findings, criticalPath, missing } = report;
+  const { outcome, findings, criticalPath, missing } = report;
   return [
-    ...wrap(printable(headline), style.width),
-    '',
-    ...(findings.length === 0 ? [`${indent}${withoutFindings(report)}`] : findingLines(findings, style).flat()),
+    ...(findings.length === 0 ? [withoutFindings(report), ''] : findingLines(findings, style).flatMap((lines) => [...lines, ''])),
+    ...wrap(printable(outcome), style.width),
     ...pathSection(criticalPath, style),
     ...missingSection(missing, style),
   ];

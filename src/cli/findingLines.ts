@@ -3,26 +3,25 @@
 import { type Severity, withoutRepeatedSuggestions } from '../analysis/finding.ts';
 import type { ReportedFinding } from './checkReport.ts';
 import type { Colors } from './colors.ts';
-import { printable, widthOf } from './printable.ts';
+import { printable } from './printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from './style.ts';
 
 const severityColors: Readonly<Record<Severity, keyof Colors>> = { error: 'bad', warning: 'heading', information: 'dim' };
 
-/** One entry per finding, each with one or more lines. */
+/** One entry per finding, each with one or more lines. The first message is the headline of the run. */
 export function findingLines(findings: readonly ReportedFinding[], style: TextStyle): readonly (readonly string[])[] {
-  return withoutRepeatedSuggestions(findings).map(({ severity, message, place, suggestion, related }) => {
-    const [first, ...more] = wrap(`${severity}: ${oneLine(message)}`, style.width - indent.length);
-    const lines = [`${style.colors[severityColors[severity]](severity)}${first!.slice(severity.length)}`, ...more];
-    const location = formatLocation(place, style);
-    if (location !== '') {
-      const fits = widthOf([first, ...more].at(-1)!) + 1 + widthOf(location) <= style.width - indent.length;
-      if (fits) lines.push(`${lines.pop()} ${location}`);
-      else lines.push(indent + location);
-    }
-    const indented = (text: string): readonly string[] => wrap(text, style.width - 2 * indent.length).map((line) => indent + line);
-    if (suggestion !== null) lines.push(...indented(suggestion).map(style.colors.dim));
-    for (const each of related) lines.push(...indented(`${oneLine(each.message)}: ${formatLocation(each.place, style)}`));
-    return lines.map((line) => indent + line);
+  const { colors, width } = style;
+  const indented = (text: string): readonly string[] => wrap(text, width - indent.length).map((line) => indent + line);
+  return withoutRepeatedSuggestions(findings).map(({ rule, severity, message, place, suggestion, related }, index) => {
+    const [first, ...more] = wrap(`${severity}: ${oneLine(message)}`, width);
+    const emphasize = (text: string): string => (index === 0 ? colors.heading(text) : text);
+    return [
+      colors[severityColors[severity]](severity) + emphasize(first!.slice(severity.length)),
+      ...more.map(emphasize),
+      `${indent}${place === null ? '' : `at ${formatLocation(place, style)} `}${colors.dim(`(${rule})`)}`,
+      ...related.flatMap((each) => indented(`${oneLine(each.message).replace(/\.$/, '')}: ${formatLocation(each.place, style)}`)),
+      ...(suggestion === null ? [] : indented(oneLine(suggestion)).map(colors.dim)),
+    ];
   });
 }
 

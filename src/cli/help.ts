@@ -19,6 +19,7 @@ Commands
   attach     Record a process that is already running
   info       Show what a trace contains
   check      Report problems, and where the time went
+  explain    Explain a kind of finding
   export     Convert a trace to another format
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
@@ -107,21 +108,28 @@ ${explainTrace}
 
 export const checkHelp: string = `Usage: trace-concurrency check TRACE [--json|--sarif|--markdown]
 
-Reports the problems that the trace proves: unhandled errors, async calls that
-never settled, and code that blocked the event loop. Also shows the critical
-path, that is the steps that determined how long the program took.
+Reports the problems that the trace proves, the most important first: errors,
+deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).
+Also shows the critical path: the steps that determined how long the run took.
 
 ${explainTrace}
 
   --json       Print one JSON object
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning
   --markdown   Print Markdown, for example for the summary of a CI job
+  --ignore A,B Do not report the findings of these rules
   --from 90s   Search only the part of the run after its first 90 seconds
   --to 2m      Search only the part before this time
 
 A very long run is searched in parts. A finding then counts the occurrences in
 one part, and the critical path covers the last part.
 Exits with code 1 if there is a finding of severity "error", otherwise with 0.
+`;
+
+export const explainHelp: string = `Usage: trace-concurrency explain [RULE]
+
+Explains what the findings of a rule mean, and how to fix or silence them.
+Without a rule, lists all rules.
 `;
 
 export const pauseHelp: string = `Usage: trace-concurrency pause RUN-FOLDER

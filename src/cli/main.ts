@@ -9,6 +9,7 @@ import { printable } from './printable.ts';
 import type { Subcommand } from './subcommand.ts';
 import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
+import { explainSubcommand } from './subcommands/explain.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { infoSubcommand } from './subcommands/info.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
@@ -22,6 +23,7 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['attach', attachSubcommand],
   ['info', infoSubcommand],
   ['check', checkSubcommand],
+  ['explain', explainSubcommand],
   ['export', exportSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],

@@ -11,7 +11,7 @@ import { formatLocation, type TextStyle } from './style.ts';
 const maxSteps = 20;
 
 export function checkMarkdown(report: CheckReport, { command }: TraceHeader, style: Pick<TextStyle, 'showPath'>): string {
-  const { headline, findings, criticalPath, missing } = report;
+  const { outcome, findings, criticalPath, missing } = report;
   const placeOf = (place: SourceLocation | null): string => codeOf(formatLocation(place, style));
   const findingRows = findings.map(({ severity, message, suggestion, place }) => [
     severity,
@@ -26,7 +26,7 @@ export function checkMarkdown(report: CheckReport, { command }: TraceHeader, sty
   ]);
   return [
     `### ${escapeMarkdown(command.map(baseName).join(' '))}`,
-    escapeMarkdown(headline),
+    escapeMarkdown(outcome),
     findings.length === 0 ? `${withoutFindings(report)}.` : tableOf(['Severity', 'Finding', 'Place'], findingRows),
     ...missing.map((text) => `Missing from the trace: ${escapeMarkdown(text)}`),
     ...(stepRows.length === 0

@@ -11,7 +11,7 @@ import type { TraceHeader } from '../model/trace.ts';
 import { formatBytes, formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, createCheckReport } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
-import { endOf } from './headline.ts';
+import { endOf } from './outcome.ts';
 import { printable, printableJson } from './printable.ts';
 import { indent, showPath, styleFor, type TextStyle, wrap } from './style.ts';
 import { missingTexts } from './summaryText.ts';
@@ -23,7 +23,7 @@ const maxEndRecords = 500_000;
 const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
 const otherLines = 17;
-const minFindingLines = 5;
+const minFindings = 3;
 const maxMissing = 2;
 
 export type RunWithTrace = PackedRun & { readonly trace: string };
@@ -49,6 +49,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
       html: page,
       ...summarize(loadTotals(result.trace, choosePart).totals),
       gaps,
+      headline: report.headline,
       findings: report.findings,
     };
     stream.write(`${printableJson(fields)}\n`);
@@ -56,7 +57,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
   }
   const style = styleFor(stream);
   const lines = [
-    ...headlineLines(header, report, style),
+    ...outcomeLines(header, report, style),
     ...(threads.length === 0 && header.dropped === 0
       ? ['Nothing was recorded. The command did not start a supported Node.js, or it removed NODE_OPTIONS.']
       : []),
@@ -68,8 +69,8 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
   stream.write(`\n${lines.join('\n')}\n`);
 }
 
-function headlineLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
-  const [first, ...more] = wrap(printable(report.headline), width);
+function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
+  const [first, ...more] = wrap(printable(report.outcome), width);
   const end = endOf(header.ended);
   return [`${colors[header.ended?.code === 0 || isDetached(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
 }
@@ -80,13 +81,15 @@ function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextS
   return [colors.dim(`${indent}Only the last ${length} were searched for problems. For more: trace-concurrency check ${trace}`)];
 }
 
-/** The first findings that fit into `maxLines`, at least one. */
+/** The first findings that fit into `maxLines`, at least {@link minFindings}. */
 function findingSection(report: CheckReport, trace: string, style: TextStyle, maxLines: number): readonly string[] {
   const lines: string[] = [];
   let shown = 0;
-  const first = report.findings.slice(0, maxFindings).map((finding) => ({ ...finding, related: [] }));
+  const first = report.findings
+    .slice(0, maxFindings)
+    .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
   for (const entry of findingLines(first, style)) {
-    if (shown > 0 && lines.length + entry.length > Math.max(minFindingLines, maxLines)) break;
+    if (shown >= minFindings && lines.length + entry.length > maxLines) break;
     lines.push(...entry);
     shown++;
   }

@@ -11,7 +11,7 @@ import { OpenedTraces } from './editor/openedTraces.ts';
 import { TimelineEditor, timelineViewType } from './editor/timelineEditor.ts';
 import { Timelines } from './editor/timelines.ts';
 import { Problems } from './findings/problems.ts';
-import { registerShowActions } from './findings/showActions.ts';
+import { registerQuickFixes } from './findings/quickFixes.ts';
 import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
 import { registerTimingLenses } from './lenses/timingLenses.ts';
@@ -48,7 +48,7 @@ export function activate(context: vscode.ExtensionContext): void {
     view,
     problems,
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
-    registerShowActions(),
+    registerQuickFixes(problems, context.extensionUri),
     registerRunLenses(),
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),

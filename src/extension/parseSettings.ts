@@ -17,6 +17,8 @@ export interface Settings {
   readonly openTimeline: 'whileRunning' | 'afterwards' | 'never';
   /** When findings appear in the Problems panel. */
   readonly findings: 'whileRunning' | 'afterwards' | 'never';
+  /** Rules whose findings the Problems panel hides. */
+  readonly ignoredRules: readonly string[];
   readonly level: 'light' | 'full';
   readonly limits: LimitTexts;
   /** Whether runs start with recording paused. */
@@ -30,16 +32,16 @@ const defaultKeepRuns = 50;
 /** @param getValue - returns the value of a setting from `settings.json`, which can have any type */
 export function parseSettings(getValue: (name: string) => unknown): Settings {
   const text = (name: string): string => asText(getValue(name)).trim();
-  const args = getValue('arguments');
   return {
     node: text('node'),
-    arguments: Array.isArray(args) ? args.map(String) : [],
+    arguments: asTexts(getValue('arguments')),
     environment: asEnvironment(getValue('environment')),
     tracesFolder: text('tracesFolder') || tracesFolderName,
     recordDebugSessions: getValue('recordDebugSessions') === true,
     keepRuns: asCount(getValue('keepRuns')) ?? defaultKeepRuns,
     openTimeline: asMoment(getValue('openTimeline')),
     findings: asMoment(getValue('findings')),
+    ignoredRules: asTexts(getValue('ignoredRules')),
     level: getValue('level') === 'light' ? 'light' : 'full',
     limits: { keep: text('keep'), limit: text('limit'), rate: text('rate') },
     startPaused: getValue('startPaused') === true,
@@ -49,6 +51,10 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
 
 function asText(value: unknown): string {
   return typeof value === 'string' ? value : '';
+}
+
+function asTexts(value: unknown): readonly string[] {
+  return Array.isArray(value) ? value.map(String) : [];
 }
 
 function asCount(value: unknown): number | undefined {

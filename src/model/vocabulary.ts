@@ -84,7 +84,17 @@ export const gapReasons = [
 ] as const;
 export type GapReason = (typeof gapReasons)[number];
 
-export const siteKinds = ['async function', 'async generator', 'await', 'for await', 'yield', 'call', 'error'] as const;
+export const siteKinds = [
+  'async function',
+  'async generator',
+  'await',
+  'for await',
+  'yield',
+  'call',
+  'error',
+  'ignored line',
+  'ignored file',
+] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];
 

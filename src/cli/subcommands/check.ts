@@ -5,7 +5,7 @@ import { replayRun } from '../../host/loadTrace.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
 import { excerptOf, maxLoadedRecords } from '../../model/excerpt.ts';
 import type { Trace } from '../../model/trace.ts';
-import type { CheckReport } from '../checkReport.ts';
+import { type CheckReport, withFindings } from '../checkReport.ts';
 import { checkRun } from '../checkRun.ts';
 import { checkLines } from '../checkText.ts';
 import { exitCodes } from '../exitCodes.ts';
@@ -14,6 +14,7 @@ import type { Installation } from '../installation.ts';
 import { checkMarkdown } from '../markdown.ts';
 import type { ParsedOptions } from '../options.ts';
 import { printableJson } from '../printable.ts';
+import { ruleNamed } from '../ruleNamed.ts';
 import { sarifLog } from '../sarif.ts';
 import { sourceRoot, uriOf } from '../sourceRoot.ts';
 import { showPath, styleFor } from '../style.ts';
@@ -34,7 +35,7 @@ const formats: Readonly<Record<string, Format>> = {
 
 export const checkSubcommand: Subcommand = {
   help: checkHelp,
-  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ...timeRangeOptions },
+  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', ...timeRangeOptions },
   stopsAtPositional: false,
   run: check,
 };
@@ -45,8 +46,17 @@ function check(parsed: ParsedOptions, installation: Installation): void {
   const path = traceArgument(positionals);
   const [format, ...more] = flags;
   if (more.length > 0) throw new UsageError(`expected one format, found ${[...flags].map((flag) => `--${flag}`).join(' ')}`);
+  const ignored =
+    parsed.values
+      .get('ignore')
+      ?.split(',')
+      .map((name) => ruleNamed(name.trim()).name) ?? [];
   const run = excerptOf(readRecordedRun(path), range);
-  const { report, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
+  const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
+  const report = withFindings(
+    whole,
+    whole.findings.filter(({ rule }) => !ignored.includes(rule)),
+  );
   warnOfDamage(path, run.damage);
   warnOfExcerpt(path, trace.header);
   const text =

@@ -2,13 +2,12 @@
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import type { Finding, Severity } from '../../analysis/finding.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
-import { translateText } from '../../text/translate.ts';
-import { settingsSection } from '../settings.ts';
-import { workspaceFile } from './workspaceFile.ts';
-
-export const problemSource = 'Trace Concurrency';
+import type { Finding } from '../../analysis/finding.ts';
+import { findIgnoreComments, isIgnoredBy } from '../../model/ignoreComments.ts';
+import { readSettings, settingsSection } from '../settings.ts';
+import { followEdits } from './followEdits.ts';
+import { showHeadline } from './headlineItem.ts';
+import { type Problem, problemOf } from './problem.ts';
 
 /** A run whose findings are shown. */
 export interface AnalyzedRun {
@@ -19,48 +18,42 @@ export interface AnalyzedRun {
 
 interface ShownRun {
   readonly run: AnalyzedRun;
-  readonly findings: readonly Finding[];
-  /** Diagnostics by file URI. */
-  readonly problems: ReadonlyMap<string, readonly vscode.Diagnostic[]>;
+  /** The most important first. */
+  readonly problems: readonly Problem[];
   readonly watcher: vscode.Disposable;
 }
 
-const severities: Readonly<Record<Severity, vscode.DiagnosticSeverity>> = {
-  error: 0, // vscode.DiagnosticSeverity.Error
-  warning: 1,
-  information: 2,
-};
-
-/** Arguments of the `showFinding` command. */
-type FindingLink = readonly [trace: string, id: string];
-
 export class Problems implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection(settingsSection);
+  readonly #headline = vscode.window.createStatusBarItem('headline', vscode.StatusBarAlignment.Left, -1);
   readonly #runs = new Map<string, ShownRun>();
-  readonly #renameListener = vscode.workspace.onDidRenameFiles(({ files }) => {
-    for (const { oldUri, newUri } of files) this.#renamed(oldUri, newUri);
-  });
+  #lastProgram = '';
+  #byFile: ReadonlyMap<string, readonly Problem[]> = new Map();
+  readonly #listeners = vscode.Disposable.from(
+    vscode.workspace.onDidRenameFiles(({ files }) => {
+      for (const { oldUri, newUri } of files) this.#renamed(oldUri, newUri);
+    }),
+    vscode.workspace.onDidChangeTextDocument((event) => this.#edited(event)),
+    vscode.workspace.onDidChangeConfiguration((event) => event.affectsConfiguration(`${settingsSection}.ignoredRules`) && this.#publish()),
+  );
 
   /** Replaces the findings of the run's program. */
   show(run: AnalyzedRun, findings: readonly Finding[]): void {
     const before = this.#runs.get(run.program);
-    const problems = Map.groupBy(
-      findings.flatMap((finding) => problemOf(run, finding)),
-      ({ uri }) => uri.toString(),
-    );
-    if (problems.size === 0) this.#remove(run.program);
+    const problems = findings.flatMap((finding) => problemOf(run.trace, finding) ?? []);
+    if (problems.length === 0) this.#remove(run.program);
     else {
       // Reuses the file watcher of the same trace, because a new one takes a while to start.
       const isSame = before?.run.trace.toString() === run.trace.toString();
       if (!isSame) before?.watcher.dispose();
-      this.#runs.set(run.program, {
-        run,
-        findings,
-        problems: new Map(Array.from(problems, ([uri, list]) => [uri, list.map(({ problem }) => problem)])),
-        watcher: isSame ? before.watcher : this.#watch(run),
-      });
+      this.#runs.set(run.program, { run, problems, watcher: isSame ? before.watcher : this.#watch(run) });
     }
+    this.#lastProgram = run.program;
     this.#publish();
+  }
+
+  shownIn(uri: vscode.Uri): readonly Problem[] {
+    return this.#byFile.get(uri.toString()) ?? [];
   }
 
   /** Removes the findings of one program, or of all. */
@@ -72,7 +65,8 @@ export class Problems implements vscode.Disposable {
   dispose(): void {
     this.clear();
     this.#collection.dispose();
-    this.#renameListener.dispose();
+    this.#headline.dispose();
+    this.#listeners.dispose();
   }
 
   #remove(program: string): void {
@@ -80,14 +74,24 @@ export class Problems implements vscode.Disposable {
     this.#runs.delete(program);
   }
 
+  #all(): readonly Problem[] {
+    return [...this.#runs.values()].flatMap(({ problems }) => problems);
+  }
+
+  #edited({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
+    const affected = this.#all().filter(({ uri }) => uri.toString() === document.uri.toString());
+    for (const { diagnostic } of affected) followEdits(diagnostic, contentChanges);
+    if (affected.length > 0) this.#publish();
+  }
+
   #publish(): void {
-    const byFile = new Map<string, vscode.Diagnostic[]>();
-    for (const { problems } of this.#runs.values())
-      for (const [uri, list] of problems) byFile.set(uri, [...(byFile.get(uri) ?? []), ...list]);
+    const byFile = Map.groupBy(this.#all().filter(isShown), ({ uri }) => uri.toString());
+    this.#byFile = byFile;
     const files = new Set(byFile.keys());
     for (const [uri] of this.#collection) files.add(uri.toString());
     // One update for all files, to avoid flicker. `undefined` removes the diagnostics of a file.
-    this.#collection.set(Array.from(files, (uri) => [vscode.Uri.parse(uri, true), byFile.get(uri)]));
+    this.#collection.set(Array.from(files, (uri) => [vscode.Uri.parse(uri, true), byFile.get(uri)?.map(({ diagnostic }) => diagnostic)]));
+    showHeadline(this.#headline, this.#runs.get(this.#lastProgram)?.problems.find(isShown));
     void vscode.commands.executeCommand('setContext', `${settingsSection}.findings`, byFile.size > 0);
   }
 
@@ -107,36 +111,18 @@ export class Problems implements vscode.Disposable {
   }
 
   #renamed(from: vscode.Uri, to: vscode.Uri): void {
-    for (const { run, findings } of [...this.#runs.values()])
-      if (run.trace.toString() === from.toString()) this.show({ ...run, trace: to }, findings);
+    for (const { run, problems } of [...this.#runs.values()])
+      if (run.trace.toString() === from.toString())
+        this.show(
+          { ...run, trace: to },
+          problems.map(({ finding }) => finding),
+        );
   }
 }
 
-function problemOf(run: AnalyzedRun, finding: Finding): readonly { readonly uri: vscode.Uri; readonly problem: vscode.Diagnostic }[] {
-  const { location } = finding;
-  // A finding without a location is listed under the trace, so that it blames no line of the source.
-  const uri = location === null ? run.trace : workspaceFile(location.file);
-  if (uri === null) return [];
-  const range = location === null ? new vscode.Range(0, 0, 0, 0) : rangeOf(location);
-  const problem = new vscode.Diagnostic(range, translateText(finding.message), severities[finding.severity]);
-  problem.source = problemSource;
-  problem.code = { value: vscode.l10n.t('Show in Timeline'), target: linkOf(run.trace, finding.id) };
-  problem.relatedInformation = finding.related.flatMap(({ message, location: related }) => {
-    const file = workspaceFile(related.file);
-    return file === null
-      ? []
-      : [new vscode.DiagnosticRelatedInformation(new vscode.Location(file, rangeOf(related)), translateText(message))];
-  });
-  return [{ uri, problem }];
-}
-
-/** Returns an empty range, which VS Code expands to the word at this position. Invalid positions from a trace are clamped to 0. */
-function rangeOf({ line, column }: SourceLocation): vscode.Range {
-  const at = new vscode.Position(Math.max(0, line - 1), Math.max(0, column - 1));
-  return new vscode.Range(at, at);
-}
-
-function linkOf(trace: vscode.Uri, id: string): vscode.Uri {
-  const args: FindingLink = [trace.toString(), id];
-  return vscode.Uri.from({ scheme: 'command', path: `${settingsSection}.showFinding`, query: encodeURIComponent(JSON.stringify(args)) });
+/** A comment that was added after the run applies at once. */
+function isShown({ uri, finding: { rule }, diagnostic }: Problem): boolean {
+  if (readSettings(uri).ignoredRules.includes(rule)) return false;
+  const text = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString())?.getText() ?? '';
+  return !findIgnoreComments(text).some((comment) => isIgnoredBy(comment, rule, diagnostic.range.start.line + 1));
 }

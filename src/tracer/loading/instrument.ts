@@ -10,6 +10,7 @@ import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
+import { recordIgnoredRules } from './ignoredRules.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
@@ -64,8 +65,11 @@ export function instrument(
   if (previous !== undefined && !previous.isCompiled) return { code: previous.code, isCompiled: false };
   const map = createLazyMap(request);
   const transformed = findEdits(request, transform, map);
+  const usedMap = transformed?.sites.length ? map() : undefined;
+  if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
   if (transformed === undefined) return undefined;
-  const { sources, edits: ownEdits } = groupSitesBySource(path, transformed, transformed.sites.length === 0 ? undefined : map());
+  const { sources, edits: ownEdits } = groupSitesBySource(path, transformed, usedMap);
+  if (usedMap !== undefined) sources.forEach(({ path: file }) => void recordIgnoredRules(file, undefined, defineSourceFile));
   const codeEdits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
   let firstSite = 0;
   sources.forEach(({ path: file, sites }, index) => {

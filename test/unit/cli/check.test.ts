@@ -37,7 +37,8 @@ describe('check', () => {
     expect(code).toBe(1);
     expect(report).toEqual({
       version: 1,
-      headline: expect.stringMatching(/^Exit code 13 after .*\.$/),
+      headline: 'Unhandled rejection in save: TypeError: read-only <b>|',
+      outcome: expect.stringMatching(/^Exit code 13 after .*\.$/),
       criticalPath: expect.any(Array),
       missing: [],
     });
@@ -125,7 +126,7 @@ describe('check', () => {
     const { check } = await record('async function lock() { await new Promise(() => {}); }\nvoid lock();');
     const { stdout, stderr, code } = await check();
     expect({ stderr, code }).toEqual({ stderr: '', code: 0 });
-    expect(stdout).toContain('\n  warning: lock never settled: it was still waiting when the program ended. app.mjs:1\n');
+    expect(stdout).toMatch(/^warning: lock .*\n {2}at app\.mjs:1 \(never-settled\)\n/);
     expect(stdout).toContain('\n  Critical path\n');
   });
 
@@ -159,6 +160,16 @@ describe('check', () => {
     }
   });
 
+  it('omits ignored rules from the headline and the exit code, and rejects unknown ones', async () => {
+    const { check } = await record(failing);
+    const { stdout, code } = await check('--json', '--ignore', 'unhandled-rejection');
+    expect([code, JSON.parse(stdout).headline]).toEqual([0, expect.stringMatching(/^lock /)]);
+    expect(await check('--ignore', 'never-setled')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('did you mean never-settled?'),
+    });
+  });
+
   it('accepts only one format', async () => {
     const { stderr, code } = await runCli(makeFolder(), 'check', 'a.ctrace', '--json', '--sarif');
     expect({ stderr, code }).toEqual({
@@ -166,4 +177,9 @@ describe('check', () => {
       code: 2,
     });
   });
+});
+
+it('explain lists the rules, and describes one', async () => {
+  expect((await runCli(makeFolder(), 'explain')).stdout).toMatch(/^test-failed +Which tests failed or hung\?$/m);
+  expect((await runCli(makeFolder(), 'explain', 'test-failed')).stdout).toContain('// trace-concurrency-ignore test-failed');
 });

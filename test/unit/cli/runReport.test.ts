@@ -32,7 +32,7 @@ describe('report of a run', () => {
   it('starts with how the program failed and why, and is so short that the error of Node stays on the screen', async () => {
     const lines = await reportInTerminal(failing);
     expect(lines[1]).toMatch(/^Exit code 1 after /);
-    expect(lines.find((line) => line.startsWith('  '))).toMatch(/^ {2}error: Uncaught error: TypeError: late/);
+    expect(lines.find((line) => /^(error|warning|information):/.test(line))).toMatch(/^error: Uncaught error: TypeError: late/);
     expect(lines.find((line) => line.includes('… and'))).toMatch(/^ {2}… and \d+ more: trace-concurrency check .*a\.ctrace$/);
     // Node prints 10 lines for an uncaught error, and a terminal has 24.
     expect(lines.length).toBeLessThanOrEqual(14);

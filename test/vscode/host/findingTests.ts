@@ -88,6 +88,36 @@ export const findingTests: readonly HostTest[] = [
     },
   },
   {
+    name: 'quick fixes silence a finding by a comment or a setting, until they are undone',
+    async run(context) {
+      const { vscode, workspace } = context;
+      const { uri } = (await vscode.window.showTextDocument(vscode.Uri.file(join(workspace, 'wrong.ts')))).document;
+      const lines = (): string =>
+        problemsOf(context, 'wrong.ts')
+          .map(({ range }) => range.start.line + 1)
+          .join();
+      const actions = await vscode.commands.executeCommand<Vscode.CodeAction[]>(
+        'vscode.executeCodeActionProvider',
+        uri,
+        new vscode.Range(6, 0, 6, 0),
+      );
+      const [explain, byComment, bySetting] = actions.filter(({ title }) => title.includes('never-settled'));
+      assert.match(readFileSync(explain.command!.arguments![0].fsPath, 'utf8'), /^# never-settled/);
+      const before = lines();
+      await vscode.workspace.applyEdit(byComment.edit!);
+      await waitFor(() => /^17,\d+$/.test(lines()), 'the other problems, one line further down');
+      const undo = new vscode.WorkspaceEdit();
+      undo.delete(uri, new vscode.Range(6, 0, 7, 0));
+      await vscode.workspace.applyEdit(undo);
+      await vscode.workspace.save(uri);
+      await waitFor(() => lines() === before, 'all problems');
+      await vscode.commands.executeCommand(bySetting.command!.command, ...bySetting.command!.arguments!);
+      await waitForProblems(context, 2, 'the effect of the setting');
+      await vscode.workspace.getConfiguration('traceConcurrency', uri).update('ignoredRules', undefined);
+      await waitForProblems(context, 3, 'all problems');
+    },
+  },
+  {
     name: 'the next run of a program replaces its problems, even without a timeline',
     async run(context) {
       const { vscode } = context;

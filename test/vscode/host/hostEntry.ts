@@ -1,15 +1,20 @@
 // Entry point in the extension host: runs the tests and writes a report.
 
 import { writeFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { findingTests } from './findingTests.ts';
 import type { HostReport, HostResult, HostTest } from './hostTest.ts';
 import { hostTests } from './hostTests.ts';
 import { limitTests } from './limitTests.ts';
 
+/** A command can wait for ever for the user's choice. */
+const timeoutMs = 180_000;
+
 /** Returns the error of a test, or null if it passed. */
 function runTest(test: HostTest, workspace: string): Promise<string | null> {
-  return test.run({ vscode, workspace }).then(
+  const timeout = setTimeout(timeoutMs, null, { ref: false }).then(() => Promise.reject(new Error(`no result after ${timeoutMs} ms`)));
+  return Promise.race([test.run({ vscode, workspace }), timeout]).then(
     () => null,
     (thrown: unknown) => (thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown)),
   );

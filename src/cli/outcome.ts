@@ -11,7 +11,7 @@ import { formatDuration } from '../text/format.ts';
 const minPart = 1 / 10;
 
 /** `path`: the critical path, empty if unknown. */
-export function headlineOf({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'durationNs'>, path: readonly PathStep[]): string {
+export function describeOutcome({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'durationNs'>, path: readonly PathStep[]): string {
   const part = longestPart(path);
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== null && part.location !== null && part.ns >= durationNs * minPart;

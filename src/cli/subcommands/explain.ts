@@ -1,0 +1,32 @@
+// `trace-concurrency explain`: lists the rules, or describes one.
+
+import type { Rule } from '../../analysis/rule.ts';
+import { rules } from '../../analysis/rules.ts';
+import { ignoreComment } from '../../model/ignoreComments.ts';
+import { explainHelp } from '../help.ts';
+import { ruleNamed } from '../ruleNamed.ts';
+import { styleFor, wrap } from '../style.ts';
+import type { Subcommand } from '../subcommand.ts';
+
+export const explainSubcommand: Subcommand = {
+  help: explainHelp,
+  options: {},
+  stopsAtPositional: false,
+  run({ positionals }) {
+    process.stdout.write(`${positionals.length === 0 ? listRules() : positionals.map(ruleNamed).map(describeRule).join('\n\n')}\n`);
+  },
+};
+
+function listRules(): string {
+  const width = Math.max(...rules.map(({ name }) => name.length));
+  return rules.map(({ name, question }) => `${name.padEnd(width)}  ${question}`).join('\n');
+}
+
+function describeRule({ name, question, help }: Rule): string {
+  const { colors, width } = styleFor(process.stdout);
+  return [
+    colors.heading(`${name}: ${question}`),
+    ...help.split('\n\n').map((paragraph) => wrap(paragraph, width).join('\n')),
+    `To silence a finding, add this comment above its line:\n// ${ignoreComment} ${name}`,
+  ].join('\n\n');
+}

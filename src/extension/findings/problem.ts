@@ -1,0 +1,56 @@
+// Presents a finding as a diagnostic.
+
+import * as vscode from 'vscode';
+import type { Finding, Severity } from '../../analysis/finding.ts';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import { translateText } from '../../text/translate.ts';
+import { settingsSection } from '../settings.ts';
+import { workspaceFile } from './workspaceFile.ts';
+
+export interface Problem {
+  readonly finding: Finding;
+  readonly uri: vscode.Uri;
+  readonly diagnostic: vscode.Diagnostic;
+  /** Selects the evidence on the timeline. */
+  readonly show: vscode.Command;
+}
+
+const severities: Readonly<Record<Severity, vscode.DiagnosticSeverity>> = {
+  error: 0, // vscode.DiagnosticSeverity.Error
+  warning: 1,
+  information: 2,
+};
+
+/** Null if the finding is outside the workspace. */
+export function problemOf(trace: vscode.Uri, finding: Finding): Problem | null {
+  const { location } = finding;
+  // A finding without a location is listed under the trace, so that it blames no line of the source.
+  const uri = location === null ? trace : workspaceFile(location.file);
+  if (uri === null) return null;
+  const show = {
+    command: `${settingsSection}.showFinding`,
+    title: vscode.l10n.t('Show in Timeline'),
+    arguments: [trace.toString(), finding.id],
+  };
+  const range = location === null ? new vscode.Range(0, 0, 0, 0) : rangeOf(location);
+  const diagnostic = new vscode.Diagnostic(range, translateText(finding.message), severities[finding.severity]);
+  diagnostic.source = 'Trace Concurrency';
+  diagnostic.code = { value: show.title, target: linkOf(show) };
+  diagnostic.relatedInformation = finding.related.flatMap(({ message, location: related }) => {
+    const file = workspaceFile(related.file);
+    return file === null
+      ? []
+      : [new vscode.DiagnosticRelatedInformation(new vscode.Location(file, rangeOf(related)), translateText(message))];
+  });
+  return { finding, uri, diagnostic, show };
+}
+
+/** Returns an empty range, which VS Code expands to the word at this position. Invalid positions from a trace are clamped to 0. */
+function rangeOf({ line, column }: SourceLocation): vscode.Range {
+  const at = new vscode.Position(Math.max(0, line - 1), Math.max(0, column - 1));
+  return new vscode.Range(at, at);
+}
+
+function linkOf(show: vscode.Command): vscode.Uri {
+  return vscode.Uri.from({ scheme: 'command', path: show.command, query: encodeURIComponent(JSON.stringify(show.arguments)) });
+}
