@@ -47,7 +47,7 @@ export function waitsAtEndOf(trace: Trace, tests: readonly SpanIndex[]): Readonl
 }
 
 /** The function returns the test that runs at a time; −1 if there is none, or it overlaps with another one. */
-function createTestFinder(trace: Trace): (thread: ThreadIndex, atNs: Nanoseconds) => SpanIndex {
+export function createTestFinder(trace: Trace): (thread: ThreadIndex, atNs: Nanoseconds) => SpanIndex {
   const { spans } = trace;
   const byThread = Map.groupBy(testsOf(trace), (test) => spans.thread[test]);
   for (const [thread, tests] of byThread) byThread.set(thread, withoutOverlaps(trace, tests));

@@ -1,0 +1,89 @@
+// Reduces the events of a run to its steps, and links each step to its cause, through any tasks of libraries between them.
+
+import type { EventIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { eventKinds, outcomes } from '../../model/vocabulary.ts';
+import { actorOf } from '../waits.ts';
+import { type Action, actionOfCreate, actionOfMark, actionOfReceive, actionOfWait } from './actions.ts';
+import { identifyThreads } from './identifyThreads.ts';
+import type { Identities } from './identities.ts';
+import type { Run, Step } from './step.ts';
+import { createStepKeys } from './stepKeys.ts';
+
+/** Limits the memory of a comparison. */
+export const maxSteps = 500_000;
+
+/** Fills `run.steps`. O(events × log tests). */
+export function collectSteps(run: Run, identities: Identities): void {
+  const { trace, steps } = run;
+  const { events, tasks } = trace;
+  const threads = identifyThreads(trace, identities);
+  const keys = createStepKeys(run, identities, threads);
+  const endWait = createWaitCursor(trace);
+  /** The index of the latest step that an event or a task depends on. */
+  const stepOfEvent = new Int32Array(events.count).fill(-1);
+  const stepOfTask = new Int32Array(tasks.count).fill(-1);
+
+  function add(action: Action, at: Pick<Step, 'task' | 'thread' | 'wait' | 'position' | 'hasHappened'>, causeIndex: number): number {
+    const { kind, name, source } = action;
+    const { task, thread, wait, position, hasHappened } = at;
+    const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
+    const cause = steps[causeIndex] ?? null;
+    const step = { run, kind, name, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
+    if (cause !== null && hasHappened && (kind === 'resume' || kind === 'reaction' || kind === 'response')) cause.effect ??= step;
+    return steps.push(step) - 1;
+  }
+
+  function actionOf(event: EventIndex, thread: ThreadIndex, wait: WaitIndex): Action | null {
+    const kind = eventKinds[events.kind[event]];
+    if (kind === 'create') return actionOfCreate(trace, events.task[event]);
+    if (kind === 'receive') return actionOfReceive(trace, event, threads);
+    return kind === 'mark' ? actionOfMark(trace, event, threads[thread]) : actionOfWait(trace, wait);
+  }
+
+  for (let event = 0; event < events.count && steps.length < maxSteps; event++) {
+    const kind = eventKinds[events.kind[event]];
+    const task = events.task[event];
+    const thread = threadOfEvent(trace, event);
+    const ofCause = stepOfEvent[events.cause[event]] ?? -1;
+    const latest = Math.max(stepOfTask[actorOf(trace, event)] ?? -1, steps[ofCause]?.thread === thread ? ofCause : -1);
+    if (kind === 'create' && task >= 0) keys.addTask(task);
+    const wait = kind === 'wake' && task >= 0 ? endWait(task, event) : -1;
+    const action = actionOf(event, thread, wait);
+    const added = action === null ? latest : add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
+    stepOfEvent[event] = stepOfTask[task] = kind === 'mark' ? latest : added;
+  }
+  for (let task = 0; task < tasks.count && steps.length < maxSteps; task++) {
+    const wait = tasks.lastWait[task];
+    const position = positionIfMissed(trace, task);
+    const action = position < 0 ? null : actionOfWait(trace, wait);
+    if (action !== null) add(action, { task, thread: tasks.thread[task], wait, position, hasHappened: false }, stepOfTask[task]);
+  }
+}
+
+/** The position of the step that a task waited for in vain; −1 if there is none, or it may be in a gap. */
+function positionIfMissed({ tasks, waits, events, header }: Trace, task: TaskIndex): EventIndex {
+  const wait = tasks.lastWait[task];
+  if (wait < 0 || header.dropped + header.lost > 0) return -1;
+  if (outcomes[tasks.outcome[task]] === 'cancelled') return tasks.settleEvent[task];
+  return Number.isNaN(waits.endNs.at(wait)) ? events.count : -1;
+}
+
+/** The function returns the wait that a wake event ends, or −1. It counts, because several waits of a task can end at the same time. */
+function createWaitCursor({ tasks, waits, events }: Trace): (task: TaskIndex, wake: EventIndex) => WaitIndex {
+  const current = new Int32Array(tasks.count).fill(-1);
+  const next = new Int32Array(waits.count);
+  for (let wait = waits.count - 1; wait >= 0; wait--) {
+    next[wait] = current[waits.task[wait]];
+    current[waits.task[wait]] = wait;
+  }
+  return (task, wake) => {
+    const atNs = events.timeNs.at(wake);
+    while (current[task] >= 0 && waits.endNs.at(current[task]) < atNs) current[task] = next[current[task]];
+    const wait = current[task];
+    if (wait < 0 || waits.endNs.at(wait) !== atNs) return -1;
+    current[task] = next[wait];
+    return wait;
+  };
+}

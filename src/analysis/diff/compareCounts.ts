@@ -1,0 +1,47 @@
+// Reports what happened in only one run, or more often in one.
+
+import { translatableText } from '../../model/translatableText.ts';
+import { describeStep, placeOf } from './describeStep.ts';
+import { type Divergence, groupByLabel, happenedInBoth, type Run, type Step } from './step.ts';
+
+/** Reports only the first of the additional steps that follow from each other. @param reported - the steps of other differences */
+export function compareCounts(a: Run, b: Run, reported: ReadonlySet<Step>): readonly Divergence[] {
+  const counts = { A: countLabels(a), B: countLabels(b) };
+  const countsOf = ({ label }: Step): readonly number[] => [counts.A.get(label) ?? 0, counts.B.get(label) ?? 0];
+  // Equal totals mean that the work was only distributed differently, as in a pool.
+  const isAdditional = (step: Step): boolean => {
+    if (!step.hasHappened || happenedInBoth(step)) return false;
+    const [inA, inB] = countsOf(step);
+    return step.run === a ? inA > inB : inB > inA;
+  };
+  const isFirst = (step: Step): boolean => isAdditional(step) && !(step.cause !== null && isAdditional(step.cause));
+  const steps = [a, b]
+    .flatMap((run) => run.steps.filter(isFirst))
+    // The number of ticks depends on the duration of a run, and output contains times.
+    .filter(({ kind }) => kind !== 'interval' && kind !== 'output')
+    .map((step) => (step.kind === 'callback' && step.effect !== null && isAdditional(step.effect) && !reported.has(step) ? step.effect : step))
+    .filter((step) => !reported.has(step));
+  return groupByLabel(steps).map(([step]) => describeCount(step, countsOf(step)));
+}
+
+function countLabels({ steps }: Run): ReadonlyMap<number, number> {
+  const counts = new Map<number, number>();
+  for (const { label, hasHappened } of steps) if (hasHappened) counts.set(label, (counts.get(label) ?? 0) + 1);
+  return counts;
+}
+
+function describeCount(step: Step, [inA, inB]: readonly number[]): Divergence {
+  const isInBoth = inA > 0 && inB > 0;
+  // Without a twin, the last common step shows where the other run went another way.
+  const other = step.twin ?? step.cause?.twin ?? null;
+  return {
+    kind: 'count',
+    message: isInBoth
+      ? translatableText('The runs differ in how often {0}: {1} in A, {2} in B.', describeStep(step), { count: inA }, { count: inB })
+      : translatableText('Only in {0}: {1}.', step.run.name, describeStep(step)),
+    count: isInBoth ? 1 : inA + inB,
+    places: other === null ? [placeOf(step)] : [placeOf(step), placeOf(other)],
+    steps: [step],
+    isCommon: isInBoth && step.kind !== 'call',
+  };
+}

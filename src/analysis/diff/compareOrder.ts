@@ -1,0 +1,79 @@
+// Reports steps that swapped their order, once for each pair of source lines.
+
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { describeStep, nameOf, placeOf } from './describeStep.ts';
+import { findSwaps, type Swap } from './findSwaps.ts';
+import { type Divergence, isMatched, type MatchedStep, type Run, type Step } from './step.ts';
+
+/** From a timer of a server through its response to the `await` of the client. */
+const maxHops = 2;
+
+/** @param isSuspect - whether a step belongs to a test whose result has changed */
+export function compareOrder(a: Run, b: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
+  const swaps = findSwaps(a, b).map(([first, second]): Swap => [waiterOf(first), waiterOf(second)]);
+  const ordinals = numberTasks(a);
+  const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${groupOf(swap)}`);
+  return Array.from(groups.values(), (alike) => describeSwap(alike[0], alike.length, ordinals));
+}
+
+function groupOf(swap: Swap): string {
+  const ticks = swap.filter(({ kind }) => kind === 'interval');
+  return (ticks.length > 0 ? ticks : swap).map(({ kind, source }) => source || kind).sort().join(' ');
+}
+
+/** The code that waited for a timer or message in both runs, or else the step itself. Users know `await sleep()`, not the timer in it. */
+function waiterOf(step: MatchedStep): MatchedStep {
+  let at = step;
+  for (let hops = 0; hops <= maxHops; hops++) {
+    if (at.kind === 'resume' || at.kind === 'reaction' || at.kind === 'call') return at;
+    const effect = at.effect ?? at.twin.effect?.twin ?? null;
+    if (effect === null || !isMatched(effect) || !follows(effect, at) || !follows(effect.twin, at.twin)) break;
+    at = effect;
+  }
+  return step;
+}
+
+function follows(effect: Step, cause: Step): boolean {
+  return cause.hasHappened ? effect.cause === cause : !effect.hasHappened;
+}
+
+function describeSwap(swap: Swap, count: number, ordinals: Uint32Array): Divergence {
+  const [first, second] = swap;
+  const isSameLine = first.label === second.label;
+  const describe = (step: Step, inA: Step = step): TranslatableText =>
+    isSameLine ? describeCall(step, ordinals[inA.task]) : describeStep(step);
+  return {
+    kind: 'order',
+    message: swapText(swap, describe),
+    count,
+    places: [
+      ...swap.map((step) => placeOf(step, describe(step))),
+      ...[second, first].map((step) => placeOf(step.twin, describe(step.twin, step))),
+    ],
+    steps: [first, second, first.twin, second.twin],
+    isCommon: isSameLine || swap.some(({ kind, source }) => kind === 'interval' || source === 0),
+  };
+}
+
+/** Starts with a run in which both steps have happened. */
+function swapText([first, second]: Swap, describe: (step: Step, inA?: Step) => TranslatableText): TranslatableText {
+  const inA = [describe(first), describe(second)];
+  const inB = [describe(second.twin, second), describe(first.twin, first)];
+  if (second.hasHappened && first.twin.hasHappened) return translatableText('In A, {0} before {1}. In B, the order was reversed.', ...inA);
+  if (!second.hasHappened && !first.twin.hasHappened) return translatableText('In A, {0}. In B, {1} instead.', inA[0], inB[0]);
+  const values = second.hasHappened ? ['A', ...inA, 'B'] : ['B', ...inB, 'A'];
+  return translatableText('In {0}, {1} before {2}. In {3}, only the latter happened.', ...values);
+}
+
+/** Distinguishes calls of the same function. */
+function describeCall(step: Step, ordinal: number): TranslatableText {
+  const text = ordinal > 0 ? describeStep(step, translatableText('{0} (call {1})', nameOf(step), { count: ordinal })) : describeStep(step);
+  const { cause } = step;
+  return cause?.kind === 'response' || cause?.kind === 'message' ? translatableText('{0} (after {1})', text, describeStep(cause)) : text;
+}
+
+/** By task: its ordinal among those with the same source, from 1; 0 without a source. */
+function numberTasks({ trace: { tasks, sources } }: Run): Uint32Array {
+  const counts = new Uint32Array(sources.count);
+  return new Uint32Array(tasks.count).map((_, task) => tasks.source[task] && ++counts[tasks.source[task]]);
+}

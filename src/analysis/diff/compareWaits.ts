@@ -1,0 +1,55 @@
+// Reports the awaits that took much longer in one run.
+
+import { translatableText } from '../../model/translatableText.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { lineOf, nameOf, placeOf } from './describeStep.ts';
+import type { Difference } from './difference.ts';
+import { groupByLabel, happenedInBoth, type MatchedStep, type Run, type Step } from './step.ts';
+
+/** Smaller changes are common between two runs of the same program. */
+const minGrowthNs = 100e6;
+const minMeanGrowthNs = 5e6;
+const minFactor = 2;
+
+/** The largest growth first. Omits callers that only waited for a function that got slower. O(steps). */
+export function findLongerWaits(run: Run): readonly Difference[] {
+  const resumes = run.steps.filter(happenedInBoth).filter(({ kind }) => kind === 'resume');
+  const growthOfTask = new Float64Array(run.trace.tasks.count);
+  for (const step of resumes) growthOfTask[step.task] += growthOf(step);
+  const inheritedBy = ({ task, cause }: Step): Nanoseconds =>
+    cause?.kind === 'resume' && cause.task !== task ? growthOfTask[cause.task] : 0;
+  return groupByLabel(resumes)
+    .map((steps) => ({ steps, growthNs: sum(steps, growthOf) }))
+    .filter(({ steps, growthNs }) => isSignificant(steps, growthNs) && sum(steps, inheritedBy) < growthNs / 2)
+    .sort((one, other) => other.growthNs - one.growthNs)
+    .map(({ steps }) => describeWaits(steps));
+}
+
+function isSignificant(steps: readonly MatchedStep[], growthNs: Nanoseconds): boolean {
+  const beforeNs = sum(steps, ({ twin }) => durationOf(twin));
+  return growthNs >= Math.max(minGrowthNs, steps.length * minMeanGrowthNs, beforeNs * (minFactor - 1));
+}
+
+function describeWaits(steps: readonly MatchedStep[]): Difference {
+  const worst = steps.reduce((most, step) => (growthOf(step) > growthOf(most) ? step : most));
+  const describe = (step: Step, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOf(step), { ns }, lineOf(step));
+  const before = { ns: sum(steps, ({ twin }) => durationOf(twin)) };
+  return {
+    kind: 'wait',
+    message: translatableText('In {0}, {1}. In {2}, it waited {3}.', worst.run.name, describe(worst, sum(steps, durationOf)), worst.twin.run.name, before),
+    count: steps.length,
+    places: [worst, worst.twin].map((step) => placeOf(step, describe(step, durationOf(step)))),
+  };
+}
+
+function growthOf(step: MatchedStep): Nanoseconds {
+  return durationOf(step) - durationOf(step.twin);
+}
+
+function durationOf({ run: { trace }, wait }: Step): Nanoseconds {
+  return trace.waits.endNs.at(wait) - trace.waits.startNs.at(wait);
+}
+
+function sum(steps: readonly MatchedStep[], measure: (step: MatchedStep) => Nanoseconds): Nanoseconds {
+  return steps.reduce((total, step) => total + measure(step), 0);
+}

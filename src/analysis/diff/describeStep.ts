@@ -1,0 +1,52 @@
+// Describes a step in words, and as a place that leads to its source line and its evidence.
+
+import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { Evidence } from '../finding.ts';
+import { functionName } from '../rule.ts';
+import type { Place } from './difference.ts';
+import type { Step, StepKind } from './step.ts';
+
+type Clause = (name: TextValue, line: string) => TranslatableText;
+
+const callbackRan: Clause = (name, line) => translatableText('the {0} callback at {1} ran', name, line);
+const clauses: Readonly<Record<StepKind, Clause>> = {
+  call: (name, line) => translatableText('{0} at {1} was called', name, line),
+  resume: (name, line) => translatableText('{0} resumed at {1}', name, line),
+  reaction: callbackRan,
+  callback: callbackRan,
+  interval: callbackRan,
+  request: (name) => translatableText('the request {0} arrived', name),
+  response: (name) => translatableText('the response to {0} arrived', name),
+  message: (name) => translatableText('a message from {0} arrived', name),
+  output: (text) => translatableText('"{0}" was printed', text),
+};
+
+/** `save resumed at store.ts:12` */
+export function describeStep(step: Step, name: TextValue = nameOf(step)): TranslatableText {
+  return clauses[step.kind](name, lineOf(step));
+}
+
+export function nameOf({ kind, name }: Step): TextValue {
+  return kind === 'output' ? name : functionName(name.replace(/, async …\)$/, ')'));
+}
+
+/** `store.ts:12`; empty if unknown. */
+export function lineOf({ run, source }: Step): string {
+  const location = sourceLocation(run.trace, source);
+  return location === null ? '' : shortLocation(location);
+}
+
+export function placeOf(step: Step, message: TranslatableText = describeStep(step)): Place {
+  return {
+    run: step.run.name,
+    message: step.hasHappened ? message : translatableText('did not happen: {0}', message),
+    location: sourceLocation(step.run.trace, step.source),
+    evidence: evidenceOf(step),
+  };
+}
+
+function evidenceOf({ kind, task, wait, position }: Step): Evidence {
+  if (wait >= 0) return { kind: 'wait', index: wait };
+  return kind === 'call' ? { kind: 'task', index: task } : { kind: 'event', index: position };
+}

@@ -1,0 +1,38 @@
+// The result of comparing two runs, which are called A and B.
+
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { TranslatableText } from '../../model/translatableText.ts';
+import type { Evidence } from '../finding.ts';
+
+export type RunName = 'A' | 'B';
+
+export interface Comparison {
+  /** One sentence. */
+  readonly headline: TranslatableText;
+  /** Whether the runs differ in more than durations, warnings and advice. */
+  readonly hasDiverged: boolean;
+  /** The most likely cause first. */
+  readonly differences: readonly Difference[];
+  /** The number of further differences. */
+  readonly omitted: number;
+  /** What could not be compared. */
+  readonly missing: readonly TranslatableText[];
+}
+
+export interface Difference {
+  readonly kind: 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
+  /** One or two sentences, which include the source lines. */
+  readonly message: TranslatableText;
+  /** Number of occurrences. The message and the places describe one of them. */
+  readonly count: number;
+  /** At least one. */
+  readonly places: readonly Place[];
+}
+
+/** Where one of the runs shows a difference. */
+export interface Place {
+  readonly run: RunName;
+  readonly message: TranslatableText;
+  readonly location: SourceLocation | null;
+  readonly evidence: Evidence;
+}

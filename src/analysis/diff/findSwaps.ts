@@ -1,0 +1,43 @@
+// Finds steps of a thread that happened in one order in A, and in the other in B.
+//
+// One swap reorders everything that follows from its two steps. So a pair counts only if both were possible at once: in each run, the
+// cause of the later step had already happened when the earlier step did.
+
+import { isMatched, type MatchedStep, type Run, type Step } from './step.ts';
+
+/** Two steps of run A, in their order. */
+export type Swap = readonly [MatchedStep, MatchedStep];
+
+/** A step that came late in one run is close to those that overtook it, in at least one of the runs. */
+const maxDistance = 64;
+
+/** For each step, at most the nearest swap in each run. O(steps × (log steps + maxDistance)). */
+export function findSwaps(a: Run, b: Run): readonly Swap[] {
+  const inA = swapsIn(a);
+  const partners = new Map<Step, Step>(inA);
+  const inB = swapsIn(b).map(([first, second]) => [second.twin, first.twin] as Swap);
+  return inA.concat(inB.filter(([first, second]) => partners.get(first) !== second));
+}
+
+function swapsIn(run: Run): readonly Swap[] {
+  const steps = run.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
+  steps.sort((one, other) => one.thread - other.thread || one.position - other.position);
+  const swaps: Swap[] = [];
+  steps.forEach((first, at) => {
+    const end = Math.min(steps.length, at + maxDistance);
+    let later = at + 1;
+    while (later < end && !isSwap(first, steps[later])) later++;
+    if (later < end) swaps.push([first, steps[later]]);
+  });
+  return swaps;
+}
+
+function isSwap(first: MatchedStep, second: MatchedStep): boolean {
+  // Any step may be overtaken by a tick, which would hide its other swaps. The tick's own search finds these pairs.
+  return overtakes(second.twin, first.twin) && second.kind !== 'interval' && overtakes(first, second);
+}
+
+function overtakes(first: Step, second: Step): boolean {
+  if (first.position >= second.position || first.thread !== second.thread || !first.hasHappened) return false;
+  return (second.cause?.position ?? -1) < first.position;
+}

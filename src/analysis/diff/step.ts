@@ -1,0 +1,64 @@
+// Steps: the moments at which user code starts or continues, or gets a message. They are the unit in which runs are compared.
+
+import type { EventIndex, SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Difference, RunName } from './difference.ts';
+
+export type StepKind = 'call' | 'resume' | 'reaction' | 'callback' | 'interval' | 'request' | 'response' | 'message' | 'output';
+
+export interface Step {
+  readonly run: Run;
+  readonly kind: StepKind;
+  /** Of the function, the request or the sender; the text of output. */
+  readonly name: string;
+  /** The same for all steps of both runs that do the same thing, such as resuming at one `await`. */
+  readonly label: number;
+  /** Unique within a run, and the same for the corresponding step of the other run. */
+  readonly key: number;
+  readonly thread: ThreadIndex;
+  readonly task: TaskIndex;
+  readonly source: SourceIndex;
+  /** The wait that ends with this step; −1 if there is none. */
+  readonly wait: WaitIndex;
+  /** False if the task was still waiting at the end of the run, or was cancelled. */
+  readonly hasHappened: boolean;
+  /** Its event, which orders it within its thread. For a step that has not happened, the cancellation or else the number of events. */
+  readonly position: EventIndex;
+  /** The latest step of its thread that had to happen before it. */
+  readonly cause: Step | null;
+  /** The first step whose wait it ended. */
+  effect: Step | null;
+  /** The corresponding step of the other run. */
+  twin: Step | null;
+}
+
+export interface Run {
+  readonly name: RunName;
+  readonly trace: Trace;
+  /** By source: a number that is the same for the same code in both runs; 0 for none. */
+  readonly sites: Uint32Array;
+  /** Causes come before their effects. */
+  readonly steps: Step[];
+}
+
+export type MatchedStep = Step & { readonly twin: Step };
+
+/** A difference in what the program did. */
+export interface Divergence extends Difference {
+  /** The steps that it is about. */
+  readonly steps: readonly Step[];
+  /** Whether correct programs often have it too. */
+  readonly isCommon: boolean;
+}
+
+export function isMatched(step: Step): step is MatchedStep {
+  return step.twin !== null;
+}
+
+export function happenedInBoth(step: Step): step is MatchedStep {
+  return step.hasHappened && step.twin?.hasHappened === true;
+}
+
+export function groupByLabel<Grouped extends Step>(steps: readonly Grouped[]): readonly (readonly Grouped[])[] {
+  return [...Map.groupBy(steps, ({ label }) => label).values()];
+}
