@@ -20,6 +20,7 @@ Commands
   info       Show what a trace contains
   check      Report problems, and where the time went
   explain    Explain a kind of finding
+  diff       Compare two runs, such as a passing and a failing one
   export     Convert a trace to another format
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
@@ -31,7 +32,7 @@ Options
   --help      Print this help. For a command: trace-concurrency <command> --help
 
 Exit codes
-  1     "check" found an error
+  1     "check" found an error, or "diff" found that the runs diverged
   2     Invalid usage, missing input or unwritable output
   3     The trace is invalid, or was written by a newer version
   125   The tracer could not start
@@ -130,6 +131,22 @@ export const explainHelp: string = `Usage: trace-concurrency explain [RULE]
 
 Explains what the findings of a rule mean, and how to fix or silence them.
 Without a rule, lists all rules.
+`;
+
+export const diffHelp = `Usage: trace-concurrency diff A B [--json|--markdown]
+
+Compares two runs of a program, such as a passing and a failing run of a flaky
+test. Reports steps that swapped their order, races with another winner, other
+outcomes, what happened in only one run, findings that came or went, and waits
+that got longer. The most likely cause of a failure comes first.
+
+A and B are .ctrace files or folders of runs. Pass the good or older run as A.
+
+  --json       Print one JSON object
+  --markdown   Print Markdown, for example for a pull request
+
+Exits with code 1 if the runs diverged, and with 0 if they differ at most in
+durations and in findings that are not errors.
 `;
 
 export const pauseHelp: string = `Usage: trace-concurrency pause RUN-FOLDER

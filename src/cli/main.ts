@@ -9,6 +9,7 @@ import { printable } from './printable.ts';
 import type { Subcommand } from './subcommand.ts';
 import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
+import { diffSubcommand } from './subcommands/diff.ts';
 import { explainSubcommand } from './subcommands/explain.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { infoSubcommand } from './subcommands/info.ts';
@@ -24,6 +25,7 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['info', infoSubcommand],
   ['check', checkSubcommand],
   ['explain', explainSubcommand],
+  ['diff', diffSubcommand],
   ['export', exportSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],

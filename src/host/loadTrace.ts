@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
+import { divideRun, excerptOf, maxLoadedRecords } from '../model/excerpt.ts';
 import type { RunManifest } from '../model/launch.ts';
 import type { RecordedRun } from '../model/recordedRun.ts';
 import type { RunTotals } from '../model/runTotals.ts';
@@ -27,6 +28,11 @@ type ChoosePart = (run: RecordedRun) => RecordedRun;
 export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): OpenedTrace {
   const run = choosePart(readRecordedRun(path));
   return { trace: replayRun(path, run), damage: run.damage };
+}
+
+/** Like {@link loadTrace}, but leaves memory for a second trace. Of a long run, loads the first part, because runs are aligned from their start. */
+export function loadForComparison(path: string): OpenedTrace {
+  return loadTrace(path, (run) => excerptOf(run, divideRun(run, maxLoadedRecords / 2)[0]!));
 }
 
 /** `run`: the run at `path`, or an excerpt of it. */

@@ -47,7 +47,9 @@ export function actionOfReceive(trace: Trace, event: EventIndex, threads: readon
     const response = parseResponse(name);
     return response === null ? { kind: 'request', name, source } : { kind: 'response', name: response.request, source };
   }
-  return sender !== undefined && messageTransports.has(transport) ? { kind: 'message', name: sender.name, source, sender: sender.key } : null;
+  return sender !== undefined && messageTransports.has(transport)
+    ? { kind: 'message', name: sender.name, source, sender: sender.key }
+    : null;
 }
 
 /** Output shows the order of callbacks that have no source location, such as event listeners. */

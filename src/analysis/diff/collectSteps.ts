@@ -31,7 +31,8 @@ export function collectSteps(run: Run, identities: Identities): void {
     const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
     const cause = steps[causeIndex] ?? null;
     const step = { run, kind, name, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
-    if (cause !== null && hasHappened && (kind === 'resume' || kind === 'reaction' || kind === 'response')) cause.effect ??= step;
+    const isEffect = kind === 'resume' || kind === 'reaction' || kind === 'response' || cause?.kind === 'request';
+    if (cause !== null && hasHappened && isEffect) cause.effect ??= step;
     return steps.push(step) - 1;
   }
 

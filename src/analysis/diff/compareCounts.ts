@@ -19,7 +19,9 @@ export function compareCounts(a: Run, b: Run, reported: ReadonlySet<Step>): read
     .flatMap((run) => run.steps.filter(isFirst))
     // The number of ticks depends on the duration of a run, and output contains times.
     .filter(({ kind }) => kind !== 'interval' && kind !== 'output')
-    .map((step) => (step.kind === 'callback' && step.effect !== null && isAdditional(step.effect) && !reported.has(step) ? step.effect : step))
+    .map((step) =>
+      step.kind === 'callback' && step.effect !== null && isAdditional(step.effect) && !reported.has(step) ? step.effect : step,
+    )
     .filter((step) => !reported.has(step));
   return groupByLabel(steps).map(([step]) => describeCount(step, countsOf(step)));
 }

@@ -3,14 +3,11 @@
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { describeStep, nameOf, placeOf } from './describeStep.ts';
 import { findSwaps, type Swap } from './findSwaps.ts';
-import { type Divergence, isMatched, type MatchedStep, type Run, type Step } from './step.ts';
-
-/** From a timer of a server through its response to the `await` of the client. */
-const maxHops = 2;
+import type { Divergence, Run, Step } from './step.ts';
 
 /** @param isSuspect - whether a step belongs to a test whose result has changed */
 export function compareOrder(a: Run, b: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
-  const swaps = findSwaps(a, b).map(([first, second]): Swap => [waiterOf(first), waiterOf(second)]);
+  const swaps = findSwaps(a, b);
   const ordinals = numberTasks(a);
   const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${groupOf(swap)}`);
   return Array.from(groups.values(), (alike) => describeSwap(alike[0], alike.length, ordinals));
@@ -18,23 +15,10 @@ export function compareOrder(a: Run, b: Run, isSuspect: (step: Step) => boolean)
 
 function groupOf(swap: Swap): string {
   const ticks = swap.filter(({ kind }) => kind === 'interval');
-  return (ticks.length > 0 ? ticks : swap).map(({ kind, source }) => source || kind).sort().join(' ');
-}
-
-/** The code that waited for a timer or message in both runs, or else the step itself. Users know `await sleep()`, not the timer in it. */
-function waiterOf(step: MatchedStep): MatchedStep {
-  let at = step;
-  for (let hops = 0; hops <= maxHops; hops++) {
-    if (at.kind === 'resume' || at.kind === 'reaction' || at.kind === 'call') return at;
-    const effect = at.effect ?? at.twin.effect?.twin ?? null;
-    if (effect === null || !isMatched(effect) || !follows(effect, at) || !follows(effect.twin, at.twin)) break;
-    at = effect;
-  }
-  return step;
-}
-
-function follows(effect: Step, cause: Step): boolean {
-  return cause.hasHappened ? effect.cause === cause : !effect.hasHappened;
+  return (ticks.length > 0 ? ticks : swap)
+    .map(({ kind, source }) => source || kind)
+    .sort()
+    .join(' ');
 }
 
 function describeSwap(swap: Swap, count: number, ordinals: Uint32Array): Divergence {

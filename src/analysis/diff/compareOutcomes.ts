@@ -6,6 +6,9 @@ import { parseResponse } from './actions.ts';
 import { lineOf, nameOf, placeOf } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type Step } from './step.ts';
 
+/** The error of a test's own function is already a finding. */
+const testCallback = /^(test|it)[.(]/;
+
 export function compareOutcomes(a: Run, b: Run): readonly Divergence[] {
   return [...findRejections(a), ...findRejections(b), ...compareStatuses(a)];
 }
@@ -19,7 +22,7 @@ function findRejections({ steps }: Run): readonly Divergence[] {
     const { kind, cause } = lastSteps.get(task)!;
     return kind === 'call' || cause === null || cause.task === task || !lastSteps.has(cause.task);
   });
-  return groupByLabel(origins).map((alike) => {
+  return groupByLabel(origins.filter(({ name }) => !testCallback.test(name))).map((alike) => {
     const [call] = alike;
     const threw = translatableText('{0} at {1} threw an error', nameOf(call), lineOf(call));
     const returned = translatableText('{0} at {1} returned', nameOf(call), lineOf(call.twin));

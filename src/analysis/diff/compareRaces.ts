@@ -15,7 +15,11 @@ export function compareRaces(a: Run): readonly Divergence[] {
     const steps = [alike[0], alike[0].twin];
     return {
       kind: 'race',
-      message: translatableText('The race at {0} had another winner. In A, {1}. In B, {2}.', lineOf(steps[0]), ...steps.map(describeWinner)),
+      message: translatableText(
+        'The race at {0} had another winner. In A, {1}. In B, {2}.',
+        lineOf(steps[0]),
+        ...steps.map(describeWinner),
+      ),
       count: alike.length,
       places: steps.map((step) => placeOf(step, describeWinner(step))),
       steps,
@@ -38,5 +42,7 @@ function winnerOf({ run: { trace }, wait }: Step): number {
 
 function describeWinner(step: Step): TranslatableText {
   const text = translatableText('promise {0} won', { count: winnerOf(step) });
-  return step.cause?.effect === step && step.cause.task !== step.task ? translatableText('{0} (after {1})', text, describeStep(step.cause)) : text;
+  return step.cause?.effect === step && step.cause.task !== step.task
+    ? translatableText('{0} (after {1})', text, describeStep(step.cause))
+    : text;
 }

@@ -1,6 +1,5 @@
 // Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
 
-import type { Trace } from '../../model/trace.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { type ChangedTest, findChangedTests } from './changedTests.ts';
 import { collectSteps, maxSteps } from './collectSteps.ts';
@@ -10,21 +9,23 @@ import type { Comparison } from './difference.ts';
 import { findDivergences } from './findDivergences.ts';
 import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
-import type { Run } from './step.ts';
+import type { ComparedTrace, Run } from './step.ts';
 
 /** Of divergences, of findings and of waits. */
 const maxListed = 50;
 
 /** O(size of the traces × its logarithm). */
-export function compareTraces(traceA: Trace, traceB: Trace): Comparison {
-  const identities = new Identities(traceA, traceB);
-  const [a, b] = alignRuns(traceA, traceB, identities);
+export function compareTraces(first: ComparedTrace, second: ComparedTrace): Comparison {
+  const identities = new Identities(first.trace, second.trace);
+  const [a, b] = alignRuns(first, second, identities);
   const missing = describeMissing(a, b);
   const tests = findChangedTests(a, b);
   const divergences = findDivergences(a, b, tests, missing.length === 0);
   const findings = compareFindings(a, b, identities);
   const lists = [divergences, findings, [b, a].flatMap(findLongerWaits)];
-  const listed = lists.flatMap((list) => list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })));
+  const listed = lists.flatMap((list) =>
+    list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
+  );
   const result = compareResults(a, b, tests);
   const hasDiverged = result !== null || divergences.length > 0 || findings.some(({ severity }) => severity === 'error');
   return {
@@ -36,10 +37,10 @@ export function compareTraces(traceA: Trace, traceB: Trace): Comparison {
   };
 }
 
-function alignRuns(traceA: Trace, traceB: Trace, identities: Identities): readonly [Run, Run] {
-  const sites = matchSources(traceA, traceB);
-  const a: Run = { name: 'A', trace: traceA, sites: sites[0], steps: [] };
-  const b: Run = { name: 'B', trace: traceB, sites: sites[1], steps: [] };
+function alignRuns(first: ComparedTrace, second: ComparedTrace, identities: Identities): readonly [Run, Run] {
+  const sites = matchSources(first.trace, second.trace);
+  const a: Run = { name: 'A', ...first, sites: sites[0], steps: [] };
+  const b: Run = { name: 'B', ...second, sites: sites[1], steps: [] };
   collectSteps(a, identities);
   collectSteps(b, identities);
   const byKey = new Map(a.steps.map((step) => [step.key, step]));
@@ -51,7 +52,8 @@ function alignRuns(traceA: Trace, traceB: Trace, identities: Identities): readon
 }
 
 function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): TranslatableText | null {
-  if (test !== undefined) return translatableText('Test "{0}" passed in {1}, but not in {2}.', test.name, test.passedIn.name, test.failedIn.name);
+  if (test !== undefined)
+    return translatableText('Test "{0}" passed in {1}, but not in {2}.', test.name, test.passedIn.name, test.failedIn.name);
   const [endOfA, endOfB] = [a, b].map(({ trace: { header } }) => header.ended?.signal ?? header.ended?.code ?? null);
   if (endOfA === null || endOfB === null || endOfA === endOfB) return null;
   const describe = (end: string | number): TextValue => (typeof end === 'string' ? end : translatableText('exit code {0}', String(end)));
@@ -59,11 +61,14 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
 }
 
 function describeAgreement(isComplete: boolean): TranslatableText {
-  return isComplete ? translatableText('Both runs took the same steps in the same order.') : translatableText('The compared parts of the runs agree.');
+  return isComplete
+    ? translatableText('Both runs took the same steps in the same order.')
+    : translatableText('The compared parts of the runs agree.');
 }
 
 function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
-  const texts = [a, b].flatMap(({ name, steps, trace: { header } }) => {
+  const texts = [a, b].flatMap(({ name, steps, damage, trace: { header } }) => {
+    if (damage !== null) return [translatableText('{0} is damaged, and was compared up to the damage: {1}', name, damage)];
     if (steps.length >= maxSteps) return [translatableText('Only the first {0} steps of {1} were compared.', { count: maxSteps }, name)];
     const isPartial = header.dropped + header.lost > 0 || header.excerpt !== null || header.ended === null;
     return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so steps may be matched wrongly.', name)] : [];

@@ -36,7 +36,13 @@ function describeWaits(steps: readonly MatchedStep[]): Difference {
   const before = { ns: sum(steps, ({ twin }) => durationOf(twin)) };
   return {
     kind: 'wait',
-    message: translatableText('In {0}, {1}. In {2}, it waited {3}.', worst.run.name, describe(worst, sum(steps, durationOf)), worst.twin.run.name, before),
+    message: translatableText(
+      'In {0}, {1}. In {2}, it waited {3}.',
+      worst.run.name,
+      describe(worst, sum(steps, durationOf)),
+      worst.twin.run.name,
+      before,
+    ),
     count: steps.length,
     places: [worst, worst.twin].map((step) => placeOf(step, describe(step, durationOf(step)))),
   };

@@ -15,7 +15,7 @@ export function findDivergences(a: Run, b: Run, tests: readonly ChangedTest[], i
   const all = isComplete ? changes.concat(compareCounts(a, b, reported)) : changes;
   const inOrder = sortByStart(all, tests[0]?.failedIn ?? b);
   const { suspects = [], others = [] } = Object.groupBy(inOrder, ({ steps }) => (steps.some(isSuspect) ? 'suspects' : 'others'));
-  return [suspects, others].flatMap(postponeCommon);
+  return postponeCommon(suspects, true).concat(postponeCommon(others, false));
 }
 
 /** The times of a single run are consistent with its causal order. */
@@ -31,9 +31,10 @@ function sortByStart(divergences: readonly Divergence[], run: Run): readonly Div
     .map(({ divergence }) => divergence);
 }
 
-/** Common differences make way for the others, except for the last one before the first of those, which may have caused it. */
-function postponeCommon(inOrder: readonly Divergence[]): readonly Divergence[] {
+/** Common differences make way for the others, except for the last one before something went wrong, which may have caused that. */
+function postponeCommon(inOrder: readonly Divergence[], endsInFailure: boolean): readonly Divergence[] {
   const firstRare = inOrder.findIndex(({ isCommon }) => !isCommon);
-  const { early = [], late = [] } = Object.groupBy(inOrder, ({ isCommon }, at) => (isCommon && at !== firstRare - 1 ? 'late' : 'early'));
+  const kept = (firstRare < 0 && endsInFailure ? inOrder.length : firstRare) - 1;
+  const { early = [], late = [] } = Object.groupBy(inOrder, ({ isCommon }, at) => (isCommon && at !== kept ? 'late' : 'early'));
   return early.concat(late);
 }

@@ -11,12 +11,14 @@ export type Swap = readonly [MatchedStep, MatchedStep];
 /** A step that came late in one run is close to those that overtook it, in at least one of the runs. */
 const maxDistance = 64;
 
+/** From a request through a timer of the server and the response to the `await` of the client. */
+const maxHops = 3;
+
 /** For each step, at most the nearest swap in each run. O(steps × (log steps + maxDistance)). */
 export function findSwaps(a: Run, b: Run): readonly Swap[] {
-  const inA = swapsIn(a);
-  const partners = new Map<Step, Step>(inA);
   const inB = swapsIn(b).map(([first, second]) => [second.twin, first.twin] as Swap);
-  return inA.concat(inB.filter(([first, second]) => partners.get(first) !== second));
+  const swaps = swapsIn(a).concat(inB).map(asWaiters);
+  return [...new Map(swaps.map((swap) => [`${swap[0].key} ${swap[1].key}`, swap])).values()];
 }
 
 function swapsIn(run: Run): readonly Swap[] {
@@ -40,4 +42,26 @@ function isSwap(first: MatchedStep, second: MatchedStep): boolean {
 function overtakes(first: Step, second: Step): boolean {
   if (first.position >= second.position || first.thread !== second.thread || !first.hasHappened) return false;
   return (second.cause?.position ?? -1) < first.position;
+}
+
+/** Prefers the code that waited for the two steps, if it has swapped too. Users know `await sleep()`, and not the timer in it. */
+function asWaiters(swap: Swap): Swap {
+  const [first, second] = swap.map(waiterOf);
+  return first.position < second.position && second.twin.position < first.twin.position ? [first, second] : swap;
+}
+
+/** The code that waited for a timer or message in both runs, or else the step itself. */
+function waiterOf(step: MatchedStep): MatchedStep {
+  let at = step;
+  for (let hops = 0; hops <= maxHops; hops++) {
+    if (at.kind === 'resume' || at.kind === 'reaction' || at.kind === 'call') return at;
+    const effect = at.effect ?? at.twin.effect?.twin ?? null;
+    if (effect === null || !isMatched(effect) || !follows(effect, at) || !follows(effect.twin, at.twin)) break;
+    at = effect;
+  }
+  return step;
+}
+
+function follows(effect: Step, cause: Step): boolean {
+  return cause.hasHappened ? effect.cause === cause : !effect.hasHappened;
 }

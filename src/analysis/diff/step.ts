@@ -26,15 +26,20 @@ export interface Step {
   readonly position: EventIndex;
   /** The latest step of its thread that had to happen before it. */
   readonly cause: Step | null;
-  /** The first step whose wait it ended. */
+  /** The first step whose wait it ended; for a request, the first step that handled it. */
   effect: Step | null;
   /** The corresponding step of the other run. */
   twin: Step | null;
 }
 
-export interface Run {
-  readonly name: RunName;
+export interface ComparedTrace {
   readonly trace: Trace;
+  /** Why a part of its file could not be read; null if all of it was. */
+  readonly damage: string | null;
+}
+
+export interface Run extends ComparedTrace {
+  readonly name: RunName;
   /** By source: a number that is the same for the same code in both runs; 0 for none. */
   readonly sites: Uint32Array;
   /** Causes come before their effects. */

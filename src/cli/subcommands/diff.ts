@@ -1,0 +1,31 @@
+// `trace-concurrency diff`: reports how two runs of a program differ.
+
+import { createDiffReport, type DiffReport } from '../diffReport.ts';
+import { diffLines, diffMarkdown } from '../diffText.ts';
+import { exitCodes } from '../exitCodes.ts';
+import { diffHelp } from '../help.ts';
+import type { ParsedOptions } from '../options.ts';
+import { printableJson } from '../printable.ts';
+import { styleFor } from '../style.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { UsageError } from '../usageError.ts';
+
+export const diffSubcommand: Subcommand = {
+  help: diffHelp,
+  options: { json: 'flag', markdown: 'flag' },
+  stopsAtPositional: false,
+  run: diff,
+};
+
+function diff({ positionals, flags }: ParsedOptions): void {
+  if (positionals.length !== 2) throw new UsageError(`expected two traces, found ${positionals.length}`);
+  if (flags.size > 1) throw new UsageError('expected one format, found --json --markdown');
+  const report = createDiffReport(positionals[0]!, positionals[1]!);
+  process.stdout.write(`${format(report, flags)}\n`);
+  if (report.diverged) process.exitCode = exitCodes.diverged;
+}
+
+function format(report: DiffReport, flags: ParsedOptions['flags']): string {
+  if (flags.has('json')) return printableJson(report);
+  return flags.has('markdown') ? diffMarkdown(report) : diffLines(report, styleFor(process.stdout)).join('\n');
+}
