@@ -41,7 +41,7 @@ function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly 
 }
 
 /** In the order of the path. */
-export function longestSteps(path: readonly ReportedStep[], max: number): readonly ReportedStep[] {
+function longestSteps(path: readonly ReportedStep[], max: number): readonly ReportedStep[] {
   const longest = new Set([...path].sort((a, b) => b.ns - a.ns).slice(0, max));
   return path.filter((step) => longest.has(step));
 }

@@ -2,6 +2,7 @@
 
 import { nodeRange } from '../host/nodeVersion.ts';
 import { exportFormats } from '../interchange/exportFormats.ts';
+import { agentTools, toolNames } from '../protocol/agentTools.ts';
 
 const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was
 interrupted.`;
@@ -26,6 +27,8 @@ Commands
   resume     Resume the recording of a running program
   templates  List the templates of concurrent and distributed systems
   new        Create a project from a template
+  mcp        Start an MCP server with tools for coding agents
+  tool       Call one of these tools
 
 Options
   --version   Print the version
@@ -117,7 +120,7 @@ ${explainTrace}
 
   --json       Print one JSON object
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning
-  --markdown   Print Markdown, for example for the summary of a CI job
+  --markdown   Print at most 2,000 tokens of Markdown, for CI or a coding agent
   --ignore A,B Do not report the findings of these rules
   --from 90s   Search only the part of the run after its first 90 seconds
   --to 2m      Search only the part before this time
@@ -193,4 +196,31 @@ new or empty.
 
   --name NAME    Set the package name. Default: the name of the folder
   --no-install   Create the files only
+`;
+
+const toolsAndOptions = `Tools and their parameters
+${toolNames.map((name) => `  ${name.padEnd(17)}${Object.keys(agentTools[name].properties).join(', ')}`).join('\n')}
+
+Options
+  --traces DIR     The folder for traces. Default: .trace-concurrency
+
+The recording options of "run", such as --level and --limit, also apply.`;
+
+export const mcpHelp: string = `Usage: trace-concurrency mcp [options]
+
+Starts a Model Context Protocol server on standard input and output. Its tool
+"record" runs any command that the client sends, with your permissions.
+
+${toolsAndOptions}
+`;
+
+export const toolHelp: string = `Usage: trace-concurrency tool NAME [JSON] [options]
+
+Calls a tool for coding agents, and prints its answer as Markdown. A target is a
+line, the name of an async function, or an id from an earlier answer.
+
+  trace-concurrency tool record '{"command": ["npm", "test"]}'
+  trace-concurrency tool explain_wait '{"target": "src/app.ts:12"}'
+
+${toolsAndOptions}
 `;

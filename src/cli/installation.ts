@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Installation {
+  readonly commandLine: string;
   /** The preload script that loads the tracer. */
   readonly preload: string;
   /** The template of the HTML export. */
@@ -16,6 +17,7 @@ export interface Installation {
 /** `folder`: the folder of the built command line. */
 export function installationIn(folder: string): Installation {
   return {
+    commandLine: join(folder, 'cli.cjs'),
     preload: join(folder, 'preload.cjs'),
     timelinePage: join(folder, 'timeline.html'),
     templates: join(folder, 'templates.json'),

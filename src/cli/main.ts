@@ -16,6 +16,7 @@ import { infoSubcommand } from './subcommands/info.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
 import { pauseSubcommand, resumeSubcommand } from './subcommands/pauseAndResume.ts';
 import { runSubcommand } from './subcommands/run.ts';
+import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
 import { suggest } from './suggest.ts';
 import { UsageError } from './usageError.ts';
 
@@ -31,6 +32,8 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['resume', resumeSubcommand],
   ['templates', templatesSubcommand],
   ['new', newSubcommand],
+  ['mcp', mcpSubcommand],
+  ['tool', toolSubcommand],
 ]);
 
 /** Older names, which still work and are not listed. */

@@ -1,53 +1,81 @@
-// Findings as GitHub-flavored Markdown, for example for the job summary of a CI run.
+// Findings as GitHub-flavored Markdown of limited size, for a job summary, a pull request or a coding agent.
 
-import { baseName, type SourceLocation } from '../model/sourceLocation.ts';
-import type { TraceHeader } from '../model/trace.ts';
-import { formatDuration } from '../text/format.ts';
-import { type CheckReport, withoutFindings } from './checkReport.ts';
-import { longestSteps } from './checkText.ts';
-import { printable } from './printable.ts';
-import { formatLocation, type TextStyle } from './style.ts';
+import { baseName } from '../model/sourceLocation.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { type CheckReport, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { joinBlocks, markdownPlace, markdownText, section } from './markdownText.ts';
+import { estimateTokens, fitList } from './tokenBudget.ts';
 
-const maxSteps = 20;
-
-export function checkMarkdown(report: CheckReport, { command }: TraceHeader, style: Pick<TextStyle, 'showPath'>): string {
-  const { outcome, findings, criticalPath, missing } = report;
-  const placeOf = (place: SourceLocation | null): string => codeOf(formatLocation(place, style));
-  const findingRows = findings.map(({ severity, message, suggestion, place }) => [
-    severity,
-    suggestion === null ? escapeMarkdown(message) : `${escapeMarkdown(message)}<br>${escapeMarkdown(suggestion)}`,
-    placeOf(place),
-  ]);
-  const stepRows = longestSteps(criticalPath, maxSteps).map(({ ns, what, name, place }) => [
-    formatDuration(ns),
-    what,
-    escapeMarkdown(name),
-    placeOf(place),
-  ]);
-  return [
-    `### ${escapeMarkdown(command.map(baseName).join(' '))}`,
-    escapeMarkdown(outcome),
-    findings.length === 0 ? `${withoutFindings(report)}.` : tableOf(['Severity', 'Finding', 'Place'], findingRows),
-    ...missing.map((text) => `Missing from the trace: ${escapeMarkdown(text)}`),
-    ...(stepRows.length === 0
-      ? []
-      : ['<details><summary>Critical path</summary>', tableOf(['Time', 'Step', 'Code', 'Place'], stepRows), '</details>']),
-  ].join('\n\n');
+export interface MarkdownPage {
+  /** At least 2,000. */
+  readonly maxTokens: number;
+  /** Number of findings to skip. */
+  readonly offset: number;
+  /** Says how to get the findings from `offset` on. */
+  readonly describeNext: (offset: number) => string;
 }
 
-function tableOf(titles: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [titles, titles.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+const firstPage: MarkdownPage = { maxTokens: 2000, offset: 0, describeNext: () => '`trace-concurrency check` lists all.' };
+/** In tokens. Together they leave room for at least one finding. */
+const limits = { command: 80, headline: 200, missing: 280, gap: 200, message: 280, suggestion: 180, related: 340, name: 140, minPath: 80 };
+const maxIds = 2;
+const maxSteps = 5;
+
+/** The findings come first, and the critical path gets the remaining space. Each list says how many entries it omits. */
+export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
+  const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
+  const headline = markdownText(report.headline, limits.headline);
+  const missing = missingList(report.missing);
+  const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
+  const findings = findingList(report, page, spaceAfter(joinBlocks(title, headline, missing)));
+  const text = joinBlocks(title, headline, findings, missing);
+  return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
 }
 
-/** A trace is untrusted: its names must not become links, images or HTML. */
-function escapeMarkdown(text: string): string {
-  return printable(text.replaceAll(/\s+/g, ' '))
-    .replaceAll(/[\\`*_{}[\]<>#+!|~&]/g, '\\$&')
-    .replaceAll('://', '&#58;//')
-    .replaceAll(/www\./gi, (start) => `${start.slice(0, -1)}&#46;`);
+export function missingList(missing: readonly string[]): string {
+  const list = fitList(missing, limits.missing, (text) => `- ${markdownText(text, limits.gap)}`);
+  return section('Missing from the trace', list);
 }
 
-/** Code spans can't contain backticks, and tables no vertical bars. */
-function codeOf(text: string): string {
-  return text === '' ? '' : `\`${text.replaceAll(/[`|]/g, '\ufffd')}\``;
+function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {
+  const total = report.findings.length;
+  if (total === 0) return `${withoutFindings(report)}.`;
+  if (offset >= total) return `No more findings after the first ${formatCount(total)}.`;
+  const findings = report.findings.slice(offset);
+  const format = (finding: ReportedFinding, at: number): string =>
+    findingItem(finding.suggestion === findings[at - 1]?.suggestion ? { ...finding, suggestion: null } : finding);
+  return fitList(findings, maxTokens, format, (count) => {
+    const errors = findings.slice(-count).filter(({ severity }) => severity === 'error').length;
+    return `\nNot shown: ${formatCount(count)} of ${formatCount(total)} findings (errors: ${formatCount(errors)}). ${describeNext(total - count)}`;
+  });
+}
+
+function findingItem({ severity, rule, message, place, related, suggestion, evidence, excerpt }: ReportedFinding): string {
+  // The ids of an excerpt name other rows in the whole run.
+  const ids = excerpt === undefined ? ` (evidence: ${[...new Set(evidence)].slice(0, maxIds).join(', ')})` : '';
+  const lines = [
+    `- **${severity}** ${rule}${markdownPlace(place)}: ${markdownText(message, limits.message)}${ids}`,
+    fitList(
+      related,
+      limits.related,
+      (each) => `  - ${markdownText(each.message, limits.name)}${markdownPlace(each.place)}`,
+      (count) => `  - … and ${formatCount(count)} more`,
+    ),
+    suggestion === null ? '' : `  - Suggestion: ${markdownText(suggestion, limits.suggestion)}`,
+  ];
+  return lines.filter((line) => line !== '').join('\n');
+}
+
+/** Adds up the steps of the same code, such as those of a loop. */
+function stepList(path: readonly ReportedStep[], maxTokens: number): string {
+  const sums = new Map<string, ReportedStep>();
+  for (const step of path) {
+    const key = JSON.stringify([step.what, step.name, step.place]);
+    sums.set(key, { ...step, ns: step.ns + (sums.get(key)?.ns ?? 0) });
+  }
+  return fitList(
+    [...sums.values()].sort((a, b) => b.ns - a.ns).slice(0, maxSteps),
+    maxTokens,
+    ({ ns, what, name, place }) => `- ${formatDuration(ns)} ${what}: ${markdownText(name, limits.name)}${markdownPlace(place)}`,
+  );
 }

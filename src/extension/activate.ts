@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { cleanText } from '../model/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
+import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { commandHandlers } from './commands.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
 import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
@@ -50,6 +51,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
     registerQuickFixes(problems, context.extensionUri),
     registerRunLenses(),
+    registerAgentTools(context),
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),

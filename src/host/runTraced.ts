@@ -7,12 +7,13 @@ import { parseEnv } from 'node:util';
 import { optionsFromEnvFiles } from '../model/envFiles.ts';
 import { defaultLimits, type RunManifest } from '../model/launch.ts';
 import { refusesPreload } from '../model/permission.ts';
+import { captureOutput } from './captureOutput.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import type { Lifeline } from './lifeline.ts';
 import { chooseNode } from './nodeVersion.ts';
 import { prepareRun, type RecordingOptions } from './prepareRun.ts';
 import { programEnvironment } from './programEnvironment.ts';
-import { makeRunFolder, type RunPaths, removeRunFolder } from './runFolder.ts';
+import { makeRunFolder, makeRunFolderIn, type RunPaths, removeRunFolder } from './runFolder.ts';
 import { endRun, type RunProcesses } from './runProcesses.ts';
 import { forwardSignals } from './signals.ts';
 import { type PackedRun, superviseRun } from './superviseRun.ts';
@@ -25,6 +26,10 @@ export interface RunRequest extends RecordingOptions {
   readonly node?: string | undefined;
   /** The trace file to write. */
   readonly out?: string | undefined;
+  /** The folder for the trace, instead of `out`. */
+  readonly tracesFolder?: string;
+  /** Receives the standard output and error of the program, which then has no input. */
+  readonly onOutput?: (text: string) => void;
   /** All processes of the run are ended when the lifeline closes. Without one, a run may outlive its parent. */
   readonly lifeline?: Lifeline | null;
   /** Called once, when the program has started. */
@@ -44,7 +49,7 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   if (statSync(request.preload, { throwIfNoEntry: false }) === undefined) {
     throw new HostError('TRACER_MISSING', `${request.preload}: expected the tracer, found no file`);
   }
-  const paths = makeRunFolder(request.cwd, request.out, request.command[0], new Date());
+  const paths = makeFolder(request);
   const { manifest, program } = await start(request, paths, line);
   const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid);
   try {
@@ -58,6 +63,15 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
     // Until here, signals do not end this process, so that the trace is written completely.
     program.stopForwarding();
     request.lifeline?.release();
+  }
+}
+
+function makeFolder({ cwd, out, tracesFolder, command }: RunRequest): RunPaths {
+  if (tracesFolder === undefined) return makeRunFolder(cwd, out, command[0], new Date());
+  try {
+    return makeRunFolderIn(tracesFolder, command[0], new Date());
+  } catch (error) {
+    throw new HostError('OUTPUT_UNWRITABLE', `${tracesFolder}: cannot be written: ${describeSystemError(error)}`, { cause: error });
   }
 }
 
@@ -87,7 +101,7 @@ async function start(
   try {
     const { manifest, contract } = prepareRun(paths.folder, request, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
-    return { manifest, program: await spawnProgram(file, args, request.cwd, env) };
+    return { manifest, program: await spawnProgram(file, args, request, env) };
   } catch (error) {
     removeRunFolder(paths.folder);
     if (error instanceof HostError) throw error;
@@ -95,11 +109,17 @@ async function start(
   }
 }
 
-function spawnProgram(file: string, args: readonly string[], cwd: string, env: NodeJS.ProcessEnv): Promise<RunningProgram> {
-  const child = spawn(file, args, { cwd, env, stdio: 'inherit' });
+function spawnProgram(
+  file: string,
+  args: readonly string[],
+  { cwd, onOutput }: RunRequest,
+  env: NodeJS.ProcessEnv,
+): Promise<RunningProgram> {
+  const child = spawn(file, args, { cwd, env, stdio: onOutput === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
+  const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
   const stopForwarding = forwardSignals(child);
   const ended = new Promise<RunResult['ended']>((done) => {
-    child.once('exit', (code, signal) => done({ code, signal }));
+    child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
   });
   return new Promise((started, failed) => {
     child.once('spawn', () => started({ pid: child.pid!, ended, stopForwarding }));

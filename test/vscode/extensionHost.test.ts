@@ -7,6 +7,7 @@ import { runTests } from '@vscode/test-electron';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../support/vscode/server.ts';
+import { agentTests } from './host/agentTests.ts';
 import { findingTests } from './host/findingTests.ts';
 import type { HostReport } from './host/hostTest.ts';
 import { hostTests } from './host/hostTests.ts';
@@ -56,7 +57,7 @@ describe('extension', () => {
   }, 660_000);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each([...hostTests, ...findingTests, ...limitTests].map(({ name }) => name))('%s', (name) => {
+  it.each([...hostTests, ...findingTests, ...limitTests, ...agentTests].map(({ name }) => name))('%s', (name) => {
     const result = report?.results.find((one) => one.name === name);
     expect(result, 'the test did not run').toBeDefined();
     if (result?.firstError != null) console.log(`${name}: passed on the second attempt. First error: ${result.firstError}`);

@@ -17,7 +17,7 @@ import { printableJson } from '../printable.ts';
 import { ruleNamed } from '../ruleNamed.ts';
 import { sarifLog } from '../sarif.ts';
 import { sourceRoot, uriOf } from '../sourceRoot.ts';
-import { showPath, styleFor } from '../style.ts';
+import { styleFor } from '../style.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { parseTimeRange, timeRangeOptions } from '../timeRange.ts';
 import { traceArgument } from '../traceArgument.ts';
@@ -30,7 +30,7 @@ type Format = (report: CheckReport, trace: Trace, installation: Installation) =>
 const formats: Readonly<Record<string, Format>> = {
   json: (report) => printableJson(report),
   sarif: (report, trace, { version }) => printableJson(sarifOf(report, trace, version()), 2),
-  markdown: (report, { header }) => checkMarkdown(report, header, { showPath }),
+  markdown: (report, { header }) => checkMarkdown(report, header.command),
 };
 
 export const checkSubcommand: Subcommand = {

@@ -113,13 +113,14 @@ describe('check', () => {
     expect(new Set(fingerprints).size).toBe(fingerprints.length);
   });
 
-  it('prints a table with --markdown, in which names of the program are only text', async () => {
+  it('prints a list with --markdown, in which names of the program are only text', async () => {
     const { check } = await record(failing);
     const { stdout } = await check('--markdown');
     expect(stdout).toMatch(/^### app.mjs\n\nExit code 13 after /);
     expect(stdout).toContain(
-      '| error | Unhandled rejection in save: TypeError: read-only \\<b\\>\\|<br>Await the promise in a try block, or add a catch handler. | `app.mjs:4` |',
+      '- **error** unhandled-rejection `app.mjs:4`: Unhandled rejection in save: TypeError: read-only \\<b\\>\\| (evidence: ',
     );
+    expect(stdout).toContain('\n  - Suggestion: Await the promise in a try block, or add a catch handler.\n');
   });
 
   it('prints the findings with their places as text, and exits with 0 without an error', async () => {

@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import { agentTests } from './agentTests.ts';
 import { findingTests } from './findingTests.ts';
 import type { HostReport, HostResult, HostTest } from './hostTest.ts';
 import { hostTests } from './hostTests.ts';
@@ -27,7 +28,7 @@ export async function run(): Promise<void> {
   // A timeline takes more CPU time than the run that it shows.
   await vscode.workspace.getConfiguration('traceConcurrency').update('openTimeline', 'never', vscode.ConfigurationTarget.Global);
   const results: HostResult[] = [];
-  for (const test of [...hostTests, ...findingTests, ...limitTests]) {
+  for (const test of [...hostTests, ...findingTests, ...limitTests, ...agentTests]) {
     const startedAt = Date.now();
     const first = await runTest(test, workspace);
     // Failed tests run once more, as in scripts/test.mjs.

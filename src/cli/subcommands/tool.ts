@@ -1,0 +1,35 @@
+// `trace-concurrency tool` and `mcp`: call one of the tools for coding agents, or serve all of them.
+
+import { resolve } from 'node:path';
+import { callTool } from '../../host/callTool.ts';
+import { tracesFolderName } from '../../model/launch.ts';
+import { isToolName, toolNames } from '../../protocol/agentTools.ts';
+import { mcpHelp, toolHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { OptionKinds, ParsedOptions } from '../options.ts';
+import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { serveMcp } from '../tools/mcpServer.ts';
+import { runTool } from '../tools/runTool.ts';
+import { UsageError } from '../usageError.ts';
+
+const options: OptionKinds = { traces: 'value', ...recordingOptions };
+
+export const toolSubcommand: Subcommand = { help: toolHelp, options, stopsAtPositional: false, run: printAnswer };
+export const mcpSubcommand: Subcommand = { help: mcpHelp, options, stopsAtPositional: false, run: serve };
+
+async function printAnswer(parsed: ParsedOptions, { preload }: Installation): Promise<void> {
+  const [name, json = '{}', ...more] = parsed.positionals;
+  if (!isToolName(name) || more.length > 0) throw new UsageError(`expected one of ${toolNames.join(', ')}, and its input as JSON`);
+  const tracesFolder = resolve(parsed.values.get('traces') ?? tracesFolderName);
+  process.stdout.write(`${await runTool(name, json, { tracesFolder, preload, ...readRecordingOptions(parsed) })}\n`);
+}
+
+function serve(parsed: ParsedOptions, { commandLine, version }: Installation): Promise<void> {
+  if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${parsed.positionals.join(' ')}`);
+  // Reports invalid options now, instead of in each call.
+  readRecordingOptions(parsed);
+  const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
+  const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
+  return serveMcp(process.stdin, process.stdout, version(), (name, input, signal) => callTool(launch, name, input, signal));
+}

@@ -1,0 +1,82 @@
+// Records a program for a coding agent: with a time limit, without input, and with the end of its output captured.
+
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { HostError } from '../../host/errors.ts';
+import { type Lifeline, takeLifeline } from '../../host/lifeline.ts';
+import { type RunRequest, runTraced } from '../../host/runTraced.ts';
+import { maskUrls } from '../../model/secrets.ts';
+import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
+import { visible } from '../markdownText.ts';
+import { fitList, shorten } from '../tokenBudget.ts';
+
+export interface ToolOptions extends Omit<RunRequest, 'kind' | 'command' | 'cwd' | 'environment'> {
+  readonly tracesFolder: string;
+}
+
+interface Recording {
+  readonly path: string;
+  readonly isTimedOut: boolean;
+  readonly stillRunning: readonly number[];
+  /** A Markdown code block; empty if the program wrote nothing. */
+  readonly output: string;
+}
+
+const keptCharacters = 1 << 16;
+const maxOutputTokens = 2000;
+const maxLineTokens = 300;
+
+/** @throws HostError if the program can't be started, or left no trace */
+export async function recordProgram(input: ToolInputs['record'], options: ToolOptions): Promise<Recording> {
+  const { command, cwd = '.', timeoutSeconds = defaultTimeoutSeconds } = input;
+  if (!statSync(cwd, { throwIfNoEntry: false })?.isDirectory()) throw new HostError('INPUT_MISSING', `${cwd}: expected a folder`);
+  const lifeline = withTimeLimit(await takeLifeline(process.env), timeoutSeconds * 1000);
+  let output = '';
+  const { trace, failure, stillRunning } = await runTraced({
+    ...options,
+    kind: /\.[cm]?[jt]sx?$/.test(command[0]) ? 'program' : 'command',
+    command,
+    cwd: resolve(cwd),
+    environment: process.env,
+    node: process.execPath,
+    lifeline,
+    onOutput: (text) => {
+      output = (output + text).slice(-keptCharacters);
+    },
+  });
+  if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
+  return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, output: outputBlock(output) };
+}
+
+function withTimeLimit(caller: Lifeline | null, timeoutMs: number): Lifeline & { isTimedOut(): boolean } {
+  let isTimedOut = false;
+  let timer: NodeJS.Timeout;
+  return {
+    cut: new Promise((cut) => {
+      void caller?.cut.then(cut);
+      timer = setTimeout(() => {
+        isTimedOut = true;
+        cut();
+      }, timeoutMs).unref();
+    }),
+    async isCut(graceMs) {
+      // The program has ended. The time for writing its trace does not count.
+      clearTimeout(timer);
+      return isTimedOut || (caller?.isCut(graceMs) ?? false);
+    },
+    release: () => caller?.release(),
+    isTimedOut: () => isTimedOut,
+  };
+}
+
+/** Indented instead of fenced, so that no output can end the block. */
+function outputBlock(output: string): string {
+  const lines = stripVTControlCharacters(output)
+    .replaceAll('\t', '  ')
+    .split(/[\r\n]/);
+  const lastFirst = lines.filter((line) => line.trim() !== '').reverse();
+  const format = (line: string): string => `    ${shorten(maskUrls(line), maxLineTokens, visible)}`;
+  const kept = fitList(lastFirst, maxOutputTokens, format, () => '    …');
+  return kept === '' ? '' : `\n${kept.split('\n').reverse().join('\n')}`;
+}

@@ -1,0 +1,52 @@
+// Registers the tools for coding agents as language model tools and as an MCP server.
+
+import { resolve } from 'node:path';
+import * as vscode from 'vscode';
+import { callTool } from '../../host/callTool.ts';
+import { agentTools, type ToolInputs, type ToolName, toolNames } from '../../protocol/agentTools.ts';
+import { toolFolder, toolLaunch } from './toolLaunch.ts';
+
+type Input = Partial<ToolInputs['record']>;
+
+export function registerAgentTools(context: vscode.ExtensionContext): vscode.Disposable {
+  return vscode.Disposable.from(
+    ...toolNames.map((name) => vscode.lm.registerTool(`traceConcurrency_${name}`, createTool(name, context.extensionPath))),
+    vscode.lm.registerMcpServerDefinitionProvider('traceConcurrency.mcp', createServerProvider(context)),
+  );
+}
+
+function createTool(name: ToolName, extensionPath: string): vscode.LanguageModelTool<Input> {
+  return {
+    prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(input) }),
+    async invoke({ input }, token) {
+      const controller = new AbortController();
+      token.onCancellationRequested(() => controller.abort());
+      const { text, isError } = await callTool(await toolLaunch(extensionPath), name, input, controller.signal);
+      if (token.isCancellationRequested) throw new vscode.CancellationError();
+      if (isError) throw new Error(text);
+      return new vscode.LanguageModelToolResult([new vscode.LanguageModelTextPart(text)]);
+    },
+  };
+}
+
+/** Shows the input as JSON, in which an argument can't end the code block or hide a part of the command. */
+function confirmationOf({ command, cwd = '.' }: Input): vscode.LanguageModelToolConfirmationMessages {
+  const folder = resolve(toolFolder()?.uri.fsPath ?? '', cwd);
+  const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}`.replaceAll(/[\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd');
+  return { title: vscode.l10n.t('Run and record this command?'), message: new vscode.MarkdownString().appendCodeblock(code, 'yaml') };
+}
+
+/** Node.js is searched only when the server starts. */
+function createServerProvider({ extension, extensionPath }: vscode.ExtensionContext): vscode.McpServerDefinitionProvider {
+  const define = (node: string, args: string[], environment: Record<string, string>): vscode.McpStdioServerDefinition =>
+    new vscode.McpStdioServerDefinition('Trace Concurrency', node, args, environment, extension.packageJSON.version);
+  return {
+    onDidChangeMcpServerDefinitions: vscode.workspace.onDidGrantWorkspaceTrust,
+    provideMcpServerDefinitions: () =>
+      toolFolder() === undefined ? [] : [define('node', [resolve(extensionPath, 'dist/cli.cjs'), 'mcp'], {})],
+    async resolveMcpServerDefinition() {
+      const { node, commandLine, options, cwd, environment } = await toolLaunch(extensionPath);
+      return Object.assign(define(node, [commandLine, 'mcp', ...options], environment), { cwd: vscode.Uri.file(cwd) });
+    },
+  };
+}

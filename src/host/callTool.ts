@@ -1,0 +1,54 @@
+// Calls a tool for coding agents in a new process, so that it can be canceled, and a large trace can't block or crash the caller.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { describeSystemError } from './errors.ts';
+import { lifelineVariable } from './lifeline.ts';
+
+export interface ToolLaunch {
+  readonly node: string;
+  /** Path of the built command line. */
+  readonly commandLine: string;
+  /** Options of `trace-concurrency tool`. */
+  readonly options: readonly string[];
+  readonly cwd: string;
+  /** In addition to the variables of this process. */
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+export interface ToolResult {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+const lifelineDescriptor = 3;
+const maxErrorLength = 1000;
+
+/** Never rejects. A recorded program is stopped when `signal` aborts or this process ends. */
+export async function callTool(launch: ToolLaunch, name: string, input: unknown, signal: AbortSignal): Promise<ToolResult> {
+  try {
+    signal.throwIfAborted();
+    const child = spawn(launch.node, [launch.commandLine, 'tool', ...launch.options, name, JSON.stringify(input)], {
+      cwd: launch.cwd,
+      env: { ...process.env, ...launch.environment, [lifelineVariable]: String(lifelineDescriptor) },
+      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+      windowsHide: true,
+    });
+    const lifeline = child.stdio[lifelineDescriptor]!.on('error', () => undefined);
+    signal.addEventListener('abort', () => {
+      lifeline.destroy();
+      child.kill();
+    });
+    const [answer, error, [code, killedBy]] = await Promise.all([readText(child.stdout!), readText(child.stderr!), once(child, 'exit')]);
+    lifeline.destroy();
+    if (code === 0) return { text: answer.trimEnd(), isError: false };
+    return { text: error.trim().slice(-maxErrorLength) || `The tool ended with ${killedBy ?? code}.`, isError: true };
+  } catch (error) {
+    return { text: `The tool could not be started: ${describeSystemError(error)}`, isError: true };
+  }
+}
+
+async function readText(stream: Readable): Promise<string> {
+  return (await stream.setEncoding('utf8').toArray()).join('');
+}

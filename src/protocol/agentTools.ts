@@ -1,0 +1,90 @@
+// The tools for coding agents, as the MCP server and the extension offer them. A test compares package.json with this table.
+
+/** The subset of JSON Schema that the tools use. */
+export type Parameter = { readonly description: string } & (
+  | { readonly type: 'string' }
+  | { readonly type: 'integer'; readonly minimum: number; readonly maximum?: number }
+  | { readonly type: 'array'; readonly items: { readonly type: 'string' }; readonly minItems: 1 }
+);
+
+export interface ToolInputs {
+  readonly record: { readonly command: readonly [string, ...string[]]; readonly cwd?: string; readonly timeoutSeconds?: number };
+  readonly findings: { readonly trace?: string; readonly offset?: number };
+  readonly explain_wait: { readonly trace?: string; readonly target: string };
+  readonly find_concurrent: { readonly trace?: string; readonly target: string };
+}
+
+export type ToolName = keyof ToolInputs;
+
+interface AgentTool<Input> {
+  readonly title: string;
+  /** For the model: when to use the tool, and what it returns. */
+  readonly description: string;
+  readonly properties: Readonly<Record<keyof Input, Parameter>>;
+  readonly required: readonly (keyof Input)[];
+  readonly isReadOnly: boolean;
+}
+
+export const defaultTimeoutSeconds = 30;
+
+const trace: Parameter = { type: 'string', description: 'Path of a .ctrace file. Default: the latest trace.' };
+const target: Parameter = {
+  type: 'string',
+  description: 'A line (src/app.ts:12), the name of an async function, or an id from an answer about the same trace (t5, w7, l2:31).',
+};
+
+export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Name]> } = {
+  record: {
+    title: 'Record a Program or Test',
+    description:
+      'Runs a Node.js program or test, unmodified, and records its async calls, threads and processes. Use it when code hangs, does not exit, is slow, is flaky or fails asynchronously. Returns the path of the trace, findings with their source lines, and the end of the output. At the time limit, it stops the program and reports what was waiting.',
+    properties: {
+      command: {
+        type: 'array',
+        items: { type: 'string' },
+        minItems: 1,
+        description:
+          'A JavaScript or TypeScript file, or a command, with its arguments: ["src/app.ts"] or ["npm", "test"]. No shell is used.',
+      },
+      cwd: { type: 'string', description: 'The folder to run it in. Default: the project folder.' },
+      timeoutSeconds: { type: 'integer', minimum: 1, maximum: 600, description: `The time limit. Default: ${defaultTimeoutSeconds}.` },
+    },
+    required: ['command'],
+    isReadOnly: false,
+  },
+  findings: {
+    title: 'List Findings',
+    description:
+      'Lists the problems in a recorded Node.js run, the most important first, with rule, source lines, suggestion and ids for follow-up questions. Also shows where the time went.',
+    properties: { trace, offset: { type: 'integer', minimum: 0, description: 'The number of findings to skip.' } },
+    required: [],
+    isReadOnly: true,
+  },
+  explain_wait: {
+    title: 'Explain a Wait',
+    description:
+      'Explains why code waited in a recorded Node.js run: the chain of calls, timers, I/O and messages that ended the wait, or what it was still waiting for. If several waits match, it explains the longest and lists the others.',
+    properties: { trace, target },
+    required: ['target'],
+    isReadOnly: true,
+  },
+  find_concurrent: {
+    title: 'Find Concurrent Events',
+    description:
+      'Helps to find races in a recorded Node.js run. Lists the events of other threads and processes that have no happens-before order with an event, and the async calls of its own thread that were suspended at that time. If several events match, it uses the first and lists the others.',
+    properties: { trace, target },
+    required: ['target'],
+    isReadOnly: true,
+  },
+};
+
+export const toolNames = Object.keys(agentTools) as readonly ToolName[];
+
+export function isToolName(name: unknown): name is ToolName {
+  return toolNames.includes(name as ToolName);
+}
+
+export function inputSchemaOf(name: ToolName): object {
+  const { properties, required } = agentTools[name];
+  return { type: 'object', properties, required, additionalProperties: false };
+}

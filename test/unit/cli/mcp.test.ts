@@ -1,0 +1,89 @@
+// `trace-concurrency mcp`, called by the client of the official SDK.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { isRunning } from '../../../src/host/writers.ts';
+import { toolNames } from '../../../src/protocol/agentTools.ts';
+import { commandLine, makeFolder, startCli, traces } from './commandLine.ts';
+
+const timeout = 120_000;
+vi.setConfig({ testTimeout: 2 * timeout });
+
+const hanging = `import { renameSync, writeFileSync } from 'node:fs';
+async function lock() { await new Promise(() => {}); }
+async function save() { await lock(); }
+setInterval(() => {}, 1000);
+save();
+writeFileSync('part', String(process.pid));
+renameSync('part', 'pid');
+console.log('started');`;
+
+async function connect(program: string) {
+  const folder = makeFolder({ 'app.mjs': program });
+  const client = new Client({ name: 'test', version: '1' });
+  const transport = new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp'], cwd: folder });
+  onTestFinished(() => client.close());
+  await client.connect(transport, { timeout });
+  const call = async (name: string, input: Record<string, unknown>, signal = new AbortController().signal): Promise<string> => {
+    const { content, isError } = await client.callTool({ name, arguments: input }, { timeout, signal });
+    const text = content[0].type === 'text' ? content[0].text : '';
+    if (isError) throw new Error(text);
+    return text;
+  };
+  return { folder, client, transport, call };
+}
+
+it('lists its tools, of which only record is not read-only', async () => {
+  const { tools } = await (await connect('')).client.listTools();
+  expect(tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint])).toEqual(
+    toolNames.map((name) => [name, name !== 'record']),
+  );
+});
+
+it('records a command without input, and returns its findings and the end of its output', async () => {
+  const { call } = await connect(`for await (const _ of process.stdin);
+process.on('unhandledRejection', () => console.log('first\\n' + 'line\\n'.repeat(5000) + '\\x1b[31m# last'));
+Promise.reject(new Error('boom'));`);
+  await expect(call('findings', {})).rejects.toThrow('found no trace');
+  const answer = await call('record', { command: ['node', 'app.mjs'], timeoutSeconds: 600 });
+  expect(answer).toMatch(/unhandled-rejection `app.mjs:3`: .*boom/);
+  expect(answer).toMatch(/End of the output:\n\n {4}…\n( {4}line\n)+ {4}# last$/);
+  expect(answer).toContain((await call('findings', {})).split('Trace: ')[1]);
+});
+
+it('stops a hanging program at the time limit, and answers questions about its waits', async () => {
+  const { call } = await connect(hanging);
+  let answer = '';
+  // A busy machine can take longer than the limit to start the program.
+  for (let timeoutSeconds = 1; !answer.endsWith('    started'); timeoutSeconds *= 3)
+    answer = await call('record', { command: ['app.mjs'], timeoutSeconds });
+  expect(answer).toContain('stopped at the time limit');
+  const [, id] = /- (w\d+): save .*`app.mjs:3`/.exec(answer)!;
+  expect(await call('explain_wait', { target: './app.mjs:3' })).toMatch(/It depends on:\n.*lock.*`app.mjs:2`/);
+  expect(await call('find_concurrent', { target: id })).toMatch(/save \(t\d+\) started waiting/);
+  await expect(call('explain_wait', { target: 'pp.mjs:3' })).rejects.toThrow('found no wait');
+});
+
+it.each(['the call is canceled', 'the server is killed'])('stops the program and keeps its trace when %s', async (reason) => {
+  const { folder, transport, call } = await connect(hanging);
+  const controller = new AbortController();
+  const answer = call('record', { command: ['app.mjs'], timeoutSeconds: 600 }, controller.signal);
+  const pid = await vi.waitFor(() => Number(readFileSync(join(folder, 'pid'), 'utf8')), timeout);
+  if (reason === 'the call is canceled') controller.abort();
+  else process.kill(transport.pid!, 'SIGKILL');
+  await expect(answer).rejects.toThrow();
+  await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
+  expect(isRunning(pid)).toBe(false);
+});
+
+it('answers invalid messages with errors, and exits when its input ends', async () => {
+  const { child, output, ended } = startCli(makeFolder(), 'mcp');
+  child.stdin!.write('{\nnull\n{"id":1,"method":"a\u2028b"}\n{"method":"a"}\n{"id":2,"method":"tools/call"}\n');
+  await output('"id":2');
+  child.stdin!.end();
+  const { stdout, code } = await ended;
+  expect([code, stdout.match(/-32\d+/g)]).toEqual([0, ['-32700', '-32600', '-32601', '-32602']]);
+});
