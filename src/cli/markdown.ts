@@ -17,18 +17,18 @@ export interface MarkdownPage {
 
 const firstPage: MarkdownPage = { maxTokens: 2000, offset: 0, describeNext: () => '`trace-concurrency check` lists all.' };
 /** In tokens. Together they leave room for at least one finding. */
-const limits = { command: 80, headline: 200, missing: 280, gap: 200, message: 280, suggestion: 180, related: 340, name: 140, minPath: 80 };
+const limits = { command: 80, outcome: 200, missing: 280, gap: 200, message: 280, suggestion: 180, related: 340, name: 140, minPath: 80 };
 const maxIds = 2;
 const maxSteps = 5;
 
 /** The findings come first, and the critical path gets the remaining space. Each list says how many entries it omits. */
 export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
   const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
-  const headline = markdownText(report.headline, limits.headline);
+  const outcome = markdownText(report.outcome, limits.outcome);
   const missing = missingList(report.missing);
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
-  const findings = findingList(report, page, spaceAfter(joinBlocks(title, headline, missing)));
-  const text = joinBlocks(title, headline, findings, missing);
+  const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
+  const text = joinBlocks(title, outcome, findings, missing);
   return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
 }
 

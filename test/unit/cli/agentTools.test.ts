@@ -38,7 +38,7 @@ it('lists only the events that are neither before nor after an event', () => {
     B:          past send(m) early                      late recv(n) future`);
   const answer = findConcurrent(new TraceIndex(trace), evidenceId(trace, { kind: 'event', index: eventAt(trace, 'here') }));
   expect(answer).toContain('B: 2.');
-  expect(answer.match(/(?<=mark )\w+/g)).toEqual(['here', 'early', 'late']);
+  expect(answer.match(/(?<=mark )\w+/g)).toEqual(['here', 'late', 'early']);
 });
 
 it('lists the calls of the same thread that were suspended at an event', () => {

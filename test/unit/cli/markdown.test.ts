@@ -18,7 +18,7 @@ function reportOf(text: string, length: number): CheckReport {
   const finding: ReportedFinding = { ...failed.findings[0], severity: 'error', message: text, suggestion: text, place, related };
   return {
     ...failed,
-    headline: `${text}.`,
+    outcome: `${text}.`,
     findings: many((at) => ({ ...finding, evidence: [`w${at}`] })),
     criticalPath: many((at) => ({ what: 'waited', name: text + at, place, ns: 1 })),
     missing: many(() => text),
