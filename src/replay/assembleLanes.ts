@@ -23,6 +23,8 @@ export interface AssembledLanes {
 }
 
 const gcKind = codeOf(spanKinds, 'gc');
+/** Beyond this number of lanes, activities with new names share one. */
+const maxLanes = 50_000;
 
 /** O(lanes + spans). */
 export function assembleLanes(
@@ -76,13 +78,17 @@ function addGroupLanes({ replay }: KnownThread, parent: number, { texts, laneLis
 
 /** Adds a lane for each kind of activity, and below it a lane for each name. */
 function addActivityLanes({ replay }: KnownThread, threadLane: number, { texts, laneList }: SharedLists): void {
+  const keyOf = (parent: number, name: string): string => `activity ${parent} ${name}`;
   const add = (parent: number, name: string): number =>
-    laneList.set(`activity ${parent} ${name}`, { ...laneList.lanes[threadLane], kind: 'activity', parent, name });
+    laneList.set(keyOf(parent, name), { ...laneList.lanes[threadLane], kind: 'activity', parent, name });
   for (const [kind, ofKind] of Map.groupBy(replay.activities.list, (span) => span.kind)) {
     const group = add(threadLane, spanTraits[spanKinds[kind]].group!);
-    for (const [name, named] of Map.groupBy(ofKind, (span) => span.name)) {
-      const lane = add(group, texts.strings[name]);
-      for (const { activity } of named) activity.lane = lane;
+    const byName = new Map<string, number>();
+    for (const span of ofKind) {
+      const own = texts.strings[span.name];
+      const name = laneList.lanes.length < maxLanes || laneList.has(keyOf(group, own)) ? own : '…';
+      span.activity.lane = byName.get(name) ?? add(group, name);
+      byName.set(name, span.activity.lane);
     }
   }
 }

@@ -19,6 +19,10 @@ export class LaneList {
     return index;
   }
 
+  has(key: string): boolean {
+    return this.#indexOf.has(`0 ${key}`);
+  }
+
   /** Like {@link set}, for a caller that knows the lane's previous index; −1 for a new lane. */
   setAt(previous: number, lane: Lane): number {
     const index = previous < 0 ? this.lanes.length : previous;

@@ -42,7 +42,8 @@ class PortMatching {
   readonly #stdio: WorkerStdio;
   readonly #relayed: RelayedMessages;
   readonly #channels = new Map<string, Channel>();
-  readonly #byEndpoint = new Map<string, ThreadEndpoint>();
+  /** By thread, then by id. */
+  readonly #byEndpoint: ThreadEndpoint[][] = [];
   readonly #endOf = new Map<ThreadEndpoint, { readonly channel: Channel; readonly end: ChannelEnd }>();
   readonly #successors = new Map<ThreadEndpoint, ThreadEndpoint>();
   readonly #pending: Channel[] = [];
@@ -55,7 +56,10 @@ class PortMatching {
   }
 
   run(): void {
-    for (const endpoint of this.#threadEndpoints) this.#byEndpoint.set(`${endpoint.thread} ${endpoint.index + 1}`, endpoint);
+    for (const endpoint of this.#threadEndpoints) {
+      this.#byEndpoint[endpoint.thread] ??= [];
+      this.#byEndpoint[endpoint.thread][endpoint.index + 1] = endpoint;
+    }
     for (const endpoint of this.#threadEndpoints) this.#holdByKey(endpoint);
     // The messages of a transferred port can be matched only after the message that transferred it.
     for (let channel = this.#pending.pop(); channel !== undefined; channel = this.#pending.pop()) {
@@ -120,8 +124,8 @@ class PortMatching {
 
   #move(sender: ThreadEndpoint, left: readonly number[] = [], receiver: ThreadEndpoint, arrived: readonly number[] = []): void {
     for (const [position, before] of left.entries()) {
-      const holder = this.#byEndpoint.get(`${sender.thread} ${before}`);
-      const successor = this.#byEndpoint.get(`${receiver.thread} ${arrived[position] ?? 0}`);
+      const holder = this.#byEndpoint[sender.thread][before];
+      const successor = this.#byEndpoint[receiver.thread][arrived[position] ?? 0];
       if (holder === undefined || successor === undefined || this.#endOf.has(successor)) continue;
       this.#successors.set(holder, successor);
       const owner = this.#endOf.get(holder);

@@ -1,5 +1,6 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
+import { empty } from '../rows/growColumn.ts';
 import { messageOperationKinds, type ThreadMessages } from './messageOperations.ts';
 
 const receiveCode = messageOperationKinds.indexOf('receive');
@@ -39,5 +40,5 @@ function sortByEndpoint({ operations, endpoints }: ThreadMessages): (bucket: num
   const next = starts.slice();
   const rows = new Uint32Array(operations.length);
   for (let row = 0; row < operations.length; row++) rows[next[bucketOf(row)]++] = row;
-  return (bucket) => rows.subarray(starts[bucket], starts[bucket + 1]);
+  return (bucket) => (starts[bucket] === starts[bucket + 1] ? empty.uint32 : rows.subarray(starts[bucket], starts[bucket + 1]));
 }

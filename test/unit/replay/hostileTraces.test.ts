@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { readRun } from '../../../src/model/recordedRun.ts';
-import { codeOf, transports } from '../../../src/model/vocabulary.ts';
+import { codeOf, spanKinds, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
@@ -219,6 +219,13 @@ it('the replay of a run ends after more pauses than a debugger can cause', () =>
     ),
   );
   expect(replay(manifest, threads).header.gaps.join()).toContain('expected at most 100000 pauses');
+});
+
+it('activities share a lane when a trace has too many names', () => {
+  const activities = times(51_000, (id) => [['activityStart', 1, id, codeOf(spanKinds, 'request'), `${id}`]]);
+  const { threads, manifest } = readRun(traceBytes([thread({}, activities)]));
+  const { lanes, spans } = replay(manifest, threads);
+  expect([spans.count, lanes[spans.lane[0]].name, lanes[spans.lane[50_999]].name]).toEqual([51_000, '0', '…']);
 });
 
 describe('every reader finishes a small trace with', () => {

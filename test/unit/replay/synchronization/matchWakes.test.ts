@@ -2,7 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { matchWakes, type NotifyWindow, type SleepWindow } from '../../../../src/replay/synchronization/matchWakes.ts';
+import { matchWakes } from '../../../../src/replay/synchronization/matchWakes.ts';
+import type { NotifyWindow, SleepWindow } from '../../../../src/replay/synchronization/wakeCandidates.ts';
 
 interface Execution {
   readonly sleeps: readonly SleepWindow[];
