@@ -3,7 +3,11 @@
 import type { Rule } from './rule.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
 import { neverSettled } from './rules/neverSettled.ts';
+import { notAwaited } from './rules/notAwaited.ts';
+import { pendingPromisesGrow } from './rules/pendingPromisesGrow.ts';
+import { sequentialAwaits } from './rules/sequentialAwaits.ts';
 import { testFailed } from './rules/testFailed.ts';
+import { unboundedConcurrency } from './rules/unboundedConcurrency.ts';
 import { uncaughtException } from './rules/uncaughtException.ts';
 import { unhandledRejection } from './rules/unhandledRejection.ts';
 
@@ -15,8 +19,12 @@ export const rules: readonly Rule[] = [
   unhandledRejection,
   neverSettled,
   // The result may be wrong.
+  notAwaited,
 
   // Harm.
+  pendingPromisesGrow,
+  unboundedConcurrency,
   eventLoopBlocked,
   // Advice.
+  sequentialAwaits,
 ];

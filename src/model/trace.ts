@@ -22,6 +22,7 @@ import type {
 } from './indexes.ts';
 import type { RunExcerpt, WriteMode } from './launch.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
+import type { PromiseFacts } from './promiseFacts.ts';
 import type { Times } from './times.ts';
 import type { Nanoseconds } from './units.ts';
 import type { LaneKind } from './vocabulary.ts';
@@ -41,6 +42,7 @@ export interface Trace {
   readonly slices: SliceTable;
   readonly waits: WaitTable;
   readonly aggregates: AggregateTable;
+  readonly promises: PromiseFacts;
   readonly events: EventTable;
   readonly messages: MessageTable;
   readonly spans: SpanTable;
@@ -152,7 +154,7 @@ export interface TaskTable {
   readonly settledNs: Times<TaskIndex>;
   /** Code in outcomes. */
   readonly outcome: Column<TaskIndex>;
-  /** 1 if its promise was awaited, returned, combined or given a handler. A 0 is certain only at level `full`, in a thread without gaps. */
+  /** 1 if its promise was awaited, returned, combined or given a handler. Unknown at level `light`, in gaps, and for `for await` over an array. */
   readonly isObserved: Column<TaskIndex>;
   readonly createEvent: Column<TaskIndex, EventIndex>;
   readonly settleEvent: Column<TaskIndex, EventIndex>;

@@ -94,6 +94,15 @@ export const siteKinds = [
   'error',
   'ignored line',
   'ignored file',
+  // Calls that lack an `await` if they return a promise, by what happens to their result.
+  'dropped',
+  'dropped in try',
+  'used as value',
+  // Steps are awaits that could run at the same time. Such a site directly follows that of its await, and is named after the called function.
+  'first step',
+  'next step',
+  'loop step',
+  'rest of step',
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

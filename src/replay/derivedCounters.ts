@@ -1,9 +1,9 @@
 // Counters that are computed from tasks instead of being sampled: use of the libuv thread pool and event-loop delay.
 
+import { isPoolWork } from '../model/poolWork.ts';
 import { slicesOf } from '../model/taskHistory.ts';
 import { type CounterKind, codeOf, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 import type { AssignedSeries } from './processCounters.ts';
-import { isPoolWork } from './resourceTypes.ts';
 import type { RowTables } from './rows/viewTables.ts';
 
 /** The tasks of a run, as needed for these counters. `thread` is the index of a thread. */

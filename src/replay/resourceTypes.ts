@@ -66,18 +66,6 @@ const names: Readonly<Record<string, string>> = {
   ELDHISTOGRAM: 'event-loop monitor',
 };
 
-/** Names of I/O tasks that use the thread pool. The part in parentheses are types without an entry in {@link names}, in lower case. */
-const poolNames =
-  /^(?:fs|file close|dns lookup|dns lookupService|crypto .*|(?:argon2|checkprime|cipher|derivebits|keyexport|keygen|randomprime|verify)request)$/;
-
-/**
- * Whether an I/O task with this name runs in the libuv thread pool. Returns false for zlib streams: they use the pool too, but it is not
- * recorded when.
- */
-export function isPoolWork(name: string): boolean {
-  return poolNames.test(name);
-}
-
 const nesting = new Set(['HTTPINCOMINGMESSAGE', 'HTTPCLIENTREQUEST', 'JSSTREAM', 'TLSWRAP', 'HTTP2SESSION', 'HTTP2STREAM']);
 
 const found = new Map<string, ResourceType>();

@@ -3,6 +3,7 @@
 import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { RunManifest, ThreadHeader } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
+import type { IgnoredPromise } from '../model/promiseFacts.ts';
 import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, type Site, unknownAwaited } from '../model/wire/records.ts';
@@ -103,6 +104,8 @@ export class ThreadReplay implements Records {
   readonly sharing: ThreadSharing;
   #nextSite = 0;
 
+  /** `promise`: its row, if the thread has no gaps. */
+  readonly ignoredCalls: (Pick<IgnoredPromise, 'source' | 'caller' | 'returnedNs'> & { readonly promise: number })[] = [];
   readonly eventRanges: GrowingRange[] = [];
   readonly #ids: ThreadTexts;
   readonly #observations: RunRows['observations'];
@@ -496,6 +499,13 @@ export class ThreadReplay implements Records {
     this.state.nowNs = time;
     const task = stack.task < 0 ? root : stack.task;
     const known = kind < observationKinds.length ? kind : 0;
+    if (observationKinds[known] === 'ignoredPromise' && this.#observations !== undefined)
+      this.ignoredCalls.push({
+        source: this.#ids.sourceOf(site),
+        caller: task,
+        returnedNs: time,
+        promise: this.state.promises.length - 1 - value,
+      });
     if (task >= 0) this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
   }
 

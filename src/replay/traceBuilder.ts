@@ -8,6 +8,7 @@ import { assembleCounters } from './assembleCounters.ts';
 import { assembleMessages } from './assembleMessages.ts';
 import type { RunMetadata, RunState, ThreadPart } from './assembleMetadata.ts';
 import { assembleMetadata } from './assembleMetadata.ts';
+import { assemblePromises } from './assemblePromises.ts';
 import { assembleSpans } from './assembleSpans.ts';
 import { blameStalls } from './blameStalls.ts';
 import { eventCode } from './codes.ts';
@@ -23,7 +24,7 @@ import { SegmentReplay } from './segmentReplay.ts';
 import { assembleAggregates } from './synchronization/assembleAggregates.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
-interface DerivedTables extends Pick<Trace, 'aggregates' | 'messages' | 'spans'>, AssembledCounters {}
+interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans'>, AssembledCounters {}
 
 /** Replay writes each row once, at its final index. A snapshot is a view of these rows, and is valid until more records are replayed. */
 export class TraceBuilder {
@@ -104,6 +105,7 @@ export class TraceBuilder {
     blameStalls(spans, tables.tasks, tables.slices);
     return {
       aggregates: assembleAggregates(metadata.parts),
+      promises: assemblePromises(metadata.parts),
       messages: assembleMessages(pairMessages(metadata), this.#rows, this.#derived?.messages),
       spans,
       ...assembleCounters(metadata, activityOf(tables, texts.strings, metadata.header.durationNs)),

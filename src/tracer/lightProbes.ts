@@ -62,6 +62,9 @@ export function createLightProbes(
       if (types.isPromise(value)) recorder.begin().returnPromise(task, 0);
       return value;
     },
+    j<T>(_site: number, value: T): T {
+      return value;
+    },
     k<T>(site: number, value: T): T {
       // Ignores sites that create promises: without promise records, the next async resource would get their site.
       if (resourceSites.has(site)) recorder.creationSite = site;

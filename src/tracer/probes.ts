@@ -31,6 +31,8 @@ export interface Probes {
   y<T>(task: number, value: T): T;
   /** A `for await` loop is about to iterate over `value`. */
   f<T>(task: number, site: number, value: T): T;
+  /** A call has returned `value`, which is not awaited. */
+  j<T>(site: number, value: T): T;
   /** The next call may create a promise or an async resource. */
   k<T>(site: number, value: T): T;
   /** The next call combines `members` into one promise, as `Promise.all` does. `mode`: code in `aggregateModes`. */

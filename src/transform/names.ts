@@ -47,7 +47,7 @@ function passedName(node: Node, parent: Node, source: string): string | null {
 }
 
 /** `pool.run` for `this.pool.run`, like the names of call sites. For `each(rows)(…)` the name of `each`. */
-function calleeName(callee: Node): string {
+export function calleeName(callee: Node): string {
   const node = unwrap(callee);
   if (is(node, 'CallExpression', 'OptionalCallExpression')) return calleeName(node.callee);
   // Compilers turn the call of an imported function into `(0, module.name)(…)`.

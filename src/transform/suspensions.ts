@@ -13,6 +13,8 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope
   const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const site = walk.edits.site('await', scope.name, node);
+  const role = walk.awaitRoles.get(node);
+  if (role !== undefined) walk.edits.site(role.kind, role.name, node);
   openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);
   walk.edits.insert(node.argument.start, walk.probes.open(isKnown ? 'w' : 's', scope.task, '\0'), site);

@@ -3,6 +3,8 @@
 import type { Instrumentation } from '../model/edits.ts';
 import { needsTransform } from '../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/probeSyntax.ts';
+import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
+import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { parse, type SourceFormat } from './parse.ts';
@@ -77,6 +79,8 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     mergedDeclarations: new Set(),
     aliases: [],
     knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, settings.isLibrary),
+    ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
+    awaitRoles: findIndependentAwaits(program, settings.source),
     instantProbes: new Set(),
     imports: [],
     visit(node, parent, scope) {

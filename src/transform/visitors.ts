@@ -1,5 +1,6 @@
 // Maps node types to their visitors. For any other type only the children are visited.
 
+import { visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
 import { visitVariables } from './disposal.ts';
 import { visitFunction } from './functions.ts';
@@ -26,7 +27,7 @@ const visitors: Visitors = {
   ArrowFunctionExpression: visitFunction,
   AwaitExpression: visitAwait,
   BlockStatement: visitStatements,
-  CallExpression: visitCall,
+  CallExpression: visitIgnoredCall,
   ClassAccessorProperty: visitProperty,
   ClassDeclaration: visitClass,
   ClassExpression: visitClass,

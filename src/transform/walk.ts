@@ -3,6 +3,8 @@
 import { taskVariable } from '../model/debugging.ts';
 import { runtimeGlobal as G } from '../model/launch.ts';
 import type { ProbeSyntax } from '../model/probeSyntax.ts';
+import type { SiteKind } from '../model/vocabulary.ts';
+import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { EditList } from './editList.ts';
 import type { Node, NodeOf } from './syntax.ts';
 
@@ -53,6 +55,9 @@ export interface Walk {
   readonly aliases: Alias[];
   /** Names of functions whose calls start with a probe: see knownFunctions.ts. */
   readonly knownFunctions: ReadonlySet<string>;
+  /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
+  readonly ignoredCalls: ReadonlyMap<Node, SiteKind>;
+  readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
   readonly imports: NodeOf<'ImportDeclaration'>[];

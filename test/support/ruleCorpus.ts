@@ -21,7 +21,7 @@ export const corpus: readonly string[] = readdirSync(corpusFolder).flatMap((rule
 );
 
 /** A busy machine can make any program slow, so these rules may report programs in the folders of other rules. */
-const timingRules: ReadonlySet<string> = new Set(['event-loop-blocked', 'slow-await', 'pool-size', 'chatty-messages']);
+const timingRules: ReadonlySet<string> = new Set(['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages']);
 /** After a program has printed `stop me`. Rules ignore shorter waits when a program is stopped. */
 const stopDelayMs = 1300;
 

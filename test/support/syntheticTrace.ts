@@ -123,6 +123,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     },
     messages: messagesOf(recording, messageText),
     aggregates: noAggregates,
+    promises: { hasGaps: [], ignored: [], backlogs: [] },
     spans: spansOf(recording, strings.length - 1),
     observations: viewColumns(new ObservationRows(), 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
     counters: noCounters,

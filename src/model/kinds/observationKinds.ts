@@ -4,6 +4,8 @@
 export const observationKinds = [
   /** Not recorded: what a reader makes of a kind from a newer version. */
   'unknown',
+  /** The call at the site returned a promise, and its caller ignores that. `value`: the number of newer promises. */
+  'ignoredPromise',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

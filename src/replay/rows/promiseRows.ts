@@ -35,6 +35,8 @@ export class PromiseRows extends GrowableColumns {
   site: Uint32Array = none.uint32;
   /** How often it was awaited, returned or derived from, up to {@link maxObservers}. */
   observers: Uint8Array = none.uint8;
+  /** 1 if it may well stay pending: a timer started right after its creation, or it takes part in a race. */
+  isOptional: Uint8Array = none.uint8;
 
   /**
    * For a derived promise whose parent had already settled: the event during which it was created, which made its reaction ready.
@@ -76,6 +78,12 @@ export class PromiseRows extends GrowableColumns {
     return enabledBy >= 0 ? enabledBy : this.settleEvent[this.parent[promise]];
   }
 
+  /** A timer starts. `lastNs`: the time of the record before. */
+  noteTimer(lastNs: number): void {
+    const last = this.length - 1;
+    if (last > 0 && this.createdNs[last] === lastNs && this.parent[last] === 0 && this.owner[last] < 0) this.isOptional[last] = 1;
+  }
+
   has(promise: number): boolean {
     return promise > 0 && promise < this.length;
   }
@@ -89,6 +97,7 @@ export class PromiseRows extends GrowableColumns {
     this.creator = growColumn(this.creator, new Int32Array(capacity));
     this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
     this.enabledBy = growColumn(this.enabledBy, new Int32Array(capacity));
+    this.isOptional = growColumn(this.isOptional, new Uint8Array(capacity));
     this.observers = growColumn(this.observers, new Uint8Array(capacity));
     this.site = growColumn(this.site, new Uint32Array(capacity));
   }

@@ -47,6 +47,7 @@ export class Aggregates {
       if (parent[derived] <= 0 || site[derived] !== 0) continue;
       members.push(parent[derived]);
       enabledBy[derived] = ofAggregate;
+      if (aggregateModes[mode] === 'race') this.#promises.isOptional[parent[derived]] = 1;
     }
     this.#seen = length;
     this.#byPromise.set(promise, { mode, members });

@@ -4,11 +4,11 @@ import { type CounterLayer, type CounterTrack, formatCounter } from '../../layou
 import type { Range } from '../../layout/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
+import { isPoolWork } from '../../model/poolWork.ts';
 import { slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
-import { isPoolWork } from '../../replay/resourceTypes.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { type Description, noStory } from './description.ts';

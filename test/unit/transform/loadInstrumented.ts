@@ -33,6 +33,7 @@ const runtime = {
   q: same,
   y: same,
   t: same,
+  j: same,
   k: same,
   p: (_site: number, _mode: number, members: unknown): unknown => members,
   a: (promise: unknown): unknown => promise,

@@ -8,7 +8,7 @@ const body = (code: string): string => `try{${code}}catch(__tc$e){__tc$.c(__tc$c
 
 describe('transform, for probes', () => {
   it.each([
-    ['async function f(a = 1) { g(); }', `async function f(a = 1) {const __tc$c=__tc$.e(1);${body(' g(); ')}}`],
+    ['async function f(a = 1) { g(); }', `async function f(a = 1) {const __tc$c=__tc$.e(1);${body(' __tc$.j(2,g()); ')}}`],
     ['async () => ({})', `async () => {const __tc$c=__tc$.e(1);${body('return __tc$.t(__tc$c,({}))')}}`],
     ['async () => await x', `async () => {const __tc$c=__tc$.b(1);${body('return __tc$.q(__tc$c,await __tc$.s(__tc$c,2,x))')}}`],
     ["async () => { 'use strict' }", `async () => { 'use strict';const __tc$c=__tc$.b(1);${body(' ')}}`],
@@ -30,7 +30,7 @@ describe('transform, for probes', () => {
   });
 
   it('inserts no probe into a catch block that no rejection can reach', () => {
-    expect(instrument('async () => { try { g(async () => await 1) } catch { h() } }')).toContain('catch { h() }');
+    expect(instrument('async () => { try { g(async () => await 1) } catch { void h() } }')).toContain('catch { void h() }');
   });
 
   it('does not change a function body that declares a name twice, because a block cannot do that', () => {

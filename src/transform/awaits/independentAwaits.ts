@@ -1,0 +1,100 @@
+// Finds awaits that need nothing from those before them: in the iterations of a loop, and in consecutive statements.
+
+import type { SiteKind } from '../../model/vocabulary.ts';
+import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { type Effects, effectsOf } from './effects.ts';
+import { queryName, readsBody } from './queries.ts';
+
+export interface AwaitRole {
+  readonly kind: SiteKind;
+  /** Of the called function. */
+  readonly name: string;
+}
+
+type Roles = Map<Node, AwaitRole>;
+type Await = NodeOf<'AwaitExpression'>;
+
+/** Code that measures or tests its calls runs them in order on purpose. */
+const observers = /\b(?:Date\.now|performance\.now|hrtime|console\.time|assert|expect)\b/;
+const rest: AwaitRole = { kind: 'rest of step', name: '' };
+
+/** O(code that contains an await × its depth). */
+export function findIndependentAwaits(program: Node, source: string): ReadonlyMap<Node, AwaitRole> {
+  const roles: Roles = new Map();
+  const visit = (node: Node, outerLoop: Node | null): void => {
+    if (!textOf(node, source).includes('await')) return;
+    if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, source, roles);
+    if (is(node, 'ForOfStatement', 'ForStatement')) markLoop(node, outerLoop, source, roles);
+    const loop = /^(?:For|While|DoWhile)Statement$/.test(node.type) ? node : outerLoop;
+    forEachChild(node, (child) => visit(child, isFunction(node) ? null : loop));
+  };
+  visit(program, null);
+  return roles;
+}
+
+/** `outerLoop`: one whose iterations may depend on each other. Only another await in it shows where they end. */
+function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: Node | null, source: string, roles: Roles): void {
+  const body = effectsOf(loop.body);
+  const awaits = body.awaits.sort((a, b) => a.end - b.end);
+  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryName(awaits[0], source);
+  if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
+  if (outerLoop !== null && effectsOf(outerLoop).awaits.length === awaits.length) return;
+  if (awaits.every((each) => readsBody(each) || queryName(each, source) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
+}
+
+function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, body: Effects): boolean {
+  const [variable, range] = is(loop, 'ForOfStatement') ? [loop.left, loop.right] : [loop.init, loop.test];
+  if (!variable || !range || (is(loop, 'ForOfStatement') ? loop.await : !is(loop.update, 'UpdateExpression'))) return false;
+  const exits = ['BreakStatement', 'ReturnStatement', 'YieldExpression', 'WhileStatement', 'DoWhileStatement', 'ForStatement'];
+  if (body.hasCommand || exits.some((type) => body.types.has(type))) return false;
+  const local = effectsOf(variable).declared.union(body.declared);
+  const carried = body.changed.difference(local);
+  return carried.isDisjointFrom(body.read.union(effectsOf(range).read)) && !effectsOf(body.awaits[0]!).read.isDisjointFrom(local);
+}
+
+function markStatements(statements: readonly Node[], source: string, roles: Roles): void {
+  /** The variables with results of the current series, and the text of its calls. */
+  const results = new Set<string>();
+  const calls = new Set<string>();
+  for (const statement of statements) {
+    const effects = plainEffects(statement, source);
+    if (effects === null) calls.clear();
+    for (const node of effects?.awaits.sort((a, b) => a.end - b.end) ?? []) {
+      if (readsBody(node) && calls.size > 0) {
+        markStep([node], rest, roles);
+        continue;
+      }
+      const name = queryName(node, source);
+      const needs = effectsOf(node.argument);
+      if (name === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
+      if (calls.size === 0) results.clear();
+      if (name === null) continue;
+      markStep([node], { kind: calls.size === 0 ? 'first step' : 'next step', name }, roles);
+      calls.add(textOf(node, source));
+      for (const result of effects!.declared.union(effects!.changed)) results.add(result);
+    }
+    for (const result of effects?.declared.union(effects.changed) ?? []) results.add(result);
+  }
+}
+
+/** Null unless the statement only computes values, and runs all of its awaits. */
+function plainEffects(statement: Node, source: string): Effects | null {
+  const isAssignment = is(statement, 'ExpressionStatement') && is(statement.expression, 'AssignmentExpression');
+  const text = textOf(statement, source);
+  const isPlain =
+    is(statement, 'VariableDeclaration', 'ReturnStatement') ||
+    (text.startsWith('console.') && !text.includes('await')) ||
+    (isAssignment && text.includes('await'));
+  if (!isPlain || observers.test(text)) return null;
+  const effects = effectsOf(statement);
+  return effects.types.has('ConditionalExpression') || effects.types.has('LogicalExpression') ? null : effects;
+}
+
+/** The role in an outer loop has priority. */
+function markStep(awaits: readonly Await[], role: AwaitRole, roles: Roles): void {
+  for (const node of awaits) if (!roles.has(node)) roles.set(node, node === awaits[0] ? role : rest);
+}
+
+function textOf({ start, end }: Node, source: string): string {
+  return source.slice(start, end);
+}
