@@ -202,6 +202,7 @@ const toolsAndOptions = `Tools and their parameters
 ${toolNames.map((name) => `  ${name.padEnd(17)}${Object.keys(agentTools[name].properties).join(', ')}`).join('\n')}
 
 Options
+  --ignore RULES   Omit the findings of these rules, separated by commas
   --traces DIR     The folder for traces. Default: .trace-concurrency
 
 The recording options of "run", such as --level and --limit, also apply.`;

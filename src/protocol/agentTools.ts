@@ -12,6 +12,7 @@ export interface ToolInputs {
   readonly findings: { readonly trace?: string; readonly offset?: number };
   readonly explain_wait: { readonly trace?: string; readonly target: string };
   readonly find_concurrent: { readonly trace?: string; readonly target: string };
+  readonly compare: { readonly traceA: string; readonly traceB: string };
 }
 
 export type ToolName = keyof ToolInputs;
@@ -74,6 +75,17 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
       'Helps to find races in a recorded Node.js run. Lists the events of other threads and processes that have no happens-before order with an event, and the async calls of its own thread that were suspended at that time. If several events match, it uses the first and lists the others.',
     properties: { trace, target },
     required: ['target'],
+    isReadOnly: true,
+  },
+  compare: {
+    title: 'Compare Two Runs',
+    description:
+      'Compares two recorded runs of one Node.js program or test: where they first diverge, what happened in only one, and which waits grew. Use it with a passing and a failing run of a flaky test, or with runs before and after a change.',
+    properties: {
+      traceA: { type: 'string', description: 'Path of the .ctrace file of the passing or earlier run.' },
+      traceB: { type: 'string', description: 'Path of the .ctrace file of the failing or later run.' },
+    },
+    required: ['traceA', 'traceB'],
     isReadOnly: true,
   },
 };

@@ -10,10 +10,11 @@ import type { OptionKinds, ParsedOptions } from '../options.ts';
 import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { serveMcp } from '../tools/mcpServer.ts';
+import type { ToolOptions } from '../tools/recordProgram.ts';
 import { runTool } from '../tools/runTool.ts';
 import { UsageError } from '../usageError.ts';
 
-const options: OptionKinds = { traces: 'value', ...recordingOptions };
+const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingOptions };
 
 export const toolSubcommand: Subcommand = { help: toolHelp, options, stopsAtPositional: false, run: printAnswer };
 export const mcpSubcommand: Subcommand = { help: mcpHelp, options, stopsAtPositional: false, run: serve };
@@ -21,15 +22,21 @@ export const mcpSubcommand: Subcommand = { help: mcpHelp, options, stopsAtPositi
 async function printAnswer(parsed: ParsedOptions, { preload }: Installation): Promise<void> {
   const [name, json = '{}', ...more] = parsed.positionals;
   if (!isToolName(name) || more.length > 0) throw new UsageError(`expected one of ${toolNames.join(', ')}, and its input as JSON`);
-  const tracesFolder = resolve(parsed.values.get('traces') ?? tracesFolderName);
-  process.stdout.write(`${await runTool(name, json, { tracesFolder, preload, ...readRecordingOptions(parsed) })}\n`);
+  process.stdout.write(`${await runTool(name, json, readToolOptions(parsed, preload))}\n`);
 }
 
-function serve(parsed: ParsedOptions, { commandLine, version }: Installation): Promise<void> {
+function serve(parsed: ParsedOptions, { commandLine, preload, version }: Installation): Promise<void> {
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${parsed.positionals.join(' ')}`);
   // Reports invalid options now, instead of in each call.
-  readRecordingOptions(parsed);
+  readToolOptions(parsed, preload);
   const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
   const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
   return serveMcp(process.stdin, process.stdout, version(), (name, input, signal) => callTool(launch, name, input, signal));
+}
+
+function readToolOptions(parsed: ParsedOptions, preload: string): ToolOptions {
+  const tracesFolder = resolve(parsed.values.get('traces') ?? tracesFolderName);
+  // Unknown rules are accepted, so that a mistake in the editor's settings does not disable the tools.
+  const ignoredRules = parsed.values.get('ignore')?.split(/\s*,\s*/) ?? [];
+  return { tracesFolder, ignoredRules, preload, ...readRecordingOptions(parsed) };
 }

@@ -13,6 +13,7 @@ import { fitList, shorten } from '../tokenBudget.ts';
 
 export interface ToolOptions extends Omit<RunRequest, 'kind' | 'command' | 'cwd' | 'environment'> {
   readonly tracesFolder: string;
+  readonly ignoredRules: readonly string[];
 }
 
 interface Recording {

@@ -16,7 +16,7 @@ export function toolFolder(): vscode.WorkspaceFolder | undefined {
 export async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
-  const { node: configured, environment, level, limits, recordOutput } = readSettings(folder.uri);
+  const { node: configured, environment, level, limits, recordOutput, ignoredRules } = readSettings(folder.uri);
   const node = await findNode(configured);
   if ('tried' in node)
     throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
@@ -29,6 +29,7 @@ export async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
       '--level',
       level,
       ...limitArguments(limits).args,
+      ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),
       ...(recordOutput ? [] : ['--no-output']),
     ],
     cwd: folder.uri.fsPath,

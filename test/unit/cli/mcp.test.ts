@@ -21,10 +21,10 @@ writeFileSync('part', String(process.pid));
 renameSync('part', 'pid');
 console.log('started');`;
 
-async function connect(program: string) {
+async function connect(program: string, ...options: readonly string[]) {
   const folder = makeFolder({ 'app.mjs': program });
   const client = new Client({ name: 'test', version: '1' });
-  const transport = new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp'], cwd: folder });
+  const transport = new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp', ...options], cwd: folder });
   onTestFinished(() => client.close());
   await client.connect(transport, { timeout });
   const call = async (name: string, input: Record<string, unknown>, signal = new AbortController().signal): Promise<string> => {
@@ -65,6 +65,15 @@ it('stops a hanging program at the time limit, and answers questions about its w
   expect(await call('explain_wait', { target: './app.mjs:3' })).toMatch(/It depends on:\n.*lock.*`app.mjs:2`/);
   expect(await call('find_concurrent', { target: id })).toMatch(/save \(t\d+\) started waiting/);
   await expect(call('explain_wait', { target: 'pp.mjs:3' })).rejects.toThrow('found no wait');
+});
+
+it('compares two runs that were recorded at the same time, with the options of the server', async () => {
+  const program = `process.on('unhandledRejection', () => {});\nif (process.argv[2] === 'b') Promise.reject(new Error('boom'));`;
+  const { call } = await connect(program, '--traces', 'runs', '--ignore', 'unhandled-rejection');
+  const answers = await Promise.all(['a', 'b'].map((run) => call('record', { command: ['app.mjs', run], timeoutSeconds: 600 })));
+  expect(answers[1]).not.toContain('unhandled-rejection');
+  const [traceA, traceB] = answers.map((answer) => /Trace: `(runs.+)`/.exec(answer)![1]);
+  expect(await call('compare', { traceA, traceB })).toContain('`app.mjs:2`');
 });
 
 it.each(['the call is canceled', 'the server is killed'])('stops the program and keeps its trace when %s', async (reason) => {
