@@ -1,10 +1,13 @@
 // The list of all rules. A new rule is a file in `rules/` and a line here.
 
 import type { Rule } from './rule.ts';
+import { contextLost } from './rules/contextLost.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
+import { messageRace } from './rules/messageRace.ts';
 import { neverSettled } from './rules/neverSettled.ts';
 import { notAwaited } from './rules/notAwaited.ts';
 import { pendingPromisesGrow } from './rules/pendingPromisesGrow.ts';
+import { readAwaitWrite } from './rules/readAwaitWrite.ts';
 import { sequentialAwaits } from './rules/sequentialAwaits.ts';
 import { testFailed } from './rules/testFailed.ts';
 import { unboundedConcurrency } from './rules/unboundedConcurrency.ts';
@@ -20,6 +23,9 @@ export const rules: readonly Rule[] = [
   neverSettled,
   // The result may be wrong.
   notAwaited,
+  readAwaitWrite,
+  contextLost,
+  messageRace,
 
   // Harm.
   pendingPromisesGrow,

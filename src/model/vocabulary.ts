@@ -103,6 +103,8 @@ export const siteKinds = [
   'next step',
   'loop step',
   'rest of step',
+  // An access of shared state, named after what it accesses.
+  'access',
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

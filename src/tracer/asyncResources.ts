@@ -1,6 +1,6 @@
 // Records the async resources of Node.js. The only file that uses node:async_hooks.
 
-import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { AsyncLocalStorage, createHook, executionAsyncResource } from 'node:async_hooks';
 import type { LaunchContract } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
@@ -246,4 +246,14 @@ function withoutPromiseTracking(enable: () => void): void {
   } finally {
     promiseHooks.createHook = original;
   }
+}
+
+// Captured at startup, because the program may replace them.
+const { getStore } = AsyncLocalStorage.prototype;
+const { apply, getPrototypeOf } = Reflect;
+
+/** The current store of an `AsyncLocalStorage`; null for any other value. */
+export function storeOf(storage: unknown): unknown {
+  const isPlain = typeof storage === 'object' && storage !== null && !types.isProxy(storage);
+  return isPlain && getPrototypeOf(storage) === AsyncLocalStorage.prototype ? apply(getStore, storage, []) : null;
 }

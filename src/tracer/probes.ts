@@ -3,12 +3,13 @@
 import { runtimeGlobal } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import type { Recorder } from './recorder.ts';
+import { createStateProbes, type StateProbes } from './sharedState/stateProbes.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
 
 /** Called by instrumented source. The names have one letter to keep that source small. A probe that takes a value returns it. */
-export interface Probes {
+export interface Probes extends StateProbes {
   /** The body of a coroutine starts. @returns its task id */
   e(site: number): number;
   /** As {@link e}, if the next probe follows without measurable time. */
@@ -47,10 +48,11 @@ export interface Probes {
 export function createSharedProbes(
   recorder: Recorder,
   topLevelSuspended: (site: number) => void,
-): Pick<Probes, 'e' | 'b' | 'y' | 'f' | 'm'> {
+): Pick<Probes, keyof StateProbes | 'e' | 'b' | 'y' | 'f' | 'm'> {
   const clock = recorder.clock;
   let tasks: number = rootTask;
   return {
+    ...createStateProbes(recorder),
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;

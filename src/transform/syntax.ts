@@ -65,10 +65,11 @@ interface Syntax {
   ArrowFunctionExpression: FunctionParts;
   AssignmentExpression: { readonly left: Node; readonly right: Node; readonly operator: string };
   AssignmentPattern: { readonly left: Node; readonly right: Node };
+  ArrayExpression: { readonly elements: readonly Maybe<Node>[] };
   ArrayPattern: { readonly elements: readonly Maybe<Node>[] };
   AwaitExpression: { readonly argument: Node };
   BinaryExpression: { readonly left: Node; readonly right: Node; readonly operator: string };
-  BooleanLiteral: object;
+  BooleanLiteral: { readonly value: boolean };
   BlockStatement: { readonly body: readonly Node[]; readonly directives: readonly Node[] };
   BreakStatement: { readonly label: Maybe<Node> };
   CallExpression: CallParts;
@@ -100,11 +101,12 @@ interface Syntax {
   ImportSpecifier: { readonly local: NodeOf<'Identifier'>; readonly importKind?: Maybe<string> };
   JSXIdentifier: { readonly name: string };
   LabeledStatement: { readonly label: Node; readonly body: Node };
-  LogicalExpression: { readonly left: Node; readonly right: Node };
+  LogicalExpression: { readonly left: Node; readonly right: Node; readonly operator: string };
   MemberExpression: MemberParts;
   NewExpression: CallParts;
   NullLiteral: object;
   NumericLiteral: { readonly value: number };
+  ObjectExpression: { readonly properties: readonly Node[] };
   ObjectMethod: FunctionParts;
   ObjectPattern: { readonly properties: readonly Node[]; readonly typeAnnotation?: Maybe<Node> };
   ObjectProperty: { readonly key: Node; readonly value: Node; readonly computed: boolean; readonly shorthand: boolean };
@@ -118,8 +120,9 @@ interface Syntax {
   SequenceExpression: { readonly expressions: readonly Node[] };
   StaticBlock: StatementsParts;
   StringLiteral: { readonly value: string };
+  SwitchStatement: { readonly cases: readonly { readonly consequent: readonly Node[] }[] };
   TaggedTemplateExpression: { readonly tag: Node };
-  TemplateLiteral: { readonly quasis: readonly { readonly value: { readonly cooked: string } }[] };
+  TemplateLiteral: { readonly quasis: readonly { readonly value: { readonly cooked: string } }[]; readonly expressions: readonly Node[] };
   ThisExpression: object;
   TryStatement: { readonly block: Node; readonly handler: Maybe<Node>; readonly finalizer: Maybe<Node> };
   TSAsExpression: ExpressionParts;
@@ -139,7 +142,7 @@ interface Syntax {
   TSSatisfiesExpression: ExpressionParts;
   TSTypeAssertion: { readonly typeAnnotation: Node; readonly expression: Node };
   UnaryExpression: { readonly operator: string; readonly argument: Node };
-  UpdateExpression: { readonly argument: Node };
+  UpdateExpression: { readonly operator: string; readonly argument: Node };
   VariableDeclaration: { readonly kind: string; readonly declarations: readonly NodeOf<'VariableDeclarator'>[] };
   VariableDeclarator: { readonly id: Node; readonly init: Maybe<Node> };
   WhileStatement: { readonly test: Node; readonly body: Node };

@@ -8,6 +8,10 @@ import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { parse, type SourceFormat } from './parse.ts';
+import { addAccessProbes } from './sharedState/accessProbes.ts';
+import { addContextProbes } from './sharedState/contextProbes.ts';
+import { findFlows } from './sharedState/flows.ts';
+import { StatementProbes } from './sharedState/statementProbes.ts';
 import { existsAtRuntime } from './structure.ts';
 import { forEachChild, isErased, type Node, type NodeOf } from './syntax.ts';
 import { desugarAlias, dropUnusedNames } from './typescript/modules.ts';
@@ -49,6 +53,9 @@ export function transform({ source, fileName, format, typescript, isLibraryAt, i
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
   const isLibrary = ({ loc: { start } }: Node): boolean => isLibraryAt?.(start.line, start.column + 1) === true;
   const walk = createWalk(program, { source, isLibrary, desugar: typescript, isModule, isDebugged }, usedFeatures);
+  const flows = findFlows(program, isLibrary);
+  addAccessProbes(flows, walk);
+  addContextProbes(flows, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.
@@ -69,9 +76,11 @@ type Settings = Pick<Walk, 'source' | 'isLibrary' | 'desugar' | 'isModule' | 'is
 
 function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures: { decorators: boolean }): Walk {
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
+  const edits = new EditList(settings.source);
   const walk: Walk = {
     ...settings,
-    edits: new EditList(settings.source),
+    edits,
+    statements: new StatementProbes(edits, settings.isDebugged),
     probes: settings.isDebugged ? debugSyntax : callSyntax,
     statementStart: -1,
     usedNames: new Set(),
@@ -88,8 +97,10 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
       if (node.type === 'Decorator' || node.type === 'ClassAccessorProperty') usedFeatures.decorators = true;
       if (node.type === 'ExpressionStatement') walk.statementStart = node.start;
       const visitor = visitorOf(node);
+      walk.statements.enter(node);
       if (visitor === undefined) walk.visitChildren(node, scope);
       else visitor(node, parent, scope, walk);
+      walk.statements.leave(node);
     },
     visitChildren: (node, scope) => forEachChild(node, (child) => walk.visit(child, node, scope)),
   };

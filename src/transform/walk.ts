@@ -6,6 +6,7 @@ import type { ProbeSyntax } from '../model/probeSyntax.ts';
 import type { SiteKind } from '../model/vocabulary.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { EditList } from './editList.ts';
+import type { StatementProbes } from './sharedState/statementProbes.ts';
 import type { Node, NodeOf } from './syntax.ts';
 
 /** What visitors need to know about the function, class or namespace around a node. */
@@ -39,6 +40,7 @@ export interface Alias {
 export interface Walk {
   readonly source: string;
   readonly edits: EditList;
+  readonly statements: StatementProbes;
   /** Whether to rewrite TypeScript syntax that can't be stripped, such as enums. */
   readonly desugar: boolean;
   readonly isModule: boolean;

@@ -42,6 +42,9 @@ export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object 
     z: byId((task) => byId((cleanup) => onAssign((outer) => tasks.endCleanup(task, cleanup, outer)))),
     k: byId((site) => probes.k(site, undefined)),
     p: byId((site) => onAssign((mode, members) => probes.p(site, mode, members))),
+    N: byId(probes.N),
+    W: onAssign(probes.W),
+    C: onAssign(probes.C),
     set a(promise: unknown) {
       probes.a(promise);
     },
@@ -54,8 +57,8 @@ function byId(read: (id: number) => unknown): object {
 }
 
 /** `result[id] = value` calls `probe(id, value)`. */
-function onAssign(probe: (id: number, value: unknown) => void): object {
-  const set = (_target: object, key: string | symbol, value: unknown): boolean => {
+function onAssign<Value>(probe: (id: number, value: Value) => void): object {
+  const set = (_target: object, key: string | symbol, value: Value): boolean => {
     probe(toNumber(key), value);
     return true;
   };

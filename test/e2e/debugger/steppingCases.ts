@@ -27,6 +27,24 @@ const caught = [
 
 export const steppingCases: Readonly<Record<string, SteppingCase>> = {
   'stepping over awaits': { step: 'stepOver', code: awaits },
+  'stepping through accesses of shared state': {
+    step: 'stepInto',
+    code: [
+      ...inner,
+      ...main(
+        'let total = 0; //!',
+        'const reset = () => { total = 0; };',
+        'const add = async () => { return (total += await inner(1)); };',
+        'async function double() {',
+        '  const old = total;',
+        '  await add();',
+        '  if (old >= 0) total = old * 2;',
+        '  reset();',
+        '}',
+        'await double(1);',
+      ),
+    ],
+  },
   'stepping into awaits': { step: 'stepInto', code: awaits },
   'stepping out after an await': { step: 'stepOut', code: main('await null;', 'return 1; //!') },
   'stepping out before an await': { step: 'stepOut', code: main('await null; //!', 'return 1;') },

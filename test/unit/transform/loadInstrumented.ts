@@ -35,6 +35,9 @@ const runtime = {
   t: same,
   j: same,
   k: same,
+  N: (): number => 1,
+  W: same,
+  C: same,
   p: (_site: number, _mode: number, members: unknown): unknown => members,
   a: (promise: unknown): unknown => promise,
 };

@@ -1,0 +1,75 @@
+// Probes of shared state that is accessed on both sides of an `await`: a time stamp at the first access, and a report of the second.
+//
+//             const old = a.total; await save(); a.total = old + 1;
+//   var t=N(site);                                              t&&W(site,[kind,firstSite,t,value,scope,[a],["total"]])
+
+import { accessKinds } from '../../model/kinds/accessKinds.ts';
+import { runtimeGlobal as G } from '../../model/launch.ts';
+import { debugProbe } from '../../model/probeSyntax.ts';
+import { is, isFunction } from '../syntax.ts';
+import type { Walk } from '../walk.ts';
+import { type Access, describeExpression, isCall, placeOperands, type Write } from './accesses.ts';
+import { findHazards } from './findHazards.ts';
+import { type Flow, lastName } from './flows.ts';
+import { memberOperand, operandOf } from './operands.ts';
+import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
+import type { Hazard } from './staleReads.ts';
+import type { Code } from './statementProbes.ts';
+
+export function addAccessProbes(flows: readonly Flow[], walk: Walk): void {
+  /** The first site identifies the top-level scope of the file. */
+  let fileSite: number | undefined;
+  for (const hazard of findHazards(flows)) {
+    const { kind, access, since } = hazard;
+    const place = placeOperands(access);
+    const scope = place && scopeOperand(access, walk);
+    if (scope === undefined) continue;
+    const site = walk.edits.site('access', nameOf(hazard), access.path.node);
+    fileSite ??= site;
+    const firstSite = since === undefined ? site : walk.edits.site('access', nameOf(hazard), since.node);
+    const stamp = since && addStamp(kind === 'use' ? 'after' : 'before', since, firstSite, walk);
+    const text = `${walk.probes.open('W', '\0')}[${accessKinds.indexOf(kind)},\0,${stamp ?? 0},${valueOperand(access) ?? '[]'},${scope},${place}])`;
+    const sites = scope.includes('\0') ? [site, firstSite, fileSite] : [site, firstSite];
+    if (stamp === undefined) addReport(hazard, { text: `${stampProbe(walk)}&&${text}`, sites: [site, ...sites] }, walk);
+    else addReport(hazard, { text: `typeof ${stamp}=="number"&&${stamp}&&${text}`, sites }, walk);
+  }
+}
+
+function nameOf({ access, since }: Hazard): string {
+  if (!('target' in access)) return describeExpression(access.path.node) || access.name;
+  return describeExpression(isCall(access) ? (since?.node ?? access.owner ?? access.target) : access.target);
+}
+
+function scopeOperand(access: Access | Write, { statements }: Walk): string | undefined {
+  if (access.owner !== undefined) return '[0]';
+  const scope = scopeOf('target' in access ? lastName(access.target) : access.name, access.path);
+  return scope && (is(scope.node, 'Program') ? '[\0]' : statements.identify(scope));
+}
+
+function valueOperand(access: Access | Write): string | undefined {
+  if (!('target' in access)) return undefined;
+  const { path, value, target, owner, keys } = access;
+  if (!isCall(access)) return (access.operator === '=' ? operandOf(value, path) : undefined) ?? operandOf(target, path);
+  return operandOf(value, path) ?? memberOperand(operandOf(owner, path), operandOf(keys[0], path));
+}
+
+/** @returns the variable of the stamp */
+function addStamp(side: 'before' | 'after', at: Path, site: number, walk: Walk): string {
+  const variable = `${G}t${site}`;
+  walk.statements.add(side, statementOf(at), walk.statements.statement({ text: stampProbe(walk), sites: [site] }, variable));
+  return variable;
+}
+
+function stampProbe({ isDebugged }: Walk): string {
+  return isDebugged ? debugProbe('N', ['\0']) : `${G}.N(\0)`;
+}
+
+function addReport({ kind, access: { path } }: Hazard, probe: Code, { statements }: Walk): void {
+  const statement = statementOf(path);
+  const isReturned = !is(statement.node, 'ExpressionStatement', 'VariableDeclaration');
+  const owner = closest(path, isFunction)!.node;
+  const consumer = consumerOf(path).node;
+  if (kind === 'use' || !isReturned) statements.add(kind === 'use' ? 'before' : 'after', statement, statements.statement(probe));
+  else if (isFunction(owner) && owner.async) statements.follow(is(consumer, 'AwaitExpression') ? consumer : path.node, probe);
+  else statements.add('before', statement, statements.statement(probe));
+}

@@ -1,0 +1,57 @@
+// Finds assignments that put the data of one call into shared state, regardless of what is there.
+
+import { is } from '../syntax.ts';
+import { describeExpression, isSamePlace, readAt, type Write } from './accesses.ts';
+import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
+import { calleeName, type Flow, lastName, suspends } from './flows.ts';
+import { isInCondition } from './guards.ts';
+import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
+import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
+
+/** See `calledAs`. */
+export type FlowsByName = ReadonlyMap<string, Flow>;
+
+/** Only its name shows whether a place is meant to belong to one call, or to hold whatever came last. */
+const perCallName = /current|active|context|ctx|user|tenant|req|session|transaction/i;
+const lastWinsName = /last|prev|recent|err|time|elapsed|duration|latency/i;
+
+/** `steps`: those before the write. */
+export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, functions: FlowsByName): readonly Hazard[] {
+  const { operator, target, value, keys, name } = write;
+  const root = steps.find(({ node }) => contains(target, node));
+  const isReplaced = operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
+  if (!isReplaced || root === undefined || !isShared(root, flow) || lastWinsName.test(describeExpression(target))) return [];
+  const uses = usesOfParameters(flow.root, steps);
+  if (!isAnyIn(uses, value) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
+  const use = perCallName.test(name) ? findReadBack(write, flow, functions) : undefined;
+  if (use !== undefined) return [{ kind: 'lend', access: write }, use];
+  if (checksSharedState(steps, write, flow)) return [];
+  const request = steps.find(suspends);
+  if (request === undefined) return handlesMessages(flow) ? [{ kind: 'message', access: write }] : [];
+  const isRequest = ({ node, parent }: Path) => isAnyIn(uses, is(node, 'AwaitExpression') ? node : parent?.node);
+  const isResult = steps.filter(suspends).some((step) => isRequest(step) && isAnyIn(usesOf(step, steps), value));
+  return isResult && keys.length === 0 && !closest(write.path, isLoop) ? [{ kind: 'response', access: write, since: request }] : [];
+}
+
+/** Undefined if the flow tests the place, as in `if (current !== request) return`. */
+function findReadBack(write: Write, { steps }: Flow, functions: FlowsByName): Hazard | undefined {
+  const index = steps.indexOf(write.path);
+  const later = steps.slice(index + 1, index + maxSteps);
+  const suspension = later.findIndex(suspends);
+  const variable = write.owner === undefined ? write.name : lastName(write.owner);
+  const isRead = (step: Path) => isSamePlace(readAt(step), write) && scopeOf(variable, step) === scopeOf(variable, write.path);
+  const readsAt = (step: Path) => [step, ...(functions.get(calleeName(step.node))?.steps.slice(0, maxSteps) ?? [])].filter(isRead);
+  const readers = suspension < 0 ? [] : later.slice(suspension).filter((step) => readsAt(step).length > 0);
+  const path = readers.find((each) => !contains(statementOf(each).node, later[suspension]!.node));
+  const isCompared = (read: Path) => is(consumerOf(read).node, 'BinaryExpression') && isInCondition(read);
+  if (path === undefined || readers.some((step) => isInCondition(step) || readsAt(step).some(isCompared))) return undefined;
+  return { kind: 'use', access: { ...write, path }, since: write.path };
+}
+
+export function handlesMessages({ root }: Flow): boolean {
+  const node = root.parent?.node;
+  if (is(root.node, 'FunctionDeclaration', 'ClassMethod')) return /^(?:on|handle)Message$/.test(lastName(root.node.id ?? root.node.key));
+  if (is(node, 'AssignmentExpression')) return lastName(node.left) === 'onmessage';
+  const event = is(node, 'CallExpression') ? node.arguments[0] : undefined;
+  return is(event, 'StringLiteral') && event.value === 'message';
+}

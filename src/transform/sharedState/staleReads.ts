@@ -1,0 +1,79 @@
+// Finds the read that a write relies on, although other code can run between the two.
+
+import type { AccessKind } from '../../model/kinds/accessKinds.ts';
+import { is } from '../syntax.ts';
+import { type Access, isSamePlace, placeOperands, readAt, type Write, writeAt } from './accesses.ts';
+import { classify, empties } from './classify.ts';
+import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
+import { type Flow, lastName, suspends } from './flows.ts';
+import { isInCondition } from './guards.ts';
+import { closest, contains, isLoop, type Path, reaches, scopeOf, statementOf } from './paths.ts';
+
+/** An access that gets a probe. */
+export interface Hazard {
+  readonly kind: AccessKind;
+  readonly access: Access | Write;
+  /** After this step, the write of another call is a conflict. */
+  readonly since?: Path;
+}
+
+/** `steps`: those before the write. */
+export function findStaleRead(write: Write, steps: readonly Path[], flow: Flow): Hazard | undefined {
+  // Other processes can run at any time.
+  const isBlocking = lastName(write.target).endsWith('Sync');
+  const suspension = isBlocking ? steps.length : steps.findLastIndex(suspends);
+  const reads = steps.filter((step) => isSamePlace(readAt(step), write));
+  if (reads.length === 0 || checksSharedState(steps.slice(suspension + 1), write, flow)) return undefined;
+  const fresh = reads.filter((read) => steps.indexOf(read) > suspension).flatMap((read) => usesOf(read, steps));
+  if (fresh.some(isInCondition)) return undefined;
+  const isMerged = isAnyIn(fresh, write.path.node) || (empties(write) && fresh.some((use) => lastName(use.parent?.node) !== 'length'));
+  for (const read of reads.filter((each) => steps.indexOf(each) < suspension).reverse()) {
+    if (!isCurrent(read, write, steps)) return undefined;
+    const kind = classify(write, usesOf(read, steps), steps.slice(steps.indexOf(read)));
+    if (kind === 'act' || (kind !== undefined && !isMerged)) return withKeysOfRead({ kind, access: write, since: read }, write);
+  }
+  return undefined;
+}
+
+/** A condition such as `if (version !== this.version)` shows that the code expects concurrent changes. */
+export function checksSharedState(steps: readonly Path[], write: Write, flow: Flow): boolean {
+  const owner = lastName(write.owner);
+  return steps.some(
+    (step) =>
+      isInCondition(step) &&
+      !/^[A-Z]/.test(lastName(step.node)) &&
+      (isShared(step, flow) || ['aborted', owner || write.name].includes(lastName(step.node))),
+  );
+}
+
+/** Whether a step is `this`, or a variable from outside of the flow. */
+export function isShared(step: Path, { root }: Flow): boolean {
+  const scope = is(step.node, 'Identifier') ? scopeOf(step.node.name, step) : undefined;
+  return is(step.node, 'ThisExpression') || (scope !== undefined && (!scope.parent || !contains(root.node, scope.node)));
+}
+
+/** Whether the read is still the latest that the flow knows about the place, and happens when its statement starts. */
+function isCurrent(read: Path, write: Write, steps: readonly Path[]): boolean {
+  const index = steps.indexOf(read);
+  const loop = closest(write.path, isLoop);
+  const statement = statementOf(read).node;
+  if ((loop && !contains(loop.node, read.node)) || isAnyIn(steps.slice(0, index).filter(suspends), statement)) return false;
+  const variables: readonly string[] = placeOperands(write)?.match(/(?<=\[)[\w$]+/g) ?? [];
+  const replaces = (step: Path) => isSamePlace(writeAt(step), write) || definitionAt(step).targets.some((name) => variables.includes(name));
+  return (!isLoop(statement) || is(statement, 'ForOfStatement')) && !steps.slice(index + 1).some(replaces);
+}
+
+/** `save(user)` writes the entry that `load(id)` has read. */
+function withKeysOfRead(hazard: Required<Hazard>, write: Write): Hazard | undefined {
+  const { keys } = readAt(hazard.since)!;
+  if (write.keys.length > 0 || keys.length === 0) return hazard;
+  const isSaved = write.operator === 'save' && is(write.value, 'Identifier', 'ObjectExpression');
+  return isSaved ? { ...hazard, access: { ...write, keys } } : undefined;
+}
+
+/** Bounds the time for very long functions. */
+export const maxSteps = 300;
+
+export function stepsBefore(index: number, { steps }: Flow): readonly Path[] {
+  return steps.slice(Math.max(0, index - maxSteps), index).filter((step) => reaches(step, steps[index]!));
+}
