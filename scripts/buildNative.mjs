@@ -1,6 +1,6 @@
 // Builds the native addon for mapped recording into build/native. Without a C compiler, the tracer uses buffered recording only.
 //
-// The addon uses only Node-API, so one build works with every Node version of its platform, and the headers of any version will do.
+// The addon links only to Node-API and libuv, so one build works with every Node version of its platform, and the headers of any version will do.
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -9,7 +9,8 @@ import { dirname, join, resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
 const platform = `${process.platform}-${process.arch}`;
-const source = join(root, 'src/native/mapping.c');
+const sources = ['mapping.c', 'stacks.c', 'watchdog.c'].map((name) => join(root, 'src/native', name));
+const header = join(root, 'src/native/addon.h');
 const folder = join(root, 'build/native');
 
 /** File name of the addon for this platform. The tracer loads it from `native/`, next to the preload bundle. */
@@ -33,7 +34,7 @@ function compile(compiler, headers, file) {
   const shared = process.platform === 'darwin' ? ['-bundle', '-undefined', 'dynamic_lookup'] : ['-shared', '-s'];
   const options = ['-O2', '-Wall', '-Wextra', '-Werror', '-fPIC', '-fvisibility=hidden', ...shared, `-I${headers}`];
   const part = `${file}.${process.pid}.part`;
-  const { status, stderr } = spawnSync(compiler, [...options, source, '-o', part], { encoding: 'utf8' });
+  const { status, stderr } = spawnSync(compiler, [...options, ...sources, '-o', part], { encoding: 'utf8' });
   if (status !== 0) return stderr.split('\n').find((line) => line.includes('error')) ?? `${compiler} failed`;
   renameSync(part, file);
   return undefined;
@@ -45,7 +46,7 @@ function buildNative() {
   if (!['x64', 'arm64'].includes(process.arch)) return { reason: `${process.arch} is not supported` };
   const file = join(folder, addonName);
   const stamp = `${file}.sha256`;
-  const hash = createHash('sha256').update(readFileSync(source)).digest('hex');
+  const hash = createHash('sha256').update(Buffer.concat([header, ...sources].map((path) => readFileSync(path)))).digest('hex');
   if (existsSync(file) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return { file };
   const headers = headerFolders.find((candidate) => existsSync(join(candidate, 'node_api.h')));
   if (headers === undefined) return { reason: 'node_api.h, a header of Node.js, was not found' };

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import type { RecordingLimits, RunManifest } from '../model/launch.ts';
 import { fullFileBytes } from '../model/segmentLimits.ts';
 import { writePrivateFile } from './atomicFile.ts';
+import { readEndlessStalls } from './endlessStalls.ts';
 import { describeSystemError } from './errors.ts';
 import { packRun } from './packRun.ts';
 import { readRunFolder } from './readRecordedRun.ts';
@@ -60,7 +61,8 @@ async function finish(paths: RunPaths, previousTrace: string | null, monitor: Ru
   const manifest = monitor.stop();
   const atNs = Number(endedNs - BigInt(manifest.origin));
   try {
-    writeManifest(paths.folder, { ...manifest, ended: { atNs, ...ended } });
+    const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
+    writeManifest(paths.folder, { ...manifest, ended: { atNs, ...ended }, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
     const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
     if (run.damage !== null) throw new Error(run.damage);
     const trace = writePrivateFile(paths.file, packRun(run), () => chooseTracePath(paths.file, previousTrace));

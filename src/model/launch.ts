@@ -1,5 +1,6 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
+import type { EndlessStall } from './stackSamples.ts';
 import type { MachineDescription } from './machine.ts';
 
 /** Environment variable with a {@link LaunchContract} as JSON. The preload removes it before the program's first line runs. */
@@ -116,6 +117,8 @@ export interface RunManifest {
   readonly expired?: ExpiredThreads;
   /** Node.js processes without records that the launcher saw; added at the end of the run. */
   readonly untraced?: readonly UntracedNode[];
+  /** Added at the end of the run; absent if there are none. */
+  readonly endlessStalls?: readonly EndlessStall[];
   /** Set if the trace contains only a part of the run. `ended` is then missing if the run continues after it. */
   readonly excerpt?: RunExcerpt;
 }

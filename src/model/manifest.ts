@@ -1,5 +1,6 @@
 // Parses the manifest of a run. Traces are untrusted input, so every field is validated.
 
+import type { EndlessStall } from './stackSamples.ts';
 import { parseCleanJson } from './cleanText.ts';
 import { formatVersion } from './container.ts';
 import { TraceFormatError } from './errors.ts';
@@ -31,6 +32,7 @@ export function parseManifest(json: string): RunManifest {
     ...(fields.ended === undefined ? {} : { ended: asEnd(asFields(fields.ended, 'ended')) }),
     ...(fields.expired === undefined ? {} : { expired: asExpired(asFields(fields.expired, 'expired')) }),
     ...(fields.untraced === undefined ? {} : { untraced: asList(fields, 'untraced').map(asUntraced) }),
+    ...(fields.endlessStalls === undefined ? {} : { endlessStalls: asList(fields, 'endlessStalls').map(asEndlessStall) }),
     ...(fields.excerpt === undefined ? {} : { excerpt: asExcerpt(asFields(fields.excerpt, 'excerpt')) }),
   };
 }
@@ -83,6 +85,12 @@ function asExpired(fields: Fields): ExpiredThreads {
 function asUntraced(value: unknown): UntracedNode {
   const fields = asFields(value, 'untraced');
   return { pid: asNumber(fields, 'pid'), parentPid: asNumber(fields, 'parentPid'), name: asText(fields, 'name') };
+}
+
+function asEndlessStall(value: unknown): EndlessStall {
+  const fields = asFields(value, 'endlessStalls');
+  const place = { name: asText(fields, 'name'), file: asText(fields, 'file'), line: asNumber(fields, 'line') };
+  return { pid: asNumber(fields, 'pid'), startNs: asTime(fields, 'startNs'), ...place };
 }
 
 function asFields(value: unknown, name: string): Fields {

@@ -5,6 +5,7 @@
 // and events of one thread are therefore in order of time. Other tables have no order.
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
+import type { EndlessStall } from './stackSamples.ts';
 import type { CounterTable } from './counters.ts';
 import type {
   Column,
@@ -77,6 +78,8 @@ export interface TraceHeader {
   readonly sampler: SamplerDescription | null;
   /** How the program ended; null while it runs, or if the launcher was killed. */
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
+  /** Absent if there are none. */
+  readonly endlessStalls?: readonly EndlessStall[];
   /** The time range of an excerpt; null if the whole run is loaded. */
   readonly excerpt: RunExcerpt | null;
   /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */

@@ -2,12 +2,10 @@
 //
 // Uses only Node-API, so that one build works with every Node.js version, and no global state, so that every thread can load it.
 
-#define NAPI_VERSION 8
-#define _GNU_SOURCE
+#include "addon.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <node_api.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +20,6 @@
 #define fstat(file, status) syscall(SYS_fstat, file, status)
 #endif
 
-#define MAX_PATH_LENGTH 4096
 /** The current segment of the thread and, while it rotates, the next one. */
 #define MAX_FILES 2
 /** The first descriptor table of a process has 64 entries. To enlarge it, the kernel blocks the process for 10 to 50 ms. */
@@ -277,5 +274,8 @@ NAPI_MODULE_INIT() {
   export_function(env, exports, "close", close_segment);
   export_function(env, exports, "map", map);
   export_function(env, exports, "unmap", unmap);
+  export_function(env, exports, "startWatchdog", start_watchdog);
+  export_function(env, exports, "wakeWatchdog", wake_watchdog);
+  export_function(env, exports, "takeSamples", take_samples);
   return exports;
 }

@@ -181,6 +181,7 @@ function describeRun(
     level: manifest.level,
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
+    ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
     excerpt: manifest.excerpt ?? null,
   };
 }

@@ -11,8 +11,8 @@ import type { StallDetector } from './stallDetector.ts';
 
 const { types } = util;
 
-/** Called inside the `init` hook, before user code. Must be fast and must not throw. */
-export type ResourceInit = (asyncId: number, type: string, resource: object, trigger: number) => void;
+/** Called inside the `init` hook, before user code. Must be fast and must not throw. `site`: of the creating call; 0 if unknown. */
+export type ResourceInit = (asyncId: number, type: string, resource: object, trigger: number, site: number) => void;
 
 export type BeforeCallback = (timeNs: number) => void;
 
@@ -161,12 +161,12 @@ export class RecordedResources implements AsyncResources {
     const isTick = type === 'TickObject';
     if (isTick && this.#skipsTicks && recorder.creationSite === 0 && this.#ticks.add(asyncId)) return;
     const { nameId, listeners } = this.#types.get(type) ?? this.#addType(type);
-    const { clock } = recorder;
+    const { clock, creationSite } = recorder;
     clock.read();
     recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
     if (isTick && !this.#isLight) this.#ticks.add(asyncId);
     // No `for…of`, because the program may have replaced the array iterator.
-    for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger);
+    for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
   }
 
   #addType(type: string): ResourceType {

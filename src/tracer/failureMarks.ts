@@ -1,5 +1,6 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
+import { observationKinds } from '../model/kinds/observationKinds.ts';
 import { constants } from 'node:os';
 import { codeOf, type MarkKind, markKinds, siteKinds } from '../model/vocabulary.ts';
 import type { AsyncResources } from './asyncResources.ts';
@@ -11,9 +12,12 @@ import { installProcessEmit, type ProcessEvents } from './processEmit.ts';
 import type { Recorder } from './recorder.ts';
 
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
-  /** Returns where an error was created; undefined if unknown. */
-  placeOf(error: unknown, recordsMessages: boolean): ErrorPlace | undefined;
+  /** Returns where an error was created, and then the callers; empty if unknown. */
+  placesOf(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[];
 }
+
+const errorFrame: number = codeOf(observationKinds, 'errorFrame');
+const maxFrames = 5;
 
 /**
  * Patches `process._fatalException`, which Node.js calls from C++ for every uncaught exception and every fatal unhandled
@@ -29,11 +33,12 @@ export function installFailureMarks(
   const describe = recordsMessages ? describeError : nameError;
   const sites = new ErrorSites(recorder);
   const recordFailure = (kind: MarkKind, error: unknown): void => {
-    let place: ErrorPlace | undefined;
+    let stack: readonly number[] = [];
     guarded(() => {
-      place = handlers.placeOf(error, recordsMessages);
+      stack = handlers.placesOf(error, recordsMessages, maxFrames).map((place) => sites.siteOf(place));
     });
-    recorder.mark(codeOf(markKinds, kind), describe(error), place === undefined ? 0 : sites.siteOf(place));
+    recorder.mark(codeOf(markKinds, kind), describe(error), stack[0] ?? 0);
+    if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe(errorFrame, stack[depth]!, 0, depth);
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {
     guarded(() => recordFailure(args[1] === true ? 'unhandledRejection' : 'uncaughtException', args[0]));

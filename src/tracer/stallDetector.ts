@@ -13,7 +13,14 @@ const stallNs = 50e6;
 const idleIntervalNs = 1e6;
 const stall: number = codeOf(spanKinds, 'stall');
 
+export interface StallListener {
+  /** Called at most once per millisecond. `idleNs`: how long the event loop has waited in total. */
+  onTurn(idleNs: number): void;
+  onStall(startNs: number, endNs: number): void;
+}
+
 export class StallDetector {
+  listener: StallListener | undefined;
   readonly #recorder: Recorder;
   /** Start of the current turn; 0 while the main script runs, which is not a turn of the event loop. */
   #start = 0;
@@ -41,9 +48,12 @@ export class StallDetector {
     const idleBefore = this.#idleNs;
     this.#idleNs = idleMs() * 1e6;
     this.#idleReadAt = time;
+    this.listener?.onTurn(this.#idleNs);
     if (start === 0 || lastActive - start <= stallNs) return;
     const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
     const blockedNs = lastActive - start - waitedNs;
-    if (blockedNs > stallNs) this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
+    if (blockedNs <= stallNs) return;
+    this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
+    this.listener?.onStall(start, start + blockedNs);
   }
 }

@@ -1,5 +1,6 @@
 // Starts tracing a thread: writes its header, then installs all hooks and patches in the order of their dependencies.
 
+import { installStacks } from './stacks/installStacks.ts';
 import { readlinkSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join } from 'node:path';
@@ -72,6 +73,7 @@ export function startTracing(launch: Launch): void {
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
   const timeout = startFlushTimer(recorder, {
+    afterActivity: () => stacks?.handles.recordChanges(),
     beforeFlush: () => counters?.sample(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
@@ -125,9 +127,11 @@ export function startTracing(launch: Launch): void {
       memory: memory ?? untracedMemory,
       externalPipes,
       onStreamClose: (handle) => requests?.closing(handle),
+      onConnectionEnd: (handle, key) => stacks?.onConnectionEnd(handle, key),
       givenStdio: launch.givenStdio ?? [],
     }),
   );
+  const stacks = attempt('stacks', () => installStacks({ contract, recorder, resources, stallDetector, loading, watchdog: mapping }));
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
   recorder.flush();
@@ -152,7 +156,7 @@ function createFailureHandlers(loading: Loading | undefined): FailureHandlers {
     needsIdleEvent: () => loading?.unsettled.hasSuspended === true,
     onIdle: () => loading?.unsettled.print(),
     onUnhandledRejection: (reason) => loading?.rejectionReported(reason),
-    placeOf: (error, recordsMessages) => loading?.placeOf(error, recordsMessages),
+    placesOf: (error, recordsMessages, count) => loading?.places?.find(error, recordsMessages, count) ?? [],
   };
 }
 

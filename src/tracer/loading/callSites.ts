@@ -25,6 +25,8 @@ export interface CallSites {
   readonly corrector: StackCorrector;
   /** Runs `read` while V8 formats stacks with `format`. Returns undefined without a call if the program has replaced `Error` or the patch. */
   readWith(format: StackFormatter, read: () => unknown): unknown;
+  /** The call sites of the current stack, including awaiting functions. Empty if the program has replaced `Error` or the patch. */
+  current(): readonly object[];
   /** Also corrects the stacks for a formatter that the program assigns to the `Error` of a `vm` context. */
   correctContext(contextError: ErrorConstructor): void;
 }
@@ -92,7 +94,8 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
       capture = undefined;
     }
   };
-  return { corrector, readWith, correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)) };
+  const current = (): readonly object[] => (readWith(returnFrames, captureStack) as readonly object[] | undefined) ?? [];
+  return { corrector, readWith, current, correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)) };
 }
 
 /** If a context has no formatter, Node uses that of the main context. */

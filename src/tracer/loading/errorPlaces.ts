@@ -1,4 +1,4 @@
-// Finds where an error was created, without running code of the program or changing what it can observe.
+// Finds where an error was created or a call was made, without running code of the program or changing what it can observe.
 
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -37,21 +37,39 @@ export class ErrorPlaces {
     this.#callSites = callSites;
   }
 
-  /** The topmost frame in user code, or in a package if there is none. */
-  find(error: unknown, recordsMessages: boolean): ErrorPlace | undefined {
-    if (typeof error !== 'object' || error === null || isProxy(error)) return undefined;
+  /** The topmost frames in user code, or one in a package if there is none. */
+  find(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[] {
+    if (typeof error !== 'object' || error === null || isProxy(error)) return [];
     const stack = this.#readStack(error);
     const isText = typeof stack === 'string';
     const frames = isText
       ? this.#parseStack(stack, error, recordsMessages)
       : stack.flatMap((site) => this.#callSites.corrector.locate(site) ?? []);
     let inPackage: ErrorPlace | undefined;
-    for (let index = 0; index < frames.length; index++) {
+    const places: ErrorPlace[] = [];
+    for (let index = 0; index < frames.length && places.length < count; index++) {
+      if (places.length > 0 && isInPackage(frames[index]!.script)) continue;
       const place = this.#placeOf(frames[index]!, isText);
-      if (place !== undefined && !isInPackage(place.file)) return place;
-      inPackage ??= place;
+      if (place !== undefined && !isInPackage(place.file)) places.push(place);
+      else inPackage ??= place;
     }
-    return inPackage;
+    return places.length > 0 || inPackage === undefined ? places : [inPackage];
+  }
+
+  /** The topmost frames of the current stack that are in user code. Reads no source maps. */
+  callers(count: number): readonly Frame[] {
+    const sites = this.#callSites.current();
+    const frames: Frame[] = [];
+    for (let index = 0; index < sites.length && frames.length < count; index++) {
+      const frame = this.#callSites.corrector.locateInUserCode(sites[index]!);
+      if (frame !== undefined) frames[frames.length] = frame;
+    }
+    return frames;
+  }
+
+  /** `isInstrumented`: whether the position is that in the running script, unlike those of {@link callers}. */
+  placeOfFrame(frame: Frame, isInstrumented: boolean): ErrorPlace | undefined {
+    return this.#placeOf(isInstrumented ? { ...frame, ...this.#files.get(frame.script)?.originalPosition(frame) } : frame, false);
   }
 
   /**

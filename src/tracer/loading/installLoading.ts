@@ -66,6 +66,8 @@ export interface Loading {
   rejectionReported(reason: unknown): void;
   /** Returns the source location where an error was created; undefined if unknown. */
   placeOf(error: unknown, recordsMessages: boolean): ErrorPlace | undefined;
+  /** Undefined if stacks can't be read. */
+  readonly places: ErrorPlaces | undefined;
   /** Undefined unless the file with this path or URL runs as its edited source, and no source map covers the edits. */
   columnEditsOf(name: string): ColumnEdits | undefined;
   /** Instruments source that another thread will evaluate. Returns undefined if it needs no edits or does not parse. */
@@ -177,7 +179,8 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     rejectionReported: (reason) => {
       if (typeof reason === 'object' && reason !== null) reportedRejections.add(reason);
     },
-    placeOf: (error, recordsMessages) => errorPlaces?.find(error, recordsMessages),
+    placeOf: (error, recordsMessages) => errorPlaces?.find(error, recordsMessages, 1)[0],
+    places: errorPlaces,
     columnEditsOf: (name) => {
       const file = files.get(name);
       return file?.isCompiled || file?.loaded.hasShiftedMap ? undefined : file?.columnEdits;

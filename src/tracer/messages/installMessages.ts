@@ -26,11 +26,13 @@ export interface MessageDependencies {
   readonly givenStdio: readonly StdioStream[];
   /** Called before the handle of a socket or pipe is closed. */
   onStreamClose(handle: object): void;
+  /** Called before a TCP connection is closed, reset or shut down. `key`: see `tcpIdentity`. */
+  onConnectionEnd(handle: object, key: string): void;
 }
 
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
 export function installMessages(dependencies: MessageDependencies): void {
-  const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose } = dependencies;
+  const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose, onConnectionEnd } = dependencies;
   guarded(() => {
     const ports = new Ports(recorder, resources);
     installPorts(workerThreads, ports, recorder, registerPatch, memory);
@@ -40,7 +42,7 @@ export function installMessages(dependencies: MessageDependencies): void {
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), workerThreads.threadId, givenStdio, recorder, registerPatch);
   });
   guarded(() => {
-    const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose);
+    const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
     installIpc(childProcess, followed.streams, registerPatch);
     followParentProcess(followed.streams, followed.patch);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));

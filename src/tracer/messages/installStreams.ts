@@ -43,13 +43,19 @@ export function installStreams(
   externalPipes: readonly string[],
   registerPatch: RegisterPatch,
   onClose: (handle: object) => void,
+  onConnectionEnd: (handle: object, key: string) => void,
 ): FollowedStreams {
   const kinds = new WeakMap<object, string>();
   const http = new HttpNames(recorder);
   const pipes = new PipeIdentities(externalPipes);
   const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http);
   const servers: Servers = new WeakMap();
-  const patch = createPrototypePatcher({ streams, servers, pipes, recorder, registerPatch, onClose });
+  const onEnd = (handle: StreamHandle): void => {
+    const kind = kinds.get(handle);
+    const identity = kind === 'TCPWRAP' || kind === 'TLSWRAP' ? (streams.of(handle)?.identity ?? tcpIdentity(handle, 'tcp')) : null;
+    if (identity !== null) onConnectionEnd(handle, identity.key);
+  };
+  const patch = createPrototypePatcher({ streams, servers, pipes, recorder, registerPatch, onClose, onEnd });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
@@ -87,6 +93,8 @@ interface PatchDependencies {
   readonly recorder: MessageRecorder;
   readonly registerPatch: RegisterPatch;
   onClose(handle: object): void;
+  /** Called before a handle is closed, reset or shut down. */
+  onEnd(handle: object): void;
 }
 
 /** Returns a function that patches all prototypes of a handle, each only once. */
@@ -98,6 +106,8 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
       patched.add(owner);
       for (let index = 0; index < writeNames.length; index++) patchWrite(owner, writeNames[index]!, dependencies);
       patchClose(owner, dependencies);
+      patchEnd(owner, 'reset', dependencies);
+      patchEnd(owner, 'shutdown', dependencies);
       patchConnect(owner, dependencies);
       patchOpen(owner, dependencies);
     }
@@ -117,14 +127,24 @@ function patchWrite(owner: object, name: string, { streams, recorder, registerPa
   }));
 }
 
-function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch, onClose }: PatchDependencies): void {
+function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch, onClose, onEnd }: PatchDependencies): void {
   replaceFunction(owner, 'close', registerPatch, () => ({
     apply(target, handle: object, args) {
       const stream = streams.of(handle);
       if (stream !== undefined) guarded(() => streams.closing(stream, pipes.isConnection(handle)));
       guarded(() => onClose(handle));
+      guarded(() => onEnd(handle));
       const server = servers.get(handle);
       if (server !== undefined) guarded(() => recorder.begin().asyncCancel(recorder.now(), server));
+      return Reflect.apply(target, handle, args);
+    },
+  }));
+}
+
+function patchEnd(owner: object, name: string, { registerPatch, onEnd }: PatchDependencies): void {
+  replaceFunction(owner, name, registerPatch, () => ({
+    apply(target, handle: object, args) {
+      guarded(() => onEnd(handle));
       return Reflect.apply(target, handle, args);
     },
   }));

@@ -24,7 +24,7 @@ export interface Stream {
   endpoint: number;
   /** The endpoint of Node's internal messages on an IPC channel; 0 until there is one. */
   internalEndpoint: number;
-  /** Set if the identity was known before the stream was used. */
+  /** Null until it is known. */
   identity: Identity | null;
   /** The number of bytes read, according to the records written so far. */
   read: number;
@@ -142,6 +142,7 @@ export class Streams {
     if (stream.endpoint !== 0) return true;
     const identity = stream.identity ?? this.#identify(stream.handle);
     if (identity === null) return false;
+    stream.identity = identity;
     stream.endpoint = defineEndpoint(this.#recorder, identity.transport, identity.key);
     return true;
   }

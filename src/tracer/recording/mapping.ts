@@ -15,6 +15,13 @@ export interface Mapping extends Descriptors {
   unmap(window: ArrayBuffer): void;
 }
 
+/** See `src/native/watchdog.c`. */
+export interface Watchdog {
+  startWatchdog(file: string, tracerFolder: string, origin: bigint): void;
+  wakeWatchdog(): void;
+  takeSamples(): string;
+}
+
 /** CPU architectures on which the order of stores, which readers rely on, is known to hold. */
 const supportedArchitectures: ReadonlySet<string> = new Set(['x64', 'arm64']);
 
@@ -22,11 +29,11 @@ const supportedArchitectures: ReadonlySet<string> = new Set(['x64', 'arm64']);
  * Loads the addon from the `native` folder next to the preload. Uses `process.dlopen` to keep it out of `require.cache`.
  * @returns undefined if there is no addon for this platform, or Node.js refuses addons (`--no-addons`, `--permission`)
  */
-export function loadMapping(preload: string): Mapping | undefined {
+export function loadMapping(preload: string): (Mapping & Watchdog) | undefined {
   const file = join(dirname(preload), 'native', `mapping-${process.platform}-${process.arch}.node`);
   if (!supportedArchitectures.has(process.arch) || !existsSync(file)) return undefined;
   try {
-    const module = { exports: {} as Mapping };
+    const module = { exports: {} as Mapping & Watchdog };
     process.dlopen(module, file);
     return module.exports;
   } catch {

@@ -1,0 +1,74 @@
+// The stacks that the addon samples while the event loop is blocked, and the line that they blame.
+//
+// A sample is a line of fields with tabs between them: the time range that it stands for, then the fields of each frame in user code.
+
+export interface SampledFrame {
+  /** Path or URL. */
+  readonly script: string;
+  /** From 1, like `column`, in the script as it runs. */
+  readonly line: number;
+  readonly column: number;
+  readonly name: string;
+  /** The function that this frame is calling; empty if unknown. */
+  readonly callee: string;
+  /** Whether the script has a source map. */
+  readonly isCompiled: boolean;
+}
+
+export interface StackSample {
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** Innermost first. Empty outside of user code, and while a module is loaded. */
+  readonly frames: readonly SampledFrame[];
+}
+
+/** A stall of a main thread that lasted until the process was killed. */
+export interface EndlessStall {
+  readonly pid: number;
+  readonly startNs: number;
+  /** The function that ran for most of the time; empty if it is anonymous. */
+  readonly name: string;
+  readonly file: string;
+  /** 0 if unknown. */
+  readonly line: number;
+}
+
+/** Follows the pid in the name of the file that has the samples of a stall in progress. */
+export const samplesFileSuffix = '.stall';
+
+const fieldsPerFrame = 6;
+
+/** Ignores an incomplete last line. Runs in the traced program, and therefore uses no iterators. */
+export function parseSamples(text: string): readonly StackSample[] {
+  return text.split('\n').slice(0, -1).map(parseSample);
+}
+
+function parseSample(line: string): StackSample {
+  const fields = line.split('\t');
+  const integer = (at: number): number => (Number.isSafeInteger(Number(fields[at])) ? Math.max(0, Number(fields[at])) : 0);
+  const frames: SampledFrame[] = [];
+  for (let at = 2; at + fieldsPerFrame <= fields.length; at += fieldsPerFrame) {
+    const position = { script: fields[at]!, line: integer(at + 1), column: integer(at + 2) };
+    frames.push({ ...position, name: fields[at + 3]!, callee: fields[at + 4]!, isCompiled: fields[at + 5] === '1' });
+  }
+  return { fromNs: integer(0), toNs: integer(1), frames };
+}
+
+/** The stack of the line with the most time in the range. Empty unless user code was on the stack for a third of the range. */
+export function busiestStack(samples: readonly StackSample[], startNs: number, endNs: number): readonly SampledFrame[] {
+  const byLine = new Map<string, number>();
+  let busiest = { frames: [] as readonly SampledFrame[], ns: 0 };
+  let userNs = 0;
+  samples.forEach(({ fromNs, toNs, frames }) => {
+    const top = frames[0];
+    if (top === undefined || toNs <= startNs || toNs > endNs) return;
+    const sampleNs = toNs - Math.max(fromNs, startNs);
+    // A line of compiled code can be the whole file.
+    const key = `${top.script}:${top.line}:${top.isCompiled ? top.column : 0}`;
+    const ns = (byLine.get(key) ?? 0) + sampleNs;
+    byLine.set(key, ns);
+    userNs += sampleNs;
+    if (ns > busiest.ns) busiest = { frames, ns };
+  });
+  return userNs >= (endNs - startNs) / 3 ? busiest.frames : [];
+}

@@ -1,0 +1,56 @@
+// Reads from Node's handles and timers whether they keep the event loop running.
+
+import type { HandleKind } from '../../model/kinds/handleKinds.ts';
+
+/** By the type of the async resource, without servers and timers. */
+export const kindsOfHandles: Readonly<Record<string, HandleKind>> = {
+  WORKER: 'worker',
+  PROCESSWRAP: 'child',
+  FSEVENTWRAP: 'watcher',
+  STATWATCHER: 'watcher',
+  TCPWRAP: 'socket',
+  PIPEWRAP: 'socket',
+  TTYWRAP: 'socket',
+  UDPWRAP: 'socket',
+  MESSAGEPORT: 'port',
+};
+
+export interface Handle {
+  readonly fd?: number;
+  readonly reading?: boolean;
+  /** Only UDP sockets have it. */
+  readonly recvStart?: unknown;
+  /** Undefined once the handle is closed. */
+  hasRef?(): boolean | undefined;
+}
+
+export interface Timer {
+  readonly _destroyed: boolean;
+  readonly _idleTimeout: number;
+  readonly _repeat: number | null;
+}
+
+/** `passive`: it does not keep the event loop running now, but may do so later. */
+export function stateOf(kind: HandleKind, resource: object | undefined): 'open' | 'passive' | 'closed' {
+  if (resource === undefined) return 'closed';
+  if (kind === 'interval' || kind === 'timeout') {
+    if ((resource as Timer)._destroyed) return 'closed';
+    return isReferenced(resource) ? 'open' : 'passive';
+  }
+  const handle = resource as Handle;
+  const hasRef = handle.hasRef?.();
+  if (hasRef === undefined) return 'closed';
+  return hasRef && ((kind !== 'socket' && kind !== 'connection') || isReading(handle)) ? 'open' : 'passive';
+}
+
+function isReading(handle: Handle): boolean {
+  return handle.recvStart === undefined ? handle.reading === true : handle.fd! >= 0;
+}
+
+let refSymbol: symbol | undefined;
+
+/** Does not call `hasRef`, which the program may have replaced. */
+export function isReferenced(timer: object): boolean {
+  refSymbol ??= Object.getOwnPropertySymbols(timer).find(({ description }) => description === 'refed');
+  return refSymbol !== undefined && (timer as Record<symbol, unknown>)[refSymbol] === true;
+}

@@ -1,0 +1,39 @@
+// Installs the records that take their source location from the stack: stalls, handles, closed connections and second answers.
+
+import type { LaunchContract } from '../../model/launch.ts';
+import type { AsyncResources } from '../asyncResources.ts';
+import type { Loading } from '../loading/installLoading.ts';
+import type { Recorder } from '../recorder.ts';
+import type { Watchdog } from '../recording/mapping.ts';
+import type { StallDetector } from '../stallDetector.ts';
+import { type OnConnectionEnd, recordConnectionEnds } from './connectionEnds.ts';
+import { followHandles } from './handleOrigins.ts';
+import { OpenHandles } from './openHandles.ts';
+import { installSecondAnswers } from './secondAnswers.ts';
+import { sampleStalls } from './stallStacks.ts';
+import { UserStacks } from './userStacks.ts';
+
+interface StackDependencies {
+  readonly contract: LaunchContract;
+  readonly recorder: Recorder;
+  readonly resources: AsyncResources;
+  readonly stallDetector: StallDetector;
+  readonly loading: Loading | undefined;
+  readonly watchdog: Watchdog | undefined;
+}
+
+export interface StackRecords {
+  readonly handles: OpenHandles;
+  readonly onConnectionEnd: OnConnectionEnd;
+}
+
+/** Undefined if stacks can't be read. */
+export function installStacks({ contract, recorder, resources, stallDetector, loading, watchdog }: StackDependencies): StackRecords | undefined {
+  if (loading?.places === undefined) return undefined;
+  const stacks = new UserStacks(recorder, loading.places);
+  const handles = new OpenHandles(recorder, stacks);
+  const origins = followHandles(resources, stacks, handles);
+  installSecondAnswers(recorder, stacks, loading.registerPatch);
+  stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
+  return { handles, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+}

@@ -1,0 +1,97 @@
+// Records which handles keep the thread running, grouped by the code that created them.
+//
+// A signal can end the process at any time, so changes are recorded shortly after each turn of the event loop.
+
+import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
+import type { Frame } from '../loading/stackCorrector.ts';
+import { type Handle, stateOf } from './handleState.ts';
+import type { UserStacks } from './userStacks.ts';
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf } from '../../model/vocabulary.ts';
+import type { Recorder } from '../recorder.ts';
+
+/** The site of a probe, or frames in user code. */
+export type Origin = number | readonly Frame[];
+
+interface Group {
+  readonly id: number;
+  readonly kind: HandleKind;
+  readonly origin: Origin;
+  readonly members: WeakRef<object>[];
+  isOpen: boolean;
+}
+
+const handleCreated: number = codeOf(observationKinds, 'handleCreated');
+const handlesOpen: number = codeOf(observationKinds, 'handlesOpen');
+const handlesReleased: number = codeOf(observationKinds, 'handlesReleased');
+/** Further handles are ignored until others have been closed. */
+const maxGroups = 200;
+const maxMembers = 16;
+// Captured at startup, because the program may replace it.
+const Weak = WeakRef;
+
+export class OpenHandles {
+  readonly #recorder: Recorder;
+  readonly #stacks: UserStacks;
+  readonly #groups = new Map<number | string, Group>();
+  #lastId = 0;
+
+  constructor(recorder: Recorder, stacks: UserStacks) {
+    this.#recorder = recorder;
+    this.#stacks = stacks;
+  }
+
+  add(kind: HandleKind, origin: Origin, handle: object): void {
+    const key = typeof origin === 'number' ? origin : `${kind} ${keyOf(origin[0])} ${keyOf(origin[1])}`;
+    let group = this.#groups.get(key);
+    if (group === undefined) {
+      if (this.#groups.size === maxGroups) return;
+      group = { id: ++this.#lastId, kind, origin, members: [], isOpen: false };
+      // Without frames, nothing shows that two handles have the same origin.
+      const isUnknown = typeof origin !== 'number' && origin.length === 0 && kind !== 'connection';
+      this.#groups.set(isUnknown ? -group.id : key, group);
+      if (isUnknown) this.#record(handleCreated, 0, group, kind);
+    }
+    if (group.members.length < maxMembers) group.members[group.members.length] = new Weak(handle);
+  }
+
+  /** O(handles). */
+  recordChanges(): void {
+    this.#groups.forEach((group, key) => {
+      const open = pruneAndFindOpen(group);
+      if (open !== undefined && !group.isOpen) this.#recordOpen(group, open);
+      if (open === undefined && group.isOpen) this.#record(handlesReleased, 0, group, group.kind);
+      group.isOpen = open !== undefined;
+      if (group.members.length === 0) this.#groups.delete(key);
+    });
+  }
+
+  #recordOpen(group: Group, handle: Handle): void {
+    const { origin } = group;
+    const kind = group.kind === 'socket' && handle.fd === 0 ? 'stdin' : group.kind;
+    this.#record(handlesOpen, typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), group, kind);
+    if (typeof origin !== 'number' && origin.length > 1) this.#record(handlesOpen, this.#stacks.siteOf(origin[1]), group, kind);
+  }
+
+  /** With the time of the last record: the program has not run since. */
+  #record(observation: number, site: number, { id }: Group, kind: HandleKind): void {
+    this.#recorder.begin().observation(this.#recorder.clock.time, observation, site, id, codeOf(handleKinds, kind), '');
+  }
+}
+
+function keyOf(frame: Frame | undefined): string {
+  return frame === undefined ? '' : `${frame.script}:${frame.line}:${frame.column}`;
+}
+
+function pruneAndFindOpen({ kind, members }: Group): object | undefined {
+  let open: object | undefined;
+  let kept = 0;
+  for (let index = 0; index < members.length; index++) {
+    const handle = members[index]!.deref();
+    const state = stateOf(kind, handle);
+    if (state === 'open') open = handle;
+    if (state !== 'closed') members[kept++] = members[index]!;
+  }
+  members.length = kept;
+  return open;
+}

@@ -1,0 +1,86 @@
+// Records the code that writes to an HTTP response that has ended, and the code that ended it.
+
+import type { Frame } from '../loading/stackCorrector.ts';
+import { subscribe } from '../messages/httpNames.ts';
+import { dataProperty } from '../messages/transferList.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { withRaisedStackTraceLimit } from '../stackTraceLimit.ts';
+import type { CaptureStack, UserStacks } from './userStacks.ts';
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf } from '../../model/vocabulary.ts';
+import type { Recorder } from '../recorder.ts';
+
+const firstAnswer: number = codeOf(observationKinds, 'firstAnswer');
+const secondAnswer: number = codeOf(observationKinds, 'secondAnswer');
+/** The proxy trap, {@link withRaisedStackTraceLimit} and the function that it calls. */
+const tracerFrames = 3;
+/** How often the budget for stacks is renewed because a first answer had none. */
+const maxRenewals = 20;
+
+/** Patches `node:http` when the first request arrives, so that other programs don't load it. */
+export function installSecondAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): void {
+  let isPatched = false;
+  subscribe('http.server.request.start', () => {
+    if (isPatched) return;
+    isPatched = true;
+    const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
+    const answers = new Answers(recorder, stacks);
+    patchAnswer(OutgoingMessage.prototype, 'end', answers, registerPatch);
+    patchAnswer(OutgoingMessage.prototype, 'setHeader', answers, registerPatch);
+    patchAnswer(ServerResponse.prototype, 'writeHead', answers, registerPatch);
+  });
+}
+
+function patchAnswer(owner: object, name: string, answers: Answers, registerPatch: RegisterPatch): void {
+  replaceFunction(owner, name, registerPatch, () => ({
+    apply(target, message: { readonly finished: boolean }, args: unknown[]) {
+      guarded(() => {
+        if (!message.finished && name === 'end') answers.first(message);
+        // Another `end` without data is harmless.
+        else if (message.finished && args[0] && typeof args[0] !== 'function') answers.second(message);
+      });
+      return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(target, message, args as never[]));
+    },
+  }));
+}
+
+class Answers {
+  readonly #recorder: Recorder;
+  readonly #stacks: UserStacks;
+  readonly #first = new WeakMap<object, readonly Frame[]>();
+  readonly #reported = new WeakSet<object>();
+  #captureFirst: CaptureStack;
+  readonly #captureSecond: CaptureStack;
+  #renewals = 0;
+
+  constructor(recorder: Recorder, stacks: UserStacks) {
+    this.#recorder = recorder;
+    this.#stacks = stacks;
+    this.#captureFirst = stacks.createCapture();
+    this.#captureSecond = stacks.createCapture();
+  }
+
+  first(message: object): void {
+    const frames = this.#captureFirst();
+    if (frames !== undefined) this.#first.set(message, frames);
+  }
+
+  second(message: object): void {
+    const isResponse = dataProperty(message, 'req') !== undefined;
+    if (!isResponse || this.#reported.has(message)) return;
+    this.#reported.add(message);
+    const first = this.#first.get(message) ?? [];
+    if (first.length === 0 && this.#renewals++ < maxRenewals) this.#captureFirst = this.#stacks.createCapture();
+    const second = this.#captureSecond() ?? [];
+    if (second.length === 0) return;
+    const depth = shareHelper(first, second) ? 1 : 0;
+    this.#recorder.observe(firstAnswer, this.#stacks.siteOf(first[depth]), 0);
+    this.#recorder.observe(secondAnswer, this.#stacks.siteOf(second[depth]), 0);
+  }
+}
+
+/** Whether both answers go through the same function, such as `sendJson`, so that only its callers tell them apart. */
+function shareHelper(a: readonly Frame[], b: readonly Frame[]): boolean {
+  if (a.length < 2 || b.length < 2) return false;
+  return a[0]!.name !== '' && a[0]!.name === b[0]!.name && a[0]!.script === b[0]!.script && a[1]!.line !== b[1]!.line;
+}

@@ -1,0 +1,42 @@
+// Finds the user code that is on the stack, at a limited cost.
+
+import { ErrorSites } from '../failureMarks.ts';
+import type { ErrorPlaces } from '../loading/errorPlaces.ts';
+import type { Frame } from '../loading/stackCorrector.ts';
+import type { Recorder } from '../recorder.ts';
+
+/** Returns the innermost frame in user code and its caller; undefined if the budget is used up. */
+export type CaptureStack = () => readonly Frame[] | undefined;
+
+/** Each budget allows a burst of stacks, and then one per interval. */
+const burst = 50;
+const intervalNs = 50e6;
+
+export class UserStacks {
+  readonly #recorder: Recorder;
+  readonly #places: ErrorPlaces;
+  readonly #sites: ErrorSites;
+
+  constructor(recorder: Recorder, places: ErrorPlaces) {
+    this.#recorder = recorder;
+    this.#places = places;
+    this.#sites = new ErrorSites(recorder);
+  }
+
+  /** Each result has its own budget, so that frequent calls don't take the stacks of rare ones. */
+  createCapture(): CaptureStack {
+    const { clock } = this.#recorder;
+    let refilledAtNs = 0;
+    return () => {
+      if (refilledAtNs - clock.time > burst * intervalNs) return undefined;
+      refilledAtNs = (refilledAtNs > clock.time ? refilledAtNs : clock.time) + intervalNs;
+      return this.#places.callers(2);
+    };
+  }
+
+  /** 0 if unknown. May read a source map. `isInstrumented`: see {@link ErrorPlaces.placeOfFrame}. */
+  siteOf(frame: Frame | undefined, isInstrumented = false): number {
+    const place = frame && this.#recorder.withoutRecording(() => this.#places.placeOfFrame(frame, isInstrumented));
+    return place === undefined ? 0 : this.#sites.siteOf(place);
+  }
+}
