@@ -46,7 +46,9 @@ function buildNative() {
   if (!['x64', 'arm64'].includes(process.arch)) return { reason: `${process.arch} is not supported` };
   const file = join(folder, addonName);
   const stamp = `${file}.sha256`;
-  const hash = createHash('sha256').update(Buffer.concat([header, ...sources].map((path) => readFileSync(path)))).digest('hex');
+  const hash = createHash('sha256')
+    .update(Buffer.concat([header, ...sources].map((path) => readFileSync(path))))
+    .digest('hex');
   if (existsSync(file) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return { file };
   const headers = headerFolders.find((candidate) => existsSync(join(candidate, 'node_api.h')));
   if (headers === undefined) return { reason: 'node_api.h, a header of Node.js, was not found' };

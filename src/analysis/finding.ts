@@ -54,24 +54,6 @@ export interface UnsettledFinding extends FindingBase {
   readonly related: readonly RelatedLocation[];
 }
 
-/** An unhandled rejection or an uncaught error. */
-export interface FailureFinding extends FindingBase {
-  readonly kind: 'unhandledRejection' | 'uncaughtException';
-  /** The error as V8 prints it: `TypeError: x is not a function`. */
-  readonly error: string;
-  /** The function whose promise was not handled, if the error came from another function. */
-  readonly related: readonly RelatedLocation[];
-}
-
-/** Code that blocked the event loop. */
-export interface StallFinding extends FindingBase {
-  readonly kind: 'stall';
-  readonly longestNs: Nanoseconds;
-  readonly totalNs: Nanoseconds;
-  /** The part of `totalNs` in which the thread waited for a CPU, because the machine was busy. */
-  readonly waitedNs: Nanoseconds;
-}
-
 /** Builds a finding's id from its kind, location and name. */
 export function findingId(kind: string, location: SourceLocation | null, name: string): string {
   return location === null ? `${kind} ${name}` : `${kind} ${location.file}:${location.line}:${location.column} ${name}`;

@@ -1,8 +1,11 @@
 // The list of all rules. A new rule is a file in `rules/` and a line here.
 
 import type { Rule } from './rule.ts';
+import { answeredTwice } from './rules/answeredTwice.ts';
+import { closedByPeer } from './rules/closedByPeer.ts';
 import { contextLost } from './rules/contextLost.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
+import { keepsProcessOpen } from './rules/keepsProcessOpen.ts';
 import { messageRace } from './rules/messageRace.ts';
 import { neverSettled } from './rules/neverSettled.ts';
 import { notAwaited } from './rules/notAwaited.ts';
@@ -26,11 +29,14 @@ export const rules: readonly Rule[] = [
   readAwaitWrite,
   contextLost,
   messageRace,
+  answeredTwice,
+  closedByPeer,
 
   // Harm.
   pendingPromisesGrow,
   unboundedConcurrency,
   eventLoopBlocked,
+  keepsProcessOpen,
   // Advice.
   sequentialAwaits,
 ];

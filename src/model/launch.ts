@@ -1,7 +1,7 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
-import type { EndlessStall } from './stackSamples.ts';
 import type { MachineDescription } from './machine.ts';
+import type { EndlessStall } from './stackSamples.ts';
 
 /** Environment variable with a {@link LaunchContract} as JSON. The preload removes it before the program's first line runs. */
 export const launchVariable = 'TRACE_CONCURRENCY_LAUNCH';

@@ -1,12 +1,12 @@
 // Parses the manifest of a run. Traces are untrusted input, so every field is validated.
 
-import type { EndlessStall } from './stackSamples.ts';
 import { parseCleanJson } from './cleanText.ts';
 import { formatVersion } from './container.ts';
 import { TraceFormatError } from './errors.ts';
 import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from './launch.ts';
 import type { MachineDescription } from './machine.ts';
 import { parseOptionalMachine } from './parseMachine.ts';
+import type { EndlessStall } from './stackSamples.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -5,7 +5,6 @@
 // and events of one thread are therefore in order of time. Other tables have no order.
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
-import type { EndlessStall } from './stackSamples.ts';
 import type { CounterTable } from './counters.ts';
 import type {
   Column,
@@ -24,6 +23,7 @@ import type {
 import type { RunExcerpt, WriteMode } from './launch.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
+import type { EndlessStall } from './stackSamples.ts';
 import type { Times } from './times.ts';
 import type { Nanoseconds } from './units.ts';
 import type { LaneKind } from './vocabulary.ts';

@@ -3,8 +3,8 @@
 import type { ReplayedSpan } from './replayedSpan.ts';
 import type { Resource } from './resourceState.ts';
 
-/** A callback that runs within this time after a stall was due before: the event loop has not waited for it. */
-const maxGapNs = 1e6;
+/** A callback that runs within this time after a stall was almost certainly due before. */
+const maxGapNs = ({ startNs, endNs }: ReplayedSpan): number => Math.max(1e6, (endNs - startNs) / 50);
 
 /**
  * In a worker, a stall counts only if something else had to wait, because workers are meant to compute and then answer. In the main thread,
@@ -28,7 +28,7 @@ export class Stalls {
     if (!isWorker) this.#spans.push(stall);
     this.#open = { stall, by, isAdded: !isWorker };
     if (by?.server?.isOpen === true && by.server.hasClients) this.#delay(by.server);
-    else if (timeNs - stall.endNs > maxGapNs) this.#open = null;
+    else if (timeNs - stall.endNs > maxGapNs(stall)) this.#open = null;
   }
 
   /** Called before each callback that starts on an empty stack. `idleNs`: time since the last record. */
@@ -36,7 +36,7 @@ export class Stalls {
     this.#last = resource;
     if (this.#open === null) return;
     const { stall, by } = this.#open;
-    if (idleNs > maxGapNs) this.#open = null;
+    if (idleNs > maxGapNs(stall)) this.#open = null;
     else if (resource !== by && resource.createdNs < stall.startNs && resource.site !== 0) this.#delay(resource);
   }
 

@@ -1,7 +1,7 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
-import { observationKinds } from '../model/kinds/observationKinds.ts';
 import { constants } from 'node:os';
+import { observationKinds } from '../model/kinds/observationKinds.ts';
 import { codeOf, type MarkKind, markKinds, siteKinds } from '../model/vocabulary.ts';
 import type { AsyncResources } from './asyncResources.ts';
 import { describeError, nameError } from './describeError.ts';

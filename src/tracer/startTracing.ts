@@ -1,6 +1,5 @@
 // Starts tracing a thread: writes its header, then installs all hooks and patches in the order of their dependencies.
 
-import { installStacks } from './stacks/installStacks.ts';
 import { readlinkSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join } from 'node:path';
@@ -36,6 +35,7 @@ import { loadMapping } from './recording/mapping.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
 import { Requests } from './requests/requests.ts';
 import { ResourceSites } from './resourceSites.ts';
+import { installStacks } from './stacks/installStacks.ts';
 import { StallDetector } from './stallDetector.ts';
 import { installSynchronization } from './synchronization/installSynchronization.ts';
 import type { Launch } from './takeLaunch.ts';

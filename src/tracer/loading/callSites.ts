@@ -95,7 +95,12 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames, r
     }
   };
   const current = (): readonly object[] => (readWith(returnFrames, captureStack) as readonly object[] | undefined) ?? [];
-  return { corrector, readWith, current, correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)) };
+  return {
+    corrector,
+    readWith,
+    current,
+    correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)),
+  };
 }
 
 /** If a context has no formatter, Node uses that of the main context. */

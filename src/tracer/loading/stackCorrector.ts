@@ -79,7 +79,9 @@ export class StackCorrector {
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
   locateInUserCode(site: object): Frame | undefined {
     const script = this.#scriptOf(site);
-    return typeof script !== 'string' || script.startsWith('node:') || script.includes('node_modules') || script === this.tracerFile ? undefined : this.locate(site);
+    return typeof script !== 'string' || script.startsWith('node:') || script.includes('node_modules') || script === this.tracerFile
+      ? undefined
+      : this.locate(site);
   }
 
   /** Returns the frames that are not hidden, corrected. */

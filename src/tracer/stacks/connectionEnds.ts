@@ -1,13 +1,13 @@
 // Records which code closes a TCP connection first, and the clients that fail because of it.
 
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf } from '../../model/vocabulary.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { getSymbolProperty } from '../patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
 import type { HandleOrigins } from './handleOrigins.ts';
 import type { UserStacks } from './userStacks.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
-import type { Recorder } from '../recorder.ts';
 
 /** `key`: see `tcpIdentity`. */
 export type OnConnectionEnd = (handle: object, key: string) => void;

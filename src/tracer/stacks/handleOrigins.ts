@@ -25,7 +25,8 @@ export function followHandles(resources: AsyncResources, stacks: UserStacks, han
       if (!('hasRef' in handle)) return;
       const server = kind === 'socket' ? servers.get(trigger) : undefined;
       // An accepted socket is created before the server's callback runs.
-      if (server !== undefined && dataProperty(resources.current(), 'onconnection') === undefined) return handles.add('connection', server, handle);
+      if (server !== undefined && dataProperty(resources.current(), 'onconnection') === undefined)
+        return handles.add('connection', server, handle);
       const frames = capture();
       if (frames === undefined) return;
       origins.set(handle, frames);

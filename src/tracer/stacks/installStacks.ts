@@ -28,7 +28,14 @@ export interface StackRecords {
 }
 
 /** Undefined if stacks can't be read. */
-export function installStacks({ contract, recorder, resources, stallDetector, loading, watchdog }: StackDependencies): StackRecords | undefined {
+export function installStacks({
+  contract,
+  recorder,
+  resources,
+  stallDetector,
+  loading,
+  watchdog,
+}: StackDependencies): StackRecords | undefined {
   if (loading?.places === undefined) return undefined;
   const stacks = new UserStacks(recorder, loading.places);
   const handles = new OpenHandles(recorder, stacks);

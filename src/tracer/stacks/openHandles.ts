@@ -3,12 +3,12 @@
 // A signal can end the process at any time, so changes are recorded shortly after each turn of the event loop.
 
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
-import type { Frame } from '../loading/stackCorrector.ts';
-import { type Handle, stateOf } from './handleState.ts';
-import type { UserStacks } from './userStacks.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
+import type { Frame } from '../loading/stackCorrector.ts';
 import type { Recorder } from '../recorder.ts';
+import { type Handle, stateOf } from './handleState.ts';
+import type { UserStacks } from './userStacks.ts';
 
 /** The site of a probe, or frames in user code. */
 export type Origin = number | readonly Frame[];

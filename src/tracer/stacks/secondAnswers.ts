@@ -1,14 +1,14 @@
 // Records the code that writes to an HTTP response that has ended, and the code that ended it.
 
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
 import { withRaisedStackTraceLimit } from '../stackTraceLimit.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
-import type { Recorder } from '../recorder.ts';
 
 const firstAnswer: number = codeOf(observationKinds, 'firstAnswer');
 const secondAnswer: number = codeOf(observationKinds, 'secondAnswer');

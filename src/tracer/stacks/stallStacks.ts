@@ -2,15 +2,15 @@
 
 import { dirname, join, sep } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { LaunchContract } from '../../model/launch.ts';
 import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/stackSamples.ts';
+import { codeOf } from '../../model/vocabulary.ts';
 import { guarded } from '../patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
 import type { StallListener } from '../stallDetector.ts';
 import type { UserStacks } from './userStacks.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
-import type { Recorder } from '../recorder.ts';
 
 const stallFrame: number = codeOf(observationKinds, 'stallFrame');
 /** The addon calls V8, whose binary interface can change with each major version of Node.js. */
@@ -19,7 +19,12 @@ const testedNodes: readonly number[] = [22, 24, 26];
 const wakeAfterIdleNs = 10e6;
 
 /** Undefined if the thread can't be sampled. */
-export function sampleStalls(watchdog: Watchdog, contract: LaunchContract, recorder: Recorder, stacks: UserStacks): StallListener | undefined {
+export function sampleStalls(
+  watchdog: Watchdog,
+  contract: LaunchContract,
+  recorder: Recorder,
+  stacks: UserStacks,
+): StallListener | undefined {
   const isTested = testedNodes.includes(Number.parseInt(process.versions.node, 10)) && process.versions.electron === undefined;
   if (!isMainThread || !isTested || contract.isDebugged) return undefined;
   watchdog.startWatchdog(join(contract.folder, process.pid + samplesFileSuffix), dirname(contract.preload) + sep, BigInt(contract.origin));

@@ -1,7 +1,7 @@
 // What had to wait during a stall.
 
 import { describe, expect, it } from 'vitest';
-import { findStalls } from '../../../src/analysis/stalls.ts';
+import { findStalls } from '../../../src/analysis/stalls/findStalls.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';

@@ -37,7 +37,7 @@ function describeProblems(problems: readonly Vscode.Diagnostic[]): readonly stri
 
 const expectedProblems = [
   '16 Unhandled rejection in fails: Error: boom',
-  '19 busy blocked the event loop for T.',
+  '22 busy blocked the event loop for T.',
   '7 2 calls of hang never settled: they were still waiting when the program ended.',
 ].toSorted();
 

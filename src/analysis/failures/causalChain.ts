@@ -1,0 +1,55 @@
+// Follows an error back to the code that led to it: along its stack, which includes emitters, and then across timers, ticks and calls.
+
+import type { EventIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
+import type { Finding } from '../finding.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { functionName } from '../rule.ts';
+
+const functionCodes = taskCodesOf('function');
+const maxAncestors = 200;
+const maxPlaces = 8;
+
+/** By the source where an error was created: the callers of the first error from there. */
+const callersOf = oncePerTrace((trace) => {
+  const { source, value } = trace.observations;
+  const bySource = new Map<SourceIndex, SourceIndex[]>();
+  let callers: SourceIndex[] = [];
+  for (const row of observationsOf(trace, 'errorFrame')) {
+    if (value[row] === 0) callers = [];
+    else if (callers.length < maxPlaces) callers.push(source[row]);
+    if (value[row] === 0 && !bySource.has(source[row])) bySource.set(source[row], callers);
+  }
+  return bySource;
+});
+
+/** The nearest cause first. `task`: where the error of the mark `event` comes from; −1 if unknown. Omits the lines in `named`. */
+export function causalChain(
+  trace: Trace,
+  event: EventIndex,
+  task: TaskIndex,
+  named: readonly (SourceLocation | null)[],
+): Finding['related'] {
+  const { events, sources, strings, tasks } = trace;
+  const chain: Finding['related'][number][] = [];
+  const lines = new Set(named.map((location) => `${location?.file}:${location?.line}`));
+  const add = (source: SourceIndex, message: TranslatableText): void => {
+    const location = sourceLocation(trace, source);
+    if (location === null || lines.has(`${location.file}:${location.line}`)) return;
+    lines.add(`${location.file}:${location.line}`);
+    chain.push({ location, message });
+  };
+  const callers = callersOf(trace).get(events.source[event]) ?? [];
+  for (const caller of callers) add(caller, translatableText('Called from here'));
+  for (let step = 0, at = task; step < maxAncestors && at >= 0; step++, at = tasks.parent[at]) {
+    const name = strings[tasks.name[at]];
+    if (!functionCodes.has(tasks.kind[at])) add(tasks.source[at], translatableText('Scheduled here by {0}', name));
+    else if (at !== task && !callers.some((caller) => strings[sources.name[caller]] === name))
+      add(tasks.source[at], translatableText('Started by {0}', functionName(name)));
+  }
+  return chain.slice(0, maxPlaces);
+}

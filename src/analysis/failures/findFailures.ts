@@ -1,0 +1,123 @@
+// Finds unhandled rejections and uncaught errors, where the errors were created, and the functions that threw them.
+//
+// Node.js reports unhandled rejections after the microtasks of an event loop turn, in the order in which the promises were
+// rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
+// rejected in the same turn and that no task has waited for since.
+
+import type { EventIndex, TaskIndex } from '../../model/indexes.ts';
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import { visitEvents } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { translatableText } from '../../model/translatableText.ts';
+import { codeOf, eventKinds, markKinds, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { type Evidence, type Finding, findingId } from '../finding.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { hasSucceeded, isProvokedByTest } from '../provoked.ts';
+import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { causalChain } from './causalChain.ts';
+import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
+import { WorkerErrors } from './workerErrors.ts';
+
+const mark = codeOf(eventKinds, 'mark');
+const wake = codeOf(eventKinds, 'wake');
+const settle = codeOf(eventKinds, 'settle');
+const rejection = codeOf(markKinds, 'unhandledRejection');
+const exception = codeOf(markKinds, 'uncaughtException');
+const rejected = codeOf(outcomes, 'rejected');
+/** Kinds of tasks that start a turn of the event loop. */
+const turnKinds = taskCodesOf('callback');
+
+type FailureKind = 'unhandledRejection' | 'uncaughtException';
+
+/** Equal errors from one place. */
+export interface Failure extends Omit<Found, 'message'> {
+  readonly kind: FailureKind;
+  /** The error as V8 prints it: `TypeError: x is not a function`. */
+  readonly error: string;
+}
+
+interface Occurrence extends ErrorOrigin {
+  readonly kind: FailureKind;
+  readonly event: EventIndex;
+  /** The task with the unhandled error; −1 if unknown. */
+  readonly failed: TaskIndex;
+  /** Whether the program was prepared for the error. */
+  readonly isExpected: boolean;
+}
+
+const failuresOf = oncePerTrace((trace) => {
+  const idOf = ({ kind, location, name, event }: Occurrence): string =>
+    findingId(kind, location, `${name}: ${trace.strings[trace.events.name[event]]}`);
+  return Array.from(Map.groupBy(findOccurrences(trace), idOf), ([id, alike]) => describeFailure(trace, id, alike));
+});
+
+/** In the order of their first mark, by thread. O(events + waits) for the first kind. */
+export function findFailures(trace: Trace, wanted: FailureKind): readonly Failure[] {
+  return failuresOf(trace).filter(({ kind }) => kind === wanted);
+}
+
+function findOccurrences(trace: Trace): readonly Occurrence[] {
+  const { events, tasks, threads } = trace;
+  const found: Occurrence[] = [];
+  const workerErrors = new WorkerErrors(trace);
+  let handledSince: Float64Array | undefined;
+  for (const thread of threads.keys()) {
+    let rejectedTasks: number[] = [];
+    let reported = 0;
+    const add = (kind: FailureKind, event: EventIndex, failed: TaskIndex): void => {
+      const isExpected = workerErrors.isHandledByCreator(thread, event) || isProvokedByTest(trace, events.timeNs.at(event));
+      found.push({ ...findOrigin(trace, failed, events.source[event]), kind, event, failed, isExpected });
+    };
+    visitEvents(threads[thread], (event) => {
+      const task = events.task[event];
+      const kind = events.kind[event];
+      if (kind === wake && task >= 0 && turnKinds.has(tasks.kind[task])) [rejectedTasks, reported] = [[], 0];
+      else if (kind === settle && task >= 0 && tasks.outcome[task] === rejected && tasks.settleEvent[task] === event)
+        rejectedTasks.push(task);
+      else if (kind === mark && events.detail[event] === rejection) {
+        handledSince ??= findHandledSince(trace);
+        while (handledSince[rejectedTasks[reported]] <= events.timeNs.at(event)) reported++;
+        add('unhandledRejection', event, rejectedTasks[reported++] ?? -1);
+      } else if (kind === mark && events.detail[event] === exception) {
+        if (!workerErrors.isThrownAgain(thread, event)) add('uncaughtException', event, task);
+      }
+    });
+  }
+  return found;
+}
+
+/** By task: when another task first waited for it; infinite if none did. Top-level code that does not resume has not handled the error. */
+function findHandledSince({ tasks, waits }: Trace): Float64Array {
+  const since = new Float64Array(tasks.count).fill(Number.POSITIVE_INFINITY);
+  for (let wait = 0; wait < waits.count; wait++) {
+    const awaited = waits.awaited[wait];
+    const hasResumed = !Number.isNaN(waits.endNs.at(wait));
+    if (awaited >= 0 && hasResumed) since[awaited] = Math.min(since[awaited], waits.startNs.at(wait));
+  }
+  return since;
+}
+
+function describeFailure(trace: Trace, id: string, alike: readonly Occurrence[]): Failure {
+  const { kind, name, location, event, task } = alike[0];
+  const passedOn = passedOnBy(trace, alike);
+  const related = passedOn.concat(causalChain(trace, event, task, [location, ...passedOn.map((each) => each.location)]));
+  const evidence = alike
+    .flatMap((each): Evidence[] => [
+      { kind: 'task', index: each.task },
+      { kind: 'event', index: each.event },
+    ])
+    .filter(({ index }) => index >= 0);
+  const severity = alike.every(({ isExpected }) => isExpected) ? 'information' : hasSucceeded(trace) ? 'warning' : 'error';
+  return { id, kind, name, location, severity, error: trace.strings[trace.events.name[event]], count: alike.length, evidence, related };
+}
+
+/** The functions whose promises were not handled, if the error came from another function. */
+function passedOnBy(trace: Trace, alike: readonly Occurrence[]): Finding['related'] {
+  const { strings, tasks } = trace;
+  const names = new Map(alike.filter(({ isPassedOn }) => isPassedOn).map(({ failed }) => [tasks.source[failed], tasks.name[failed]]));
+  return Array.from(names).flatMap(([source, name]) => {
+    const location = sourceLocation(trace, source);
+    const message = translatableText('{0} passed on the error here without handling it', capitalizedFunctionName(strings[name]));
+    return location === null ? [] : [{ location, message }];
+  });
+}

@@ -1,0 +1,60 @@
+// Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import type { Thread, Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
+import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
+import { testEndsOf } from './testEnds.ts';
+
+export interface Stop {
+  readonly thread: ThreadIndex;
+  /** Why the process should have ended by itself; null if it may be meant to run on. */
+  readonly overdue: 'tests' | 'signal' | null;
+  /** At least one. */
+  readonly handles: readonly OpenHandle[];
+}
+
+/** Younger handles belong to work in progress, and a process may need this long to end. */
+const settleNs = 500e6;
+/** The usual exit codes after SIGINT and SIGTERM. */
+const stoppedCodes: readonly unknown[] = [130, 143];
+const stopSignals: readonly string[] = ['SIGINT', 'SIGTERM'];
+const mark = codeOf(eventKinds, 'mark');
+const signal = codeOf(markKinds, 'signal');
+
+/** O(events). */
+export function findStops(trace: Trace): readonly Stop[] {
+  const { header, threads } = trace;
+  if (header.ended === null || threads.length === 0) return [];
+  const signalNs = handledSignals(trace, threads[0]).at(-1);
+  const isKilled = /^(?:SIG(?:INT|TERM|KILL|HUP)|unknown)$/.test(header.ended.signal ?? '');
+  if (!isKilled && !stoppedCodes.includes(header.ended.code) && signalNs === undefined) return [];
+  const stoppedNs = signalNs ?? header.durationNs;
+  const blocked = new Set(header.endlessStalls?.map(({ pid }) => pid));
+  return threads.flatMap(({ threadId, pid, endNs }, thread) =>
+    threadId === 0 && endNs >= stoppedNs - settleNs && !blocked.has(pid) ? (stopOf(trace, thread) ?? []) : [],
+  );
+}
+
+function stopOf(trace: Trace, thread: ThreadIndex): Stop | null {
+  const { endNs, exitCode, isFinished } = trace.threads[thread];
+  const signals = handledSignals(trace, trace.threads[thread]);
+  const isAfterTests = (testEndsOf(trace).get(thread) ?? Infinity) <= (signals[0] ?? endNs) - settleNs;
+  const isAfterSignal = signals[0] <= endNs - 2 * settleNs && !isFinished && exitCode !== 0;
+  const overdue = isAfterTests ? 'tests' : isAfterSignal ? 'signal' : null;
+  // A process that ends in an orderly way on a signal was meant to run until then.
+  if (overdue === null && exitCode !== null) return null;
+  const atNs = overdue === 'signal' ? endNs : (signals[0] ?? endNs);
+  const handles = handlesOpenDuring(trace, thread, atNs - settleNs, atNs);
+  return handles.length === 0 ? null : { thread, overdue, handles };
+}
+
+function handledSignals({ events, strings }: Trace, { eventRanges }: Thread): readonly Nanoseconds[] {
+  const { kind, detail, name, timeNs } = events;
+  const times: Nanoseconds[] = [];
+  for (const { first, end } of eventRanges)
+    for (let event = first; event < end; event++)
+      if (kind[event] === mark && detail[event] === signal && stopSignals.includes(strings[name[event]])) times.push(timeNs.at(event));
+  return times;
+}

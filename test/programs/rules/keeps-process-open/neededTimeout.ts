@@ -1,0 +1,2 @@
+// The last timeout has work to do.
+setTimeout(() => console.log('reminder'), 1000);
