@@ -10,6 +10,7 @@ import { guarded } from '../patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
 import type { StallListener } from '../stallDetector.ts';
+import { correctLateSample, type SampledPlace } from './lateSample.ts';
 import type { UserStacks } from './userStacks.ts';
 
 const stallFrame: number = codeOf(observationKinds, 'stallFrame');
@@ -17,6 +18,8 @@ const stallFrame: number = codeOf(observationKinds, 'stallFrame');
 const testedNodes: readonly number[] = [22, 24, 26];
 /** The watchdog falls asleep only after more idle time than this. */
 const wakeAfterIdleNs = 10e6;
+/** More than two ticks of the watchdog. */
+const minLateNs = 45e6;
 
 /** Undefined if the thread can't be sampled. */
 export function sampleStalls(
@@ -35,13 +38,25 @@ export function sampleStalls(
       wokenAtIdleNs = idleNs;
       watchdog.wakeWatchdog();
     },
-    onStall: (startNs, endNs) =>
+    onStall(startNs, endNs) {
+      const record = (site: number, callee: string): void => recorder.observe(stallFrame, site, (startNs / 1e6) >>> 0, 0, callee);
       guarded(() => {
-        busiestStack(parseSamples(watchdog.takeSamples()), startNs, endNs).forEach((frame) => {
-          recorder.observe(stallFrame, stacks.siteOf(frame, true), (startNs / 1e6) >>> 0, 0, frame.callee);
-        });
-        // Even without a result, so that the time spent here does not look as if the event loop had waited.
-        recorder.observe(stallFrame, 0, (startNs / 1e6) >>> 0);
-      }),
+        const places = recorder.withoutRecording(() => findBusiest(watchdog.takeSamples(), startNs, endNs, stacks));
+        places.forEach((place) => void record(stacks.sites.siteOf(place), place.callee));
+      });
+      // Even without a result, so that the time spent here does not look as if the event loop had waited.
+      record(0, '');
+    },
   };
+}
+
+function findBusiest(text: string, startNs: number, endNs: number, stacks: UserStacks): readonly SampledPlace[] {
+  const samples = parseSamples(text);
+  const busiest = busiestStack(samples, startNs, endNs);
+  const places = busiest.flatMap((frame) => {
+    const place = stacks.places.placeOfFrame(frame, true);
+    return place === undefined ? [] : [{ ...place, callee: frame.callee }];
+  });
+  const isLate = samples.some(({ frames, fromNs, toNs }) => frames === busiest && toNs - fromNs > Math.max(minLateNs, (endNs - startNs) / 2));
+  return isLate ? correctLateSample(places) : places;
 }

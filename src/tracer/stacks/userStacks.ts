@@ -14,13 +14,13 @@ const intervalNs = 50e6;
 
 export class UserStacks {
   readonly #recorder: Recorder;
-  readonly #places: ErrorPlaces;
-  readonly #sites: ErrorSites;
+  readonly places: ErrorPlaces;
+  readonly sites: ErrorSites;
 
   constructor(recorder: Recorder, places: ErrorPlaces) {
     this.#recorder = recorder;
-    this.#places = places;
-    this.#sites = new ErrorSites(recorder);
+    this.places = places;
+    this.sites = new ErrorSites(recorder);
   }
 
   /** Each result has its own budget, so that frequent calls don't take the stacks of rare ones. */
@@ -30,13 +30,13 @@ export class UserStacks {
     return () => {
       if (refilledAtNs - clock.time > burst * intervalNs) return undefined;
       refilledAtNs = (refilledAtNs > clock.time ? refilledAtNs : clock.time) + intervalNs;
-      return this.#places.callers(2);
+      return this.places.callers(2);
     };
   }
 
-  /** 0 if unknown. May read a source map. `isInstrumented`: see {@link ErrorPlaces.placeOfFrame}. */
-  siteOf(frame: Frame | undefined, isInstrumented = false): number {
-    const place = frame && this.#recorder.withoutRecording(() => this.#places.placeOfFrame(frame, isInstrumented));
-    return place === undefined ? 0 : this.#sites.siteOf(place);
+  /** 0 if unknown. May read a source map. */
+  siteOf(frame: Frame | undefined): number {
+    const place = frame && this.#recorder.withoutRecording(() => this.places.placeOfFrame(frame, false));
+    return place === undefined ? 0 : this.sites.siteOf(place);
   }
 }
