@@ -20,8 +20,15 @@ export const corpus: readonly string[] = readdirSync(corpusFolder).flatMap((rule
     .map((file) => `${rule}/${file}`),
 );
 
-/** A busy machine can make any program slow, so these rules may report programs in the folders of other rules. */
-const timingRules: ReadonlySet<string> = new Set(['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages']);
+/** A busy machine can make any program slow, and each stopped program has open handles, so these rules may report any program. */
+const incidentalRules: ReadonlySet<string> = new Set([
+  'keeps-process-open',
+  'event-loop-blocked',
+  'slow-await',
+  'sequential-awaits',
+  'pool-size',
+  'chatty-messages',
+]);
 /** After a program has printed `stop me`. Rules ignore shorter waits when a program is stopped. */
 const stopDelayMs = 1300;
 
@@ -33,7 +40,7 @@ export interface Verdict {
 }
 
 export async function checkProgram(program: string, node: string = process.execPath): Promise<Verdict> {
-  const findings = (await findingsOf(program, node)).filter(({ rule }) => !timingRules.has(rule) || program.startsWith(`${rule}/`));
+  const findings = (await findingsOf(program, node)).filter(({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`));
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
   const found = expected.filter((pattern) => actual.slice(0, 3).some((text) => matches(text, pattern)));
@@ -59,7 +66,7 @@ function matches(text: string, pattern: string): boolean {
   return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
 }
 
-async function findingsOf(program: string, node: string): Promise<readonly Finding[]> {
+export async function findingsOf(program: string, node: string): Promise<readonly Finding[]> {
   const cwd = makeFolder();
   const args = [commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, join(corpusFolder, program)];
   const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });

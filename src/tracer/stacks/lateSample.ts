@@ -21,7 +21,8 @@ export function correctLateSample(stack: readonly SampledPlace[]): readonly Samp
     const text = lines[line - 1]!;
     // The preceding lines belong to another function.
     if (text.startsWith('}')) break;
-    if (nativeCalls.some((call) => text.includes(call))) return callers.with(0, { ...top, line, column: text.length - text.trimStart().length + 1 });
+    if (nativeCalls.some((call) => text.includes(call)))
+      return callers.with(0, { ...top, line, column: text.length - text.trimStart().length + 1 });
   }
   return callers;
 }

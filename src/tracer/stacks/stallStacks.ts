@@ -57,6 +57,8 @@ function findBusiest(text: string, startNs: number, endNs: number, stacks: UserS
     const place = stacks.places.placeOfFrame(frame, true);
     return place === undefined ? [] : [{ ...place, callee: frame.callee }];
   });
-  const isLate = samples.some(({ frames, fromNs, toNs }) => frames === busiest && toNs - fromNs > Math.max(minLateNs, (endNs - startNs) / 2));
+  const isLate = samples.some(
+    ({ frames, fromNs, toNs }) => frames === busiest && toNs - fromNs > Math.max(minLateNs, (endNs - startNs) / 2),
+  );
   return isLate ? correctLateSample(places) : places;
 }
