@@ -45,15 +45,6 @@ export interface Finding extends FindingBase {
   readonly related: readonly { readonly message: TranslatableText; readonly location: SourceLocation }[];
 }
 
-/** Calls of a function that wait at the same location and can no longer settle. */
-export interface UnsettledFinding extends FindingBase {
-  /** `stillWaiting`: the program was stopped from outside after the calls had waited for a long time. */
-  readonly kind: 'neverSettled' | 'stillWaiting';
-  readonly longestNs: Nanoseconds;
-  /** Functions that wait only for these calls. */
-  readonly related: readonly RelatedLocation[];
-}
-
 /** Builds a finding's id from its kind, location and name. */
 export function findingId(kind: string, location: SourceLocation | null, name: string): string {
   return location === null ? `${kind} ${name}` : `${kind} ${location.file}:${location.line}:${location.column} ${name}`;

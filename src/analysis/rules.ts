@@ -4,13 +4,17 @@ import type { Rule } from './rule.ts';
 import { answeredTwice } from './rules/answeredTwice.ts';
 import { closedByPeer } from './rules/closedByPeer.ts';
 import { contextLost } from './rules/contextLost.ts';
+import { deadlock } from './rules/deadlock.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
 import { keepsProcessOpen } from './rules/keepsProcessOpen.ts';
+import { exitedEarly } from './rules/exitedEarly.ts';
 import { messageRace } from './rules/messageRace.ts';
 import { neverSettled } from './rules/neverSettled.ts';
 import { notAwaited } from './rules/notAwaited.ts';
 import { pendingPromisesGrow } from './rules/pendingPromisesGrow.ts';
+import { possibleDeadlock } from './rules/possibleDeadlock.ts';
 import { readAwaitWrite } from './rules/readAwaitWrite.ts';
+import { resourceExhausted } from './rules/resourceExhausted.ts';
 import { sequentialAwaits } from './rules/sequentialAwaits.ts';
 import { testFailed } from './rules/testFailed.ts';
 import { unboundedConcurrency } from './rules/unboundedConcurrency.ts';
@@ -20,9 +24,12 @@ import { unhandledRejection } from './rules/unhandledRejection.ts';
 /** The most important first. */
 export const rules: readonly Rule[] = [
   // The run failed.
+  deadlock,
+  resourceExhausted,
   testFailed,
   uncaughtException,
   unhandledRejection,
+  exitedEarly,
   neverSettled,
   // The result may be wrong.
   notAwaited,
@@ -37,6 +44,7 @@ export const rules: readonly Rule[] = [
   unboundedConcurrency,
   eventLoopBlocked,
   keepsProcessOpen,
+  possibleDeadlock,
   // Advice.
   sequentialAwaits,
 ];

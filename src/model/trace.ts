@@ -22,6 +22,7 @@ import type {
 } from './indexes.ts';
 import type { RunExcerpt, WriteMode } from './launch.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
+import type { PendingPromise } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { Times } from './times.ts';
@@ -48,6 +49,8 @@ export interface Trace {
   readonly messages: MessageTable;
   readonly spans: SpanTable;
   readonly observations: ObservationTable;
+  /** Empty while the program runs. */
+  readonly pendingPromises: readonly PendingPromise[];
   readonly counters: CounterTable;
 }
 

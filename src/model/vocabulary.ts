@@ -105,6 +105,8 @@ export const siteKinds = [
   'rest of step',
   // An access of shared state, named after what it accesses.
   'access',
+  'lock', // a call that acquires a lock, named like `pool.acquire()`
+  'awaited event', // follows the site of an `await` or a promise that waits for an event, and has the event's name
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

@@ -26,6 +26,7 @@ import { SegmentCounters } from './sampledSeries.ts';
 import { parseSamplerEnd, parseSamplerHeader } from './samplerHeader.ts';
 import { Settling } from './settling.ts';
 import { Stalls } from './stalls.ts';
+import { isJobWithPromise, resolveJob } from './synchronization/jobs.ts';
 import { SharedMemory } from './synchronization/sharedMemory.ts';
 import type { ThreadSharing } from './synchronization/threadSharing.ts';
 import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
@@ -506,7 +507,14 @@ export class ThreadReplay implements Records {
         returnedNs: time,
         promise: this.state.promises.length - 1 - value,
       });
-    if (task >= 0) this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
+    if (task < 0) return;
+    if (isJobWithPromise(kind)) this.#observeJob(kind, task, site, object, this.#promiseIds.rowOf(value));
+    else this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
+  }
+
+  #observeJob(kind: number, task: number, site: number, lock: number, promise: number): void {
+    const job = resolveJob(this.state, { kind, task, promise });
+    this.#observations?.add(this.state.nowNs, job.kind, job.task, this.#ids.sourceOf(site), lock, job.promise, 0);
   }
 
   pauseStart(time: number): void {

@@ -8,6 +8,7 @@ import { assembleCounters } from './assembleCounters.ts';
 import { assembleMessages } from './assembleMessages.ts';
 import type { RunMetadata, RunState, ThreadPart } from './assembleMetadata.ts';
 import { assembleMetadata } from './assembleMetadata.ts';
+import { assemblePendingPromises } from './assemblePendingPromises.ts';
 import { assemblePromises } from './assemblePromises.ts';
 import { assembleSpans } from './assembleSpans.ts';
 import { blameStalls } from './blameStalls.ts';
@@ -80,8 +81,13 @@ export class TraceBuilder {
       threads,
       ...tables,
       ...derived,
+      pendingPromises: header.ended === null ? [] : assemblePendingPromises(parts, tables, this.#waitingTasks()),
     };
     return this.#last;
+  }
+
+  #waitingTasks(): readonly number[] {
+    return this.#openWaits.map((wait) => this.#rows.waits.task[wait]);
   }
 
   /** A running slice lasts until now. A waiting task can be ready, although it has not run yet. */

@@ -4,6 +4,7 @@ import { runtimeGlobal } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import type { Recorder } from './recorder.ts';
 import { createStateProbes, type StateProbes } from './sharedState/stateProbes.ts';
+import { createLockProbe, type LockProbe } from './synchronization/lockProbe.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
@@ -40,6 +41,8 @@ export interface Probes extends StateProbes {
   p<T>(site: number, mode: number, members: T): T;
   /** The call announced by {@link p} has returned `promise`. */
   a<T>(promise: T): T;
+  /** A lock is requested, granted or released. */
+  readonly l: LockProbe;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;
 }
@@ -48,7 +51,7 @@ export interface Probes extends StateProbes {
 export function createSharedProbes(
   recorder: Recorder,
   topLevelSuspended: (site: number) => void,
-): Pick<Probes, keyof StateProbes | 'e' | 'b' | 'y' | 'f' | 'm'> {
+): Pick<Probes, keyof StateProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
   const clock = recorder.clock;
   let tasks: number = rootTask;
   return {
@@ -74,6 +77,7 @@ export function createSharedProbes(
       recorder.begin().forAwait(clock.read(), task, site);
       return value;
     },
+    l: createLockProbe(recorder),
     m: rootTask,
   };
 }

@@ -2,6 +2,7 @@
 
 import { debugProbe } from '../model/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
+import { addAwaitedEvent } from './awaitedEvents.ts';
 import { lastSegment, type NamedPart } from './names.ts';
 import { type CallNode, is, type Node } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
@@ -26,6 +27,7 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
 
 /** Under a debugger `[X,k[site]][0]`, because after an assignment V8 would name the anonymous functions among the arguments. */
 function probeArgument(argument: Node, call: Node, site: number, scope: Scope, walk: Walk): void {
+  if (is(call, 'NewExpression')) addAwaitedEvent(argument, walk);
   if (walk.isDebugged) walk.edits.insert(argument.start, '[');
   else walk.edits.insert(argument.start, walk.probes.open('k', '\0'), site);
   walk.visit(argument, call, scope);

@@ -1,5 +1,6 @@
 // Probes where a task suspends and resumes: `await`, `yield`, `for await`, `return`, `catch` and `finally`.
 
+import { addAwaitedEvent } from './awaitedEvents.ts';
 import { beginCleanup, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { isAwaitUsing } from './disposal.ts';
@@ -15,6 +16,7 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope
   const site = walk.edits.site('await', scope.name, node);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.site(role.kind, role.name, node);
+  else addAwaitedEvent(node.argument, walk);
   openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);
   walk.edits.insert(node.argument.start, walk.probes.open(isKnown ? 'w' : 's', scope.task, '\0'), site);

@@ -7,6 +7,8 @@ import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
+import { visitWithLockProbes } from './locks/lockProbes.ts';
+import { planLockProbes } from './locks/planLockProbes.ts';
 import { parse, type SourceFormat } from './parse.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
@@ -56,6 +58,7 @@ export function transform({ source, fileName, format, typescript, isLibraryAt, i
   const flows = findFlows(program, isLibrary);
   addAccessProbes(flows, walk);
   addContextProbes(flows, walk);
+  planLockProbes(program, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.
@@ -91,9 +94,11 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
     instantProbes: new Set(),
+    lockProbes: new Map(),
     imports: [],
     visit(node, parent, scope) {
       if (!existsAtRuntime(node)) return;
+      if (walk.lockProbes.has(node)) return visitWithLockProbes(node, parent, scope, walk);
       if (node.type === 'Decorator' || node.type === 'ClassAccessorProperty') usedFeatures.decorators = true;
       if (node.type === 'ExpressionStatement') walk.statementStart = node.start;
       const visitor = visitorOf(node);

@@ -1,6 +1,7 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
 import { taskVariable } from '../model/debugging.ts';
+import type { ObservationKind } from '../model/kinds/observationKinds.ts';
 import { runtimeGlobal as G } from '../model/launch.ts';
 import type { ProbeSyntax } from '../model/probeSyntax.ts';
 import type { SiteKind } from '../model/vocabulary.ts';
@@ -37,6 +38,13 @@ export interface Alias {
   readonly namespace: string | null;
 }
 
+export interface LockProbe {
+  readonly kind: ObservationKind;
+  readonly site: number;
+  /** The expression that identifies the lock; empty if the kind needs none. */
+  readonly path: string;
+}
+
 export interface Walk {
   readonly source: string;
   readonly edits: EditList;
@@ -62,6 +70,8 @@ export interface Walk {
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
+  /** By the node that they surround, the innermost first: see locks/. */
+  readonly lockProbes: Map<Node, readonly LockProbe[]>;
   readonly imports: NodeOf<'ImportDeclaration'>[];
   /** Whether a bundler has copied the node from a library. */
   isLibrary(node: Node): boolean;
@@ -72,8 +82,8 @@ export interface Walk {
 export type Visitor<N extends Node> = (node: N, parent: Node, scope: Scope, walk: Walk) => void;
 
 /** Inserts the start of a probe around `node`. At the start of a statement, a parenthesis could continue the line before. */
-export function openProbe(node: Node, text: string, walk: Walk): void {
-  walk.edits.insert(node.start, node.start === walk.statementStart && text.startsWith('(') ? `0?0:${text}` : text);
+export function openProbe(node: Node, text: string, walk: Walk, ...sites: readonly number[]): void {
+  walk.edits.insert(node.start, node.start === walk.statementStart && text.startsWith('(') ? `0?0:${text}` : text, ...sites);
 }
 
 const plain = {

@@ -126,6 +126,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     promises: { hasGaps: [], ignored: [], backlogs: [] },
     spans: spansOf(recording, strings.length - 1),
     observations: viewColumns(new ObservationRows(), 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
+    pendingPromises: [],
     counters: noCounters,
   };
 }

@@ -1,42 +1,64 @@
-// The rule `never-settled`: calls of async functions that wait for something that can no longer happen.
+// The rule `never-settled`: calls of async functions that wait for something that did not happen.
 
+import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
-import type { RelatedLocation, UnsettledFinding } from '../finding.ts';
-import { findUnsettled } from '../findUnsettled.ts';
-import { capitalizedFunctionName, functionName, type Rule } from '../rule.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { describeAwaited, describeUnsettled } from '../hangs/describeUnsettled.ts';
+import { mergeAlike } from '../hangs/describeWaits.ts';
+import { findUnsettled, type Unsettled } from '../hangs/findUnsettled.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 export const neverSettled: Rule = {
   name: 'never-settled',
   question: 'Which async calls never finished?',
-  help: 'An async function was still waiting when the program ended, and nothing was left that could end the wait. Code after this `await` never ran. Typical causes are a promise whose `resolve` is not called on every path, an event that was emitted before the listener was added, and functions that wait for each other.',
+  help: [
+    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
+    'Typical causes are a promise whose `resolve` or `reject` is not called on every path, and an event that was emitted before the listener was added.',
+    'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
+  ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
-  find: (trace) =>
-    findUnsettled(trace).map((found) => ({
-      ...found,
-      message: found.kind === 'neverSettled' ? neverSettledText(found) : stillWaitingText(found),
-      related: found.related.map((related) => ({ location: related.location, message: relatedText(related) })),
-    })),
+  find: (trace) => mergeAlike(findUnsettled(trace).flatMap((each) => (each.ending === 'exitedEarly' ? [] : [describe(trace, each)]))),
 };
 
-function neverSettledText({ name, count }: UnsettledFinding): TranslatableText {
+function describe(trace: Trace, unsettled: Unsettled): Found {
+  const found = describeUnsettled(trace, unsettled);
+  const awaited = describeAwaited(trace, unsettled);
+  if (unsettled.ending !== 'stopped') return { ...found, severity: 'warning', message: neverSettledText(found, awaited) };
+  const { threads, waits } = trace;
+  const ns = unsettled.waiting.reduce((longest, { thread, wait }) => Math.max(longest, threads[thread].endNs - waits.startNs.at(wait)), 0);
+  return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns) };
+}
+
+function neverSettledText({ name, count }: Pick<Found, 'name' | 'count'>, awaited: TranslatableText | null): TranslatableText {
+  if (awaited !== null)
+    return count === 1
+      ? translatableText('{0} never settled: it was still waiting for {1}.', capitalizedFunctionName(name), awaited)
+      : translatableText('{2} calls of {0} never settled: they were still waiting for {1}.', functionName(name), awaited, { count });
   return count === 1
     ? translatableText('{0} never settled: it was still waiting when the program ended.', capitalizedFunctionName(name))
     : translatableText('{1} calls of {0} never settled: they were still waiting when the program ended.', functionName(name), { count });
 }
 
 /** For a program that was stopped from outside, so that the wait might have ended later. */
-function stillWaitingText({ name, count, longestNs }: UnsettledFinding): TranslatableText {
-  const longest = { ns: longestNs };
+function stillWaitingText(
+  { name, count }: Pick<Found, 'name' | 'count'>,
+  awaited: TranslatableText | null,
+  ns: Nanoseconds,
+): TranslatableText {
+  if (awaited !== null)
+    return translatableText(
+      '{0} had been waiting {1} for {2} when the program was stopped.',
+      capitalizedFunctionName(name),
+      { ns },
+      awaited,
+    );
   return count === 1
-    ? translatableText('{0} had been waiting for {1} when the program was stopped.', capitalizedFunctionName(name), longest)
-    : translatableText('{2} calls of {0} had been waiting for up to {1} when the program was stopped.', functionName(name), longest, {
-        count,
-      });
-}
-
-function relatedText({ name, tasks }: RelatedLocation): TranslatableText {
-  return tasks === 1
-    ? translatableText('{0} is waiting for it here', capitalizedFunctionName(name))
-    : translatableText('{1} calls of {0} are waiting for it here', functionName(name), { count: tasks });
+    ? translatableText('{0} had been waiting for {1} when the program was stopped.', capitalizedFunctionName(name), { ns })
+    : translatableText(
+        '{2} calls of {0} had been waiting for up to {1} when the program was stopped.',
+        functionName(name),
+        { ns },
+        { count },
+      );
 }

@@ -34,6 +34,26 @@ export const observationKinds = [
   'firstAnswer',
   /** An HTTP response was written to after it had ended. */
   'secondAnswer',
+  /** The task is about to await a lock, a permit or a connection. `object`: the lock. */
+  'lockRequested',
+  /** It has got what it requested at the same site. */
+  'lockGranted',
+  /** As `lockGranted`, if a callback releases the lock, which can happen after the task has ended. */
+  'lockGrantedToCallback',
+  /** The site is that of the request. */
+  'lockReleased',
+  /** The task is about to await a call that needs a pool without holding it afterwards, such as `pool.query()`. `object`: the pool. */
+  'poolUsed',
+  /** A function was passed to a lock, as in `limit(job)`. `object`: the lock. `value`: the promise of the call. */
+  'jobQueued',
+  /** The task is such a job, and holds the lock `object` until it settles. The site is that of `jobQueued`. */
+  'jobStarted',
+  /** As `jobStarted`, for a job that is not an async function. `value`: the promise that it returned, or 0. */
+  'jobReturned',
+  /** The thread records no more uses of locks. */
+  'lockLimitReached',
+  /** The `Atomics.wait` that follows has a timeout of at least a second. */
+  'timedSleep',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

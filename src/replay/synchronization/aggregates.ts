@@ -62,6 +62,10 @@ export class Aggregates {
     this.waits.clear();
   }
 
+  get(promise: number): Aggregate | undefined {
+    return this.#byPromise.get(promise);
+  }
+
   has(promise: number): boolean {
     return this.#byPromise.size > 0 && this.#byPromise.has(promise);
   }

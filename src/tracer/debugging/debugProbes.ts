@@ -45,6 +45,7 @@ export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object 
     N: byId(probes.N),
     W: onAssign(probes.W),
     C: onAssign(probes.C),
+    l: byId((site) => onAssign((kind, operands) => probes.l(site, kind, operands as unknown[]))),
     set a(promise: unknown) {
       probes.a(promise);
     },

@@ -6,7 +6,7 @@ import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 import { undoEdits } from './undoEdits.ts';
 
 const probePrefix = `${runtimeGlobal}.`;
-const probeSite = /__tc\$\.(?:\w\((?:__tc\$c,)?|d\.[CNWebkp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
+const probeSite = /__tc\$\.(?:\w\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
 
 /** For each replacement, the original function. Weak, because some patched objects are short-lived. */
 export type Originals = WeakMap<object, object>;

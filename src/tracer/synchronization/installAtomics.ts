@@ -3,6 +3,7 @@
 // Loads, stores and exchanges are not recorded. The engine compiles them to single instructions, and patching them would
 // make the program's locks slower by an order of magnitude.
 
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
 import { util } from '../nodeUtil.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
@@ -11,6 +12,9 @@ import type { SharedBuffers } from './sharedBuffers.ts';
 import { findSharedLocation, type SharedLocation } from './sharedLocation.ts';
 
 const { types } = util;
+const timedSleep = codeOf(observationKinds, 'timedSleep');
+/** A shorter sleep can't be mistaken for a deadlock. */
+const longTimeoutMs = 1000;
 
 /** Captured at startup, because the program may replace it. */
 const load = Atomics.load as (array: Int32Array | BigInt64Array, index: number) => number | bigint;
@@ -36,6 +40,8 @@ function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies):
   const recordSleep = (args: readonly unknown[]): boolean => {
     const location = findSharedLocation(args[0], args[1], buffers);
     if (location === undefined || !willSleep(location, args[2], args[3])) return false;
+    const timeoutMs = (args[3] as number | undefined) ?? maxTimeoutMs;
+    if (timeoutMs >= longTimeoutMs && timeoutMs < maxTimeoutMs) recorder.observe(timedSleep, 0, 0);
     recorder.beginCreation().sleep(recorder.now(), location.buffer, location.offset);
     return true;
   };

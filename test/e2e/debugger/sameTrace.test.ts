@@ -76,7 +76,7 @@ it('a program that replaces global classes has the same trace under a debugger',
 });
 
 describe.each(nodes)('under Node $version', ({ path }) => {
-  it.each(['../fixtures/transform/order.mjs', 'findings/deadlock.ts'])('%s has the same trace under a debugger', (file) =>
+  it.each(['../fixtures/transform/order.mjs', 'rules/deadlock/nestedLimit.ts'])('%s has the same trace under a debugger', (file) =>
     expectSameTrace(path, join(programs, file), 'full'),
   );
 });

@@ -24,6 +24,19 @@ const caught = [
   ...fail,
   ...main('try {', '  await fail(); //!', '} catch (error) {', '  String(error);', '} finally {', '  Date.now();', '}'),
 ];
+const locked = [
+  ...inner,
+  'const mutex = { acquire() {}, release() {}, run: (job) => job() };',
+  ...main(
+    'await mutex.acquire(); //!',
+    'mutex.release();',
+    'await mutex.run(async () => {',
+    '  Date.now();',
+    '});',
+    'await mutex.run(() => inner(1));',
+    'await mutex.run(async () => inner(1));',
+  ),
+];
 
 export const steppingCases: Readonly<Record<string, SteppingCase>> = {
   'stepping over awaits': { step: 'stepOver', code: awaits },
@@ -46,6 +59,7 @@ export const steppingCases: Readonly<Record<string, SteppingCase>> = {
     ],
   },
   'stepping into awaits': { step: 'stepInto', code: awaits },
+  'stepping into the uses of a lock': { step: 'stepInto', code: locked },
   'stepping out after an await': { step: 'stepOut', code: main('await null;', 'return 1; //!') },
   'stepping out before an await': { step: 'stepOut', code: main('await null; //!', 'return 1;') },
   'stepping out of an awaited synchronous call': {

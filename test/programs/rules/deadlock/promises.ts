@@ -3,7 +3,7 @@ const turns: { left?: Promise<void>; right?: Promise<void> } = {};
 
 async function left(): Promise<void> {
   await null;
-  await turns.right; // finds: never-settled left ×1
+  await turns.right; // finds: deadlock: Deadlock: left waits at promises.ts:6 for right, which waits at promises.ts:11 for left.
 }
 
 async function right(): Promise<void> {

@@ -1,9 +1,9 @@
 // Finds out until when a thread made progress, apart from the functions that were still pending at its end.
 
-import type { TaskIndex } from '../model/indexes.ts';
-import type { Trace } from '../model/trace.ts';
-import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, outcomes, taskCodesOf } from '../model/vocabulary.ts';
+import type { TaskIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { codeOf, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
 
 const pendingOutcome = codeOf(outcomes, 'pending');
 const functionCodes = taskCodesOf('function');

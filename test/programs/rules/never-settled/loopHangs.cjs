@@ -3,7 +3,7 @@ const { setTimeout: sleep } = require('node:timers/promises');
 
 async function load(page) {
   await sleep(1);
-  if (page === 3) await new Promise(() => {}); // finds: never-settled load ×1
+  if (page === 3) await new Promise(() => {}); // finds: never-settled: load never settled…
 }
 
 async function main() {

@@ -11,7 +11,7 @@ async function connect() {
 
 async function main() {
   await connect();
-  await once(connection, 'ready'); // finds: never-settled main ×1
+  await once(connection, 'ready'); // finds: never-settled: main never settled: it was still waiting for the event "ready".
 }
 
 void main();

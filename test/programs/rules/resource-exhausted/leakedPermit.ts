@@ -6,7 +6,7 @@ let permits = 1;
 
 async function acquire(): Promise<void> {
   if (permits > 0) permits--;
-  else await new Promise<void>((resolve) => queue.push(resolve)); // finds: never-settled acquire ×3
+  else await new Promise<void>((resolve) => queue.push(resolve));
 }
 
 function release(): void {
@@ -16,7 +16,7 @@ function release(): void {
 }
 
 async function run(job: number): Promise<void> {
-  await acquire();
+  await acquire(); // finds: resource-exhausted: run never released what it got from acquire()…
   await sleep(1);
   if (job !== 2) release();
 }

@@ -1,0 +1,44 @@
+// Reduces a cycle of the wait-for graph to the steps that users recognize.
+
+import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { TextValue } from '../../model/translatableText.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
+import { functionName } from '../rule.ts';
+import { threadName } from '../threadName.ts';
+import { isAsleep } from './addThreads.ts';
+import { nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
+import { isTask, type WaitNode } from './waitNode.ts';
+
+/** A participant, and where it waits for the next one. */
+export interface Step {
+  readonly task: TaskIndex;
+  readonly source: SourceIndex;
+  readonly who: TextValue;
+  readonly where: string;
+}
+
+/** Starts with the first step in the source code, so that it is the same in each run. */
+export function stepsOf(trace: Trace, cycle: readonly WaitNode[]): readonly Step[] {
+  const crossesThreads = cycle.some(({ thread }) => thread !== cycle[0].thread);
+  const jobs = new Map(cycle.flatMap(({ holds }) => holds ?? []).map(({ holder, requester }) => [holder, requester]));
+  const requests = cycle.filter(({ request }) => request !== null);
+  const steps = (requests.length > 0 ? requests : cycle.filter(isTask)).map((node): Step => {
+    const task = node.request?.requester ?? node.task;
+    const source = node.request?.source ?? sourceOfWait(trace, node);
+    const who = crossesThreads ? threadName(trace, node.thread) : functionName(nameOfCall(trace, task, jobs.get(task) ?? task));
+    const isCall = node.request !== null || (isAsleep(trace, node) && source > 0);
+    return { task, source, who, where: isCall ? nameOfSource(trace, source) : placeOf(trace, source) };
+  });
+  // A task that has only returned a promise has no line to change.
+  const lineOf = ({ task, source }: Step): number =>
+    requests.length > 0 || trace.waits.source[trace.tasks.lastWait[task]] > 0 ? trace.sources.line[source] : Number.POSITIVE_INFINITY;
+  const first = steps.reduce((best, step, at) => (lineOf(step) < lineOf(steps[best]) ? at : best), 0);
+  return steps.slice(first).concat(steps.slice(0, first));
+}
+
+/** An anonymous job is named after the function that queued it. */
+function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): string {
+  const isAnonymous = nameOfTask(trace, task).endsWith('…)');
+  return nameOfTask(trace, isAnonymous && taskKinds[trace.tasks.kind[requester]] === 'async function' ? requester : task);
+}

@@ -1,0 +1,34 @@
+// The parts of a finding that the rules `never-settled` and `exited-early` share.
+
+import type { SourceIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { Found } from '../rule.ts';
+import { describeWaiters, evidenceOf, foundAt, placeOf, relatedAt, sourceOfWait, tasksAmong } from './describeWaits.ts';
+import type { Unsettled } from './findUnsettled.ts';
+
+export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
+  const { ending, waiting, behind } = unsettled;
+  const created = relatedAt(trace, creationElsewhere(trace, unsettled), translatableText('The promise was created here'));
+  return {
+    ...foundAt(trace, ending, waiting[0].task, sourceOfWait(trace, waiting[0])),
+    count: waiting.length,
+    evidence: waiting.map(evidenceOf),
+    explains: tasksAmong(waiting.concat(behind)),
+    related: created.concat(describeWaiters(trace, behind)),
+  };
+}
+
+/** What the calls wait for; null if their line says all that is known. */
+export function describeAwaited(trace: Trace, unsettled: Unsettled): TranslatableText | null {
+  const { event, timer, waiting } = unsettled;
+  if (event !== '') return translatableText('the event "{0}"', event);
+  if (timer >= 0)
+    return trace.threads[waiting[0].thread].isFinished ? translatableText('an unreferenced timer') : translatableText('a timer');
+  const source = creationElsewhere(trace, unsettled);
+  return source === 0 ? null : translatableText('the promise created at {0}', placeOf(trace, source));
+}
+
+function creationElsewhere(trace: Trace, { promise, waiting }: Unsettled): SourceIndex {
+  return promise === null || placeOf(trace, promise.source) === placeOf(trace, sourceOfWait(trace, waiting[0])) ? 0 : promise.source;
+}

@@ -1,0 +1,91 @@
+// Describes the nodes of the wait-for graph: where they wait, for what, and who waits behind them.
+
+import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
+import type { PendingPromise } from '../../model/pendingPromise.ts';
+import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { waitsOf } from '../../model/taskHistory.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { siteKinds, waitReasons } from '../../model/vocabulary.ts';
+import { type Evidence, type Finding, findingId } from '../finding.ts';
+import { capitalizedFunctionName, type Found, functionName } from '../rule.ts';
+import { isTask, type WaitNode } from './waitNode.ts';
+
+export type Related = Finding['related'];
+
+export function nameOfTask({ strings, tasks }: Trace, task: TaskIndex): string {
+  return strings[tasks.name[task]] ?? '';
+}
+
+export function nameOfSource({ strings, sources }: Trace, source: SourceIndex): string {
+  return strings[sources.name[source]];
+}
+
+/** Where the task waits. If it has returned a promise: where that was created, or else where its function is defined. */
+export function sourceOfWait({ tasks, waits }: Trace, { task, wait, needs }: WaitNode): SourceIndex {
+  return waits.source[wait] || needs[0]?.request?.source || needs[0]?.promise?.source || tasks.source[task];
+}
+
+/** `orders.ts:12` */
+export function placeOf(trace: Trace, source: SourceIndex): string {
+  const location = sourceLocation(trace, source);
+  return location === null ? '?' : shortLocation(location);
+}
+
+/** The name of the event that a task waits for, according to the source code; empty if unknown. */
+export function awaitedEventOf(trace: Trace, node: WaitNode, promise: PendingPromise | null = node.needs[0]?.promise): string {
+  const places = [trace.waits.source[node.wait], promise?.source ?? 0];
+  const source = places.find((each) => each > 0 && siteKinds[trace.sources.kind[each + 1]] === 'awaited event');
+  return source === undefined ? '' : nameOfSource(trace, source + 1);
+}
+
+/** Whether the task has waited at the same place before, or is in a `for await`. */
+export function isLooping(trace: Trace, { task, wait }: WaitNode): boolean {
+  const { source, reason } = trace.waits;
+  return (
+    waitReasons[reason[wait]] === 'for await' || waitsOf(trace, task).some((other) => other !== wait && source[other] === source[wait])
+  );
+}
+
+export function evidenceOf({ task, wait }: Pick<WaitNode, 'task' | 'wait'>): Evidence {
+  return wait < 0 ? { kind: 'task', index: task } : { kind: 'wait', index: wait };
+}
+
+export function relatedAt(trace: Trace, source: SourceIndex, message: TranslatableText): Related {
+  const location = sourceLocation(trace, source);
+  return location === null ? [] : [{ location, message }];
+}
+
+/** One entry for each place, in the order of `waiters`. */
+export function describeWaiters(trace: Trace, waiters: readonly WaitNode[]): Related {
+  return [...Map.groupBy(waiters.filter(isTask), (node) => sourceOfWait(trace, node))].flatMap(([source, { 0: first, length: count }]) => {
+    const name = nameOfTask(trace, first.task);
+    const message =
+      count === 1
+        ? translatableText('{0} is waiting for it here', capitalizedFunctionName(name))
+        : translatableText('{1} calls of {0} are waiting for it here', functionName(name), { count });
+    return relatedAt(trace, source, message);
+  });
+}
+
+/** The tasks among `nodes`, for `Found.explains`. */
+export function tasksAmong(nodes: readonly WaitNode[]): readonly Evidence[] {
+  return nodes.filter(isTask).map(({ task }) => ({ kind: 'task', index: task }));
+}
+
+/** The fields of a finding that say where it is. */
+export function foundAt(trace: Trace, kind: string, task: TaskIndex, source: SourceIndex): Pick<Found, 'id' | 'name' | 'location'> {
+  const name = nameOfTask(trace, task);
+  const location = sourceLocation(trace, source);
+  return { id: findingId(kind, location, name), name, location };
+}
+
+/** Combines findings with the same id. */
+export function mergeAlike(found: readonly Found[]): readonly Found[] {
+  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
+    ...alike[0],
+    count: alike.reduce((sum, { count }) => sum + count, 0),
+    evidence: alike.flatMap(({ evidence }) => evidence),
+    explains: alike.flatMap(({ explains = [] }) => explains),
+  }));
+}

@@ -1,0 +1,29 @@
+// A lock and its uses. Semaphores, pools and limiters count as locks.
+
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+
+export interface Lock {
+  readonly thread: ThreadIndex;
+  /** In the order of their requests. */
+  readonly uses: LockUse[];
+}
+
+/** A time is infinite if that step has not happened. */
+export interface LockUse {
+  /** `callback`: a callback releases it. `job`: the lock calls a function. `internal`: a library acquires and releases it. */
+  kind: 'direct' | 'callback' | 'job' | 'internal';
+  readonly lock: Lock;
+  readonly source: SourceIndex;
+  readonly requester: TaskIndex;
+  /** −1 until it is granted, and for a job that is only a promise. */
+  holder: TaskIndex;
+  /** For a job: the promise of the call, and the one that the job returned; otherwise 0. */
+  readonly promise: number;
+  result: number;
+  readonly requestedNs: Nanoseconds;
+  grantedNs: Nanoseconds;
+  releasedNs: Nanoseconds;
+}
+
+export const never: Nanoseconds = Number.POSITIVE_INFINITY;

@@ -1,0 +1,58 @@
+// Decides whether a wait at the end of a run had lasted too long to be merely in progress.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+interface ThreadSpans {
+  /** Tests and requests, by start. */
+  readonly activities: SpanIndex[];
+  /** The end of the last pause in a debugger, or of the last gap. */
+  resumedNs: Nanoseconds;
+  /** The end of the last test that timed out. */
+  timedOutNs: Nanoseconds;
+}
+
+export const longWaitNs: Nanoseconds = 1e9;
+
+/** The messages of Vitest, `node:test`, Jest, Mocha and Playwright Test. */
+const testTimeout = /test timed out|exceeded timeout of|timeout of \d+ ?ms exceeded|resolution is still pending/i;
+
+const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
+  const { spans, threads } = trace;
+  const found = threads.map((): ThreadSpans => ({ activities: [], resumedNs: 0, timedOutNs: 0 }));
+  for (let span = 0; span < spans.count; span++) {
+    const own = found[spans.thread[span]];
+    const kind = spanKinds[spans.kind[span]];
+    if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span));
+    if (kind === 'test' || kind === 'request') own.activities.push(span);
+    if (hasTimedOut(trace, span)) own.timedOutNs = Math.max(own.timedOutNs, spans.endNs.at(span));
+  }
+  for (const { activities } of found) activities.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
+  return found;
+});
+
+/** Whether, after `sinceNs`, the thread ran out of work, a test timed out, or `limitNs` passed. */
+export function isOverdue(trace: Trace, thread: ThreadIndex, sinceNs: Nanoseconds, limitNs: Nanoseconds = longWaitNs): boolean {
+  const { isFinished, endNs } = trace.threads[thread];
+  const { resumedNs, timedOutNs } = spansByThread(trace)[thread];
+  return isFinished || timedOutNs > sinceNs || endNs - Math.max(sinceNs, resumedNs) >= limitNs;
+}
+
+/** Whether the task is the function of a test that timed out, or of a test or request that never ended. */
+export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unfinished' | null {
+  const { tasks, spans } = trace;
+  const { activities } = spansByThread(trace)[tasks.thread[task]];
+  const createdNs = tasks.createdNs.at(task);
+  const span = activities[countBefore(activities.length, (at) => spans.startNs.at(activities[at]) <= createdNs) - 1];
+  if (span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function') return null;
+  if (hasTimedOut(trace, span)) return 'timedOut';
+  return activityOutcomes[spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
+}
+
+function hasTimedOut({ spans, strings }: Trace, span: SpanIndex): boolean {
+  return activityOutcomes[spans.outcome[span]] === 'failed' && testTimeout.test(strings[spans.detail[span]]);
+}

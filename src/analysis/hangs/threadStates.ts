@@ -1,0 +1,70 @@
+// Finds out what could still wake each thread at the end of a run.
+
+import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
+import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { isOverdue } from './overdue.ts';
+
+interface ThreadState {
+  /** Whether it has a timer, I/O, a network connection or an untraced child, or had a callback shortly before its end. */
+  hasOwnWork: boolean;
+  /** Its last `Atomics.wait` with a long timeout; −1 if there is none. */
+  timedWait: WaitIndex;
+  /** The task that sent its last message which was never received; −1 if there is none. */
+  unreadSender: TaskIndex;
+}
+
+const local: ReadonlySet<Matching> = new Set(['ports', 'broadcasts', 'ipcChannels', 'pipes', 'sharedMemory']);
+const callbackCodes = taskCodesOf('callback');
+const spawn = codeOf(eventKinds, 'spawn');
+const join = codeOf(eventKinds, 'join');
+
+/** By thread. O(tasks + events + messages). */
+export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] = oncePerTrace((trace) => {
+  const { tasks, waits, observations } = trace;
+  const states = countUntracedChildren(trace).map((count): ThreadState => ({ hasOwnWork: count > 0, timedWait: -1, unreadSender: -1 }));
+  for (let task = 0; task < tasks.count; task++) states[tasks.thread[task]].hasOwnWork ||= isActive(trace, task);
+  addMessages(trace, states);
+  for (const row of observationsOf(trace, 'timedSleep')) {
+    const task = observations.task[row];
+    const previous = waits.previous[tasks.lastWait[task]];
+    if (!(previous >= 0 && waits.endNs.at(previous) > observations.timeNs.at(row)))
+      states[tasks.thread[task]].timedWait = tasks.lastWait[task];
+  }
+  return states;
+});
+
+function isActive(trace: Trace, task: TaskIndex): boolean {
+  const { tasks } = trace;
+  if (!callbackCodes.has(tasks.kind[task])) return false;
+  const outcome = outcomes[tasks.outcome[task]];
+  if (outcome === 'pending' || (taskKinds[tasks.kind[task]] === 'interval' && outcome !== 'cancelled')) return true;
+  return !isOverdue(trace, tasks.thread[task], tasks.settledNs.at(task));
+}
+
+function addMessages(trace: Trace, states: readonly ThreadState[]): void {
+  const { messages, events } = trace;
+  for (let message = 0; message < messages.count; message++) {
+    const send = messages.send[message];
+    const matching = transportTraits[transports[messages.transport[message]]]?.matching;
+    const receive = messages.receive[message];
+    for (const event of local.has(matching) ? [] : [send, receive]) if (event >= 0) states[threadOfEvent(trace, event)].hasOwnWork = true;
+    if (matching === 'ports' && send >= 0 && receive < 0) states[threadOfEvent(trace, send)].unreadSender = events.task[send];
+  }
+}
+
+/** By thread: those that it has started and whose end it has not seen. */
+function countUntracedChildren(trace: Trace): readonly number[] {
+  const { threads, events } = trace;
+  const counts = threads.map(() => 0);
+  for (let event = 0; event < events.count; event++) {
+    if (events.kind[event] === spawn) counts[threadOfEvent(trace, event)]++;
+    else if (events.kind[event] === join && events.cause[event] < 0) counts[threadOfEvent(trace, event)]--;
+  }
+  for (const { creator } of threads) if (creator >= 0) counts[creator]--;
+  return counts;
+}

@@ -1,0 +1,106 @@
+// The rule `deadlock`: functions, threads or processes that wait for each other.
+
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { isAsleep } from '../hangs/addThreads.ts';
+import { isStreamWrite } from '../hangs/addUnreadPipes.ts';
+import { type Step, stepsOf } from '../hangs/cycleSteps.ts';
+import {
+  describeWaiters,
+  evidenceOf,
+  foundAt,
+  mergeAlike,
+  nameOfTask,
+  relatedAt,
+  sourceOfWait,
+  tasksAmong,
+} from '../hangs/describeWaits.ts';
+import { findCycles } from '../hangs/findCycles.ts';
+import type { LockUse } from '../hangs/lock.ts';
+import { waitGraphOf } from '../hangs/waitGraph.ts';
+import { isTask, reachable, type WaitNode } from '../hangs/waitNode.ts';
+import { type Found, functionName, type Rule } from '../rule.ts';
+
+export const deadlock: Rule = {
+  name: 'deadlock',
+  question: 'Who waits for whom in a cycle?',
+  help: [
+    'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
+    "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+  ].join('\n\n'),
+  severity: 'error',
+  suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
+  find(trace) {
+    const cycles = findCycles(waitGraphOf(trace)).filter((cycle) => cycle.some(isTask));
+    const listed = new Set(cycles.flat());
+    return mergeAlike(cycles.map((cycle) => describeCycle(trace, cycle, listed)));
+  },
+};
+
+function describeCycle(trace: Trace, cycle: readonly WaitNode[], listed: Set<WaitNode>): Found {
+  const steps = stepsOf(trace, cycle);
+  const locks = cycle.flatMap(({ holds }) => (holds === null ? [] : [holds]));
+  const behind = reachable(
+    cycle.flatMap(({ neededBy }) => neededBy),
+    ({ neededBy }) => neededBy,
+    listed,
+  );
+  const others = cycle.filter((node) => isTask(node) && sourceOfWait(trace, node) !== steps[0].source && node.task !== steps[0].task);
+  const acquired = [...new Set(locks.map(([{ source }]) => source))].flatMap((source) =>
+    relatedAt(trace, source, translatableText('It was acquired here')),
+  );
+  return {
+    ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),
+    ...(describeSleepers(trace, cycle.concat(behind)) ?? explain(trace, steps, locks)),
+    severity: 'error',
+    count: 1,
+    evidence: cycle.filter(isTask).map(evidenceOf),
+    explains: tasksAmong(cycle.concat(behind)),
+    related: describeWaiters(trace, others).concat(acquired, describeWaiters(trace, behind)),
+  };
+}
+
+/** Which of several threads should have woken another one is unknown. */
+function describeSleepers(trace: Trace, nodes: readonly WaitNode[]): Pick<Found, 'message'> | null {
+  const count = nodes.filter((node) => isAsleep(trace, node)).length;
+  if (count < 2) return null;
+  return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
+}
+
+function describeReentry({ who, where }: Step, count: number): Pick<Found, 'message' | 'suggestion'> {
+  return {
+    message:
+      count === 1
+        ? translatableText('Deadlock: {0} waits at {1}, which is held by itself or by a function that waits for it.', who, where)
+        : translatableText('Deadlock: {0} waits at {1}, but all {2} slots are held by calls that wait for another slot.', who, where, {
+            count,
+          }),
+    suggestion: translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
+  };
+}
+
+function explain(trace: Trace, steps: readonly Step[], locks: readonly (readonly LockUse[])[]): Pick<Found, 'message' | 'suggestion'> {
+  if (locks.length === 1) return describeReentry(steps[0], locks[0].length);
+  if (locks.length > 1)
+    return { message: cycleText(steps), suggestion: translatableText('Acquire the locks in the same order everywhere.') };
+  if (!steps.some(({ task }) => isStreamWrite(trace, task))) return { message: cycleText(steps) };
+  const parent = functionName(nameOfTask(trace, steps[0].task));
+  return {
+    message: translatableText(
+      'Deadlock: {0} waits for the end of a child process, which is blocked because nothing reads its output.',
+      parent,
+    ),
+    suggestion: translatableText('Read stdout and stderr of the child, or let it ignore or inherit them.'),
+  };
+}
+
+function cycleText({ 0: first, 1: second, length: count }: readonly Step[]): TranslatableText {
+  const { who, where } = first;
+  if (count === 1) return translatableText('Deadlock: {0} waits for a promise that depends on its own result.', who);
+  if (second.source === first.source && second.who === who)
+    return translatableText('Deadlock: {2} calls of {0} wait for each other at {1}.', who, where, { count });
+  if (count === 2)
+    return translatableText('Deadlock: {0} waits at {1} for {2}, which waits at {3} for {0}.', who, where, second.who, second.where);
+  return translatableText('Deadlock: {0} waits at {1} for {2}, in a cycle of {3} waits.', who, where, second.who, { count });
+}

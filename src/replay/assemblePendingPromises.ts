@@ -1,0 +1,60 @@
+// Lists the promises that tasks still waited for at the end of a run, and what each of them depends on.
+
+import { observationKinds } from '../model/kinds/observationKinds.ts';
+import type { PendingPromise } from '../model/pendingPromise.ts';
+import { aggregateModes, codeOf } from '../model/vocabulary.ts';
+import type { ThreadPart } from './assembleMetadata.ts';
+import { taskCode } from './codes.ts';
+import type { RowTables } from './rows/viewTables.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+const jobReturned = codeOf(observationKinds, 'jobReturned');
+
+/** `waiting`: the tasks that await a promise. O(observations + promises). */
+export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromise[] {
+  const { tasks, observations } = tables;
+  const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
+  const jobs = parts.map((): number[] => []);
+  for (let row = 0; row < observations.count; row++) {
+    if (observations.kind[row] === jobReturned) jobs[tasks.thread[observations.task[row]]].push(observations.value[row]);
+  }
+  return [...waitingByThread].flatMap(([thread, own]) => listPending(parts[thread].replay.state, thread, own, jobs[thread]));
+}
+
+function listPending(state: ThreadTasks, thread: number, waiting: readonly number[], jobs: readonly number[]): PendingPromise[] {
+  const { promises, tasks, aggregates } = state;
+  const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0;
+  const awaitedBy = Map.groupBy(waiting, (task) => tasks.awaited[task]);
+  const followed = findFollowed(state);
+  const reached = new Set([...awaitedBy.keys()].concat(jobs).filter(isPending));
+  const list: PendingPromise[] = [];
+  for (const id of reached) {
+    const owner = promises.owner[id];
+    const aggregate = aggregates.get(id);
+    const mode = aggregate && aggregateModes[aggregate.mode];
+    const needs = (aggregate?.members ?? [followed.get(owner) ?? promises.parent[id]]).filter(isPending);
+    for (const need of needs) reached.add(need);
+    list.push({
+      thread,
+      id,
+      creator: promises.creator[id],
+      source: promises.site[id],
+      createdNs: promises.createdNs[id],
+      owner: tasks.kind[owner] === taskCode.promise ? -1 : owner,
+      needs,
+      needsAny: mode === 'race' || mode === 'any',
+      awaitedBy: awaitedBy.get(id) ?? [],
+    });
+  }
+  return list;
+}
+
+/** By reaction: the promise that its own promise was resolved with. V8 calls `then` on that one as the last step of the reaction. */
+function findFollowed({ promises, tasks }: ThreadTasks): ReadonlyMap<number, number> {
+  const { settleEvent, parent, creator, site } = promises;
+  const followed = new Map<number, number>();
+  for (let id = 1; id < promises.length; id++) {
+    if (settleEvent[id] < 0 && site[id] === 0 && tasks.kind[creator[id]] === taskCode.promise) followed.set(creator[id], parent[id]);
+  }
+  return followed;
+}

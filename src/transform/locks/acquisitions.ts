@@ -1,0 +1,92 @@
+// Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
+
+import { is, type Node, unwrap } from '../syntax.ts';
+import type { Walk } from '../walk.ts';
+import type { Awaited, FunctionIndex } from './functionIndex.ts';
+import { describeCall, type LockCall, pathToLock } from './lockCall.ts';
+import { planProbe } from './lockProbes.ts';
+
+interface Call extends LockCall {
+  readonly isNested: boolean;
+}
+
+const acquires =
+  /^[#_]?(?:(?:acquire|lock|take|borrow|checkout|lease|obtain)(?:[A-Z]\w*)?|wait|enter|down|connect|get(?:Conn\w*|Client)|\w+Lock)$/;
+const releases = /^[#_]?(?:(?:release|unlock|give|checkin)(?:[A-Z\d]\w*)?|signal|leave|up|free|\w+Unlock)$/;
+/** These end a hold too, but don't show that something is a lock. */
+const discards = /^(?:destroy|close|end|dispose|put|return\w*)$/;
+const alwaysNeedsRelease = /\bacquire$|pool\.(?:connect|getConnection)$/i;
+const usesPool = /pool\.(?:query|execute|end|drain)$/i;
+/** Limits the search for releases in generated code. */
+const maxPairs = 1e6;
+
+export function planAcquisitions(functions: readonly FunctionIndex[], walk: Walk): void {
+  const handedOver = findHandedOver(functions, walk);
+  for (const index of functions) planFunction(index, handedOver, walk);
+}
+
+/** The locks that some function releases without acquiring them, as `commit` does after `begin`. */
+function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
+  const calls = functions[0]!.calls.map(({ node }) => describeCall(node, walk));
+  const unpaired = new Map(
+    calls.filter(({ method, receiver }) => receiver !== null && releases.test(method)).map((call) => [call.node, ownerOf(call)]),
+  );
+  for (const index of unpaired.size === 0 ? [] : functions) {
+    const awaited = new Set(index.awaits.map(({ call }) => ownerOf(describeCall(call, walk))));
+    for (const { node } of index.calls) if (awaited.has(unpaired.get(node)!)) unpaired.delete(node);
+  }
+  return new Set(unpaired.values());
+}
+
+function ownerOf({ text, method }: LockCall): string {
+  return text.slice(0, -method.length);
+}
+
+function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, walk: Walk): void {
+  if (index.awaits.length === 0 || index.awaits.length * index.calls.length > maxPairs) return;
+  const calls = index.calls.map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
+  const handles = new Set(index.awaits.map(({ handle }) => handle));
+  const candidates = calls.filter(({ method }) => releases.test(method) || discards.test(method) || handles.has(method));
+  for (const awaited of index.awaits) {
+    if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
+    const call = describeCall(awaited.call, walk);
+    const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
+    const isHandedOver = awaited.handle === '' && handedOver.has(ownerOf(call));
+    if (usesPool.test(call.text)) planUse(call, walk);
+    else if (!isHandedOver && areReleasesKnown(call, awaited, own, index)) planAcquisition(call, awaited, own, walk);
+  }
+}
+
+function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: string, { source }: Walk): boolean {
+  if (receiver === null && method === handle) return handle !== '' && (releases.test(handle) || acquires.test(acquire.method));
+  if (!releases.test(method) && !discards.test(method)) return false;
+  const textOf = (part: Node | null | undefined): string => (part ? source.slice(unwrap(part).start, unwrap(part).end) : '');
+  const argument = textOf(node.arguments[0]);
+  if (handle !== '' && (textOf(receiver) === handle || argument === handle)) return true;
+  const key = textOf(acquire.node.arguments[0]);
+  const isSameLock = textOf(receiver) === textOf(acquire.receiver) && (argument === '' || key === '' || argument === key);
+  return isSameLock && acquires.test(acquire.method) && releases.test(method);
+}
+
+/** A release that has no probe would look like a leak. A probe inside an optional chain would end that chain. */
+function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: readonly Call[], index: FunctionIndex): boolean {
+  if (index.escaped.has(handle) || own.some(({ node }) => index.chained.has(node))) return false;
+  const isPassed = index.passed.has(handle);
+  if (own.some(({ method, receiver }) => receiver === null && method === handle)) return !isPassed;
+  if (own.some(({ method }) => releases.test(method))) return true;
+  return alwaysNeedsRelease.test(call.text) && handle !== '' && isLocal && !isPassed;
+}
+
+function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {
+  const path = pathToLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
+  if (path === null) return;
+  const site = walk.edits.site('lock', `${call.text}()`, node);
+  planProbe(call.node, 'lockRequested', site, path, walk);
+  planProbe(node, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', site, '', walk);
+  for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
+}
+
+function planUse(call: LockCall, walk: Walk): void {
+  const path = pathToLock(call, false, walk);
+  if (path !== null) planProbe(call.node, 'poolUsed', walk.edits.site('lock', `${call.text}()`, call.node), path, walk);
+}

@@ -1,0 +1,60 @@
+// Describes a call that may use a lock: its name, and an expression without side effects that identifies the lock.
+
+import { namesMutex } from '../../model/lockNames.ts';
+import { escapeNonAscii } from '../editList.ts';
+import { lastSegment } from '../names.ts';
+import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
+import type { Walk } from '../walk.ts';
+
+export interface LockCall {
+  readonly node: CallNode;
+  readonly method: string;
+  /** Null for the call of a function. */
+  readonly receiver: Node | null;
+  /** `this.pool.acquire` */
+  readonly text: string;
+}
+
+const maxTextLength = 80;
+
+export function describeCall(node: CallNode, { source }: Walk): LockCall {
+  const outer = unwrap(node.callee);
+  // Compilers turn the call of an imported function into `(0, module.name)(…)`.
+  const callee = is(outer, 'SequenceExpression') ? outer.expressions.at(-1)! : outer;
+  const method = lastSegment(callee)?.name ?? '';
+  const receiver = is(outer, 'MemberExpression', 'OptionalMemberExpression') ? unwrap(outer.object) : null;
+  const isShort = receiver !== null && callee.end - callee.start <= maxTextLength;
+  return { node, method, receiver, text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method };
+}
+
+/** The `Path` of tracer/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */
+export function pathToLock({ node, receiver, method, text }: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
+  // `this.limit(job)` calls the lock itself.
+  const lock = pathOf(receiver === null || /limit/i.test(method) ? node.callee : receiver, walk);
+  const key = node.arguments[0];
+  const hasKey = mayHaveKey && key !== undefined && key.type !== 'ObjectExpression' && (namesMutex(text) || text === 'acquire');
+  const path = hasKey ? append(lock, pathOf(key, walk)) : lock;
+  return path === null ? null : escapeNonAscii(`[${path}]`);
+}
+
+function pathOf(wrapped: Node, walk: Walk): string | null {
+  const node = unwrap(wrapped);
+  if (is(node, 'Identifier')) return walk.prefixes.has(node) ? null : node.name;
+  if (is(node, 'StringLiteral', 'NumericLiteral')) return JSON.stringify(node.value);
+  if (is(node, 'SequenceExpression')) return pathOf(node.expressions.at(-1)!, walk);
+  if (is(node, 'CallExpression')) return pathOfResult(node, walk);
+  if (!is(node, 'MemberExpression')) return node.type === 'ThisExpression' ? 'this' : null;
+  const name = lastSegment(node)?.name;
+  if (name?.startsWith('#') && is(node.object, 'ThisExpression') && !/\bget\s*#/.test(walk.source)) return `this.${name}`;
+  return append(pathOf(node.object, walk), node.computed ? pathOf(node.property, walk) : JSON.stringify(name));
+}
+
+/** `locks.get(id)` and `lockFor(id)` are taken to return the same lock for the same argument. */
+function pathOfResult({ callee, arguments: args }: CallNode, walk: Walk): string | null {
+  const isLookup = is(callee, 'MemberExpression') && lastSegment(callee)?.name === 'get';
+  return args.reduce((path, each) => append(path, pathOf(each, walk)), pathOf(isLookup ? callee.object : callee, walk));
+}
+
+function append(path: string | null, key: string | null): string | null {
+  return path === null || key === null ? null : `${path},[${key}]`;
+}

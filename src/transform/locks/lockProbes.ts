@@ -1,0 +1,39 @@
+// Inserts the probes that record the uses of locks.
+
+import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
+import { withoutStop } from '../../model/probeSyntax.ts';
+import { codeOf } from '../../model/vocabulary.ts';
+import type { Node } from '../syntax.ts';
+import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
+
+/** The probe is inserted when the walk reaches `node`, around those that were planned before. */
+export function planProbe(node: Node, kind: ObservationKind, site: number, path: string, walk: Walk): void {
+  walk.lockProbes.set(node, [...(walk.lockProbes.get(node) ?? []), { kind, site, path }]);
+}
+
+export function visitWithLockProbes(node: Node, parent: Node, scope: Scope, walk: Walk): void {
+  const planned = walk.lockProbes.get(node) ?? [];
+  walk.lockProbes.delete(node);
+  insertLockProbes(node, planned, walk, () => walk.visit(node, parent, scope));
+}
+
+/** `X` → `l(site,kind,[X,path])[0]`. The call stays as it is, so that V8's error messages do. A statement is preceded by the probe. */
+function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk, visit: () => void): void {
+  const probe = planned.at(-1);
+  if (probe === undefined) return visit();
+  const { kind, site, path } = probe;
+  const open = `${walk.probes.open('l', '\0', codeOf(observationKinds, kind))}[`;
+  const close = `,${path}])[0]`;
+  const alone = `${open}null${close}`;
+  const visitInner = (): void => insertLockProbes(node, planned.slice(0, -1), walk, visit);
+  if (/(?:Statement|Declaration)$/.test(node.type)) {
+    walk.edits.insert(node.start, walk.isDebugged ? withoutStop(alone) : `${alone};`, site);
+    return visitInner();
+  }
+  const isBefore = kind === 'jobStarted';
+  // V8 would stop at the final `[0]` of the body of an arrow function, but stops at the start of a conditional.
+  const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : ['', ''];
+  openProbe(node, start + (isBefore ? `[${alone},` : open), walk, site);
+  visitInner();
+  walk.edits.insert(node.end, (isBefore ? '][1]' : close) + end);
+}

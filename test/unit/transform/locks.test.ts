@@ -1,0 +1,27 @@
+// Which calls get lock probes.
+
+import { expect, it } from 'vitest';
+import { siteKinds } from '../../../src/model/vocabulary.ts';
+import { transform } from '../../../src/transform/transform.ts';
+
+function locksIn(body: string): readonly string[] {
+  const { sites } = transform({ source: `async function f() { ${body} }`, fileName: 'a.mjs', format: 'module', typescript: false })!;
+  return sites.filter(({ kind }) => siteKinds[kind] === 'lock').map(({ name }) => name);
+}
+
+it.each([
+  ['const client = await pool.connect(); await use(client); client?.release();', 'pool.connect()'],
+  ['const client = await pool.connect(); await client.query();', 'pool.connect()'],
+  ['const [, done] = await locks.get(id).acquire(); done();', 'locks.get(id).acquire()'],
+  ['queue.add(() => load());', 'queue.add()'],
+])('%s uses a lock', (body, name) => expect(locksIn(body)).toEqual([name]));
+
+it.each([
+  'const client = await pool.connect(); if (isBroken) client.release(); else return client;',
+  'const release = await mutex.acquire(); if (isDone) release(); else stream.on("end", release);',
+  'async function begin() { await mutex.acquire(); if (isBroken) mutex.release(); } function commit() { mutex.release(); }',
+  'using guard = await mutex.acquire();',
+  'const client = await pool.connect(); client?.release().catch(log);',
+  'limit(async () => { const limit = 1; });',
+  'queue.map(async () => load());',
+])('%s gets no lock probes', (body) => expect(locksIn(body)).toEqual([]));
