@@ -5,7 +5,7 @@ import { calleeName } from '../names.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 const reading =
-  /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|of|for|api|db|repo|repository|service)\b/;
+  /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|api|db|repo|repository|service)\b/;
 const changing =
   /^(?:create|insert|update|upsert|delete|remove|save|write|set|add|put|post|patch|send|push|pop|shift|take|acquire|begin|commit|run|exec|open|start|wait|login|charge|reserve|incr|increment)\b|\b(?:next|lock|connect|connection|port|input|or create|and)\b/;
 /** In the arguments: HTTP methods and SQL. */
