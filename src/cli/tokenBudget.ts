@@ -5,7 +5,7 @@ import { formatCount } from '../text/format.ts';
 
 const wordPattern = / [a-z]+(?=[ ,.:])/g;
 const englishWords = new Set(rules.flatMap(({ help }) => help.match(wordPattern) ?? []));
-const lettersPerToken = 4;
+const lettersPerToken = 3;
 
 /**
  * An upper estimate. A token has at least one byte, and names in a trace can really need one token per byte, so an average would be no
@@ -20,7 +20,7 @@ export function estimateTokens(text: string): number {
 
 /** Replaces the middle of a long text with an ellipsis: the end of a sentence or path matters as much as its start. */
 export function shorten(text: string, maxTokens: number, encode: (part: string) => string): string {
-  const maxLength = maxTokens * lettersPerToken;
+  const maxLength = maxTokens * (lettersPerToken + 1);
   if (text.length <= maxLength && estimateTokens(encode(text)) <= maxTokens) return encode(text);
   for (let kept = Math.min(text.length, maxLength) >> 1; kept > 0; kept = Math.floor(kept * 0.9)) {
     const short = encode(`${text.slice(0, kept)}…${text.slice(-kept)}`);
