@@ -2,7 +2,6 @@
 
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { TranslatableText } from '../model/translatableText.ts';
-import type { Nanoseconds } from '../model/units.ts';
 
 export type Severity = 'error' | 'warning' | 'information';
 
@@ -12,14 +11,8 @@ export interface Evidence {
   readonly index: number;
 }
 
-/** Another source location that is affected by a finding, with the number of tasks of the function `name`. */
-export interface RelatedLocation {
-  readonly name: string;
-  readonly location: SourceLocation;
-  readonly tasks: number;
-}
-
-interface FindingBase {
+/** A problem with its explanation, as users see it. */
+export interface Finding {
   /** Unique within a trace, and the same for the same finding in every trace of the program, including live traces. */
   readonly id: string;
   readonly severity: Severity;
@@ -31,10 +24,6 @@ interface FindingBase {
   readonly count: number;
   /** At least one row, the most relevant first. */
   readonly evidence: readonly Evidence[];
-}
-
-/** A problem with its explanation, as users see it. */
-export interface Finding extends FindingBase {
   /** Name of the rule that found it. */
   readonly rule: string;
   /** One sentence. */

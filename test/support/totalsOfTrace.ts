@@ -1,10 +1,10 @@
 // Computes the totals of a run from its trace, as the expected result for totals that are computed without one.
 
-import { pendingTasks } from '../../src/analysis/pendingTasks.ts';
 import { readyLength, selfTimes, waitLength } from '../../src/analysis/selfTime.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../src/model/runTotals.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { codeOf, outcomes, spanKinds } from '../../src/model/vocabulary.ts';
+import { pendingTasks } from './pendingTasks.ts';
 import { tasksByLane } from './traceToText.ts';
 
 const pending = codeOf(outcomes, 'pending');
