@@ -23,6 +23,7 @@ const runtime = {
   t: last,
   y: last,
   f: last,
+  j: last,
   k: last,
   p: last,
   a: (promise: unknown) => promise,
