@@ -17,6 +17,7 @@ const bundles = {
   adoptMain: 'src/host/auto/adoptMain.ts',
   extension: 'src/extension/activate.ts',
   timelineWorker: 'src/extension/editor/timelineWorker.ts',
+  compareWorker: 'src/extension/compare/compareWorker.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',
 };
 

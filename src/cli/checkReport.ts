@@ -1,7 +1,8 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
 import { criticalPath } from '../analysis/criticalPath.ts';
-import type { Evidence, Finding, Severity } from '../analysis/finding.ts';
+import { timeOfEvidence } from '../analysis/evidenceAddress.ts';
+import type { Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
 import type { PathStep } from '../analysis/pathSteps.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
@@ -102,7 +103,7 @@ function reportFinding(
   { rule, severity, message, location, related, count, evidence, suggestion }: Finding,
 ): ReportedFinding {
   const { excerpt } = trace.header;
-  const [startNs, endNs] = timeOf(trace, evidence[0]!);
+  const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
   return {
     rule,
     severity,
@@ -116,17 +117,4 @@ function reportFinding(
     ...(excerpt === null ? {} : { excerpt: { fromNs: excerpt.fromNs, toNs: excerpt.toNs } }),
     suggestion: suggestion === null ? null : translateText(suggestion),
   };
-}
-
-function timeOf({ tasks, waits, events, spans }: Trace, { kind, index }: Evidence): readonly [Nanoseconds, Nanoseconds] {
-  switch (kind) {
-    case 'task':
-      return [tasks.createdNs.at(index), tasks.settledNs.at(index)];
-    case 'wait':
-      return [waits.startNs.at(index), waits.endNs.at(index)];
-    case 'event':
-      return [events.timeNs.at(index), events.timeNs.at(index)];
-    case 'span':
-      return [spans.startNs.at(index), spans.endNs.at(index)];
-  }
 }

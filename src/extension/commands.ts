@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { CommandHandler } from './commandHandler.ts';
+import { compareCommands } from './compare/compareCommands.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { findingCommands } from './findings/findingCommands.ts';
@@ -29,6 +30,7 @@ export function commandHandlers(
 
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
+    ...compareCommands(context, timelines, view),
     ...runCommands(dependencies, view),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     async runNpmScript(uri) {

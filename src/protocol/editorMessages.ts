@@ -1,5 +1,6 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
+import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
@@ -43,7 +44,10 @@ export type EditorMessage =
   /** A response on a channel. */
   | { readonly kind: 'response'; readonly channel: number; readonly message: unknown };
 
-export type ShowTarget = { readonly kind: 'finding'; readonly id: string } | { readonly kind: 'source'; readonly range: SourceRange };
+export type ShowTarget =
+  | { readonly kind: 'finding'; readonly id: string }
+  | { readonly kind: 'source'; readonly range: SourceRange }
+  | { readonly kind: 'evidence'; readonly address: EvidenceAddress };
 
 const isOrdinal = integer(1);
 

@@ -3,6 +3,7 @@
 //
 // Every call settles: a promise may reject with an Error that describes the problem, but never hangs.
 
+import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import type { RowOptions } from '../layout/rows.ts';
@@ -47,6 +48,8 @@ export interface TimelineSource {
   /** The target of keyboard navigation: the next or previous item of the same task, the item's cause or its effect. */
   neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
+  /** The row that another reader of the run has found; null if it is not in the loaded part. */
+  findEvidence(address: EvidenceAddress): Promise<Selection | null>;
   /** The task in which a debugger has stopped; null if there is none, or its records have not arrived yet. */
   findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
   /** The thread and task of an item; for a message, those of its receiver. Null if it has none. */
@@ -86,6 +89,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   locate: [isSelection],
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
+  findEvidence: [shape({ kind: oneOf(['task', 'wait', 'event', 'span'] as const), startNs: isNumber, signature: text() })],
   findTask: [shape({ pid: isNumber, threadId: isNumber, taskId: isNumber, timeNs: isNumber })],
   addressOf: [isSelection],
   asyncStack: [isSelection],

@@ -1,5 +1,6 @@
 // Answers the requests of one timeline view.
 
+import { findEvidence } from '../analysis/evidenceAddress.ts';
 import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
@@ -39,6 +40,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
     siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query, limit),
+    findEvidence: async (address) => findEvidence(current().index.trace, address),
     findTask: async (position) => findTask(current().index.trace, position),
     addressOf: async (selection) => addressOf(current().index.trace, checked(selection)),
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),

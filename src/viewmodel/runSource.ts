@@ -50,6 +50,10 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       rowOptions = options;
       return source.rows(options);
     },
+    async findEvidence(address) {
+      await shown.complete;
+      return source.findEvidence(address);
+    },
     async findings() {
       // Tasks that never settled are known only when the whole trace is loaded.
       await shown.complete;

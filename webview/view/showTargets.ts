@@ -1,4 +1,4 @@
-// Selects the items that the editor asks for: the evidence of a finding, or what ran at a source line. Repeated requests step through them.
+// Selects the items that the editor asks for: evidence, or what ran at a source line. Repeated requests step through them.
 
 import type { ShowTarget } from '../../src/protocol/editorMessages.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
@@ -19,7 +19,7 @@ const maxTargets = 1000;
 
 /** @param enqueue - runs its argument while the trace does not change */
 export function createShowTargets(
-  source: Pick<TimelineSource, 'findings' | 'findBySource'>,
+  source: Pick<TimelineSource, 'findings' | 'findBySource' | 'findEvidence'>,
   selecting: Pick<SelectControl, 'select'>,
   enqueue: <Result>(work: () => Promise<Result>) => Promise<Result>,
 ): ShowTargets {
@@ -29,6 +29,10 @@ export function createShowTargets(
 
   async function find(target: ShowTarget): Promise<{ readonly total: number; readonly selections: readonly Selection[] }> {
     if (target.kind === 'source') return source.findBySource(target.range, maxTargets);
+    if (target.kind === 'evidence') {
+      const row = await source.findEvidence(target.address);
+      return row === null ? { total: 0, selections: [] } : { total: 1, selections: [row] };
+    }
     const finding = (await source.findings()).find(({ id }) => id === target.id);
     const selections = finding?.evidence ?? [];
     return { total: selections.length, selections };

@@ -6,36 +6,33 @@ import { findSwaps, type Swap } from './findSwaps.ts';
 import type { Divergence, Run, Step } from './step.ts';
 
 /** @param isSuspect - whether a step belongs to a test whose result has changed */
-export function compareOrder(a: Run, b: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
-  const swaps = findSwaps(a, b);
+export function compareOrder(a: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
+  const { swaps, isUnordered } = findSwaps(a);
   const ordinals = numberTasks(a);
-  const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${groupOf(swap)}`);
-  return Array.from(groups.values(), (alike) => describeSwap(alike[0], alike.length, ordinals));
+  // All unordered lines of a function count as one.
+  const codeOf = (step: Step): number | string => (isUnordered(step) ? a.trace.tasks.source[step.task] : step.source) || step.kind;
+  const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${swap.map(codeOf).sort()}`);
+  return Array.from(groups.values(), (alike) => ({
+    ...describeSwap(alike[0], ordinals),
+    count: alike.length,
+    isCommon: alike[0].some((step) => isUnordered(step) || step.source === 0),
+  }));
 }
 
-function groupOf(swap: Swap): string {
-  const ticks = swap.filter(({ kind }) => kind === 'interval');
-  return (ticks.length > 0 ? ticks : swap)
-    .map(({ kind, source }) => source || kind)
-    .sort()
-    .join(' ');
-}
-
-function describeSwap(swap: Swap, count: number, ordinals: Uint32Array): Divergence {
+function describeSwap(swap: Swap, ordinals: Uint32Array): Omit<Divergence, 'count' | 'isCommon'> {
   const [first, second] = swap;
-  const isSameLine = first.label === second.label;
+  const { tasks } = first.run.trace;
+  const isSameFunction = tasks.source[first.task] === tasks.source[second.task];
   const describe = (step: Step, inA: Step = step): TranslatableText =>
-    isSameLine ? describeCall(step, ordinals[inA.task]) : describeStep(step);
+    isSameFunction && first.kind === second.kind ? describeCall(step, ordinals[inA.task]) : describeStep(step);
   return {
     kind: 'order',
     message: swapText(swap, describe),
-    count,
     places: [
       ...swap.map((step) => placeOf(step, describe(step))),
       ...[second, first].map((step) => placeOf(step.twin, describe(step.twin, step))),
     ],
     steps: [first, second, first.twin, second.twin],
-    isCommon: isSameLine || swap.some(({ kind, source }) => kind === 'interval' || source === 0),
   };
 }
 
@@ -51,7 +48,8 @@ function swapText([first, second]: Swap, describe: (step: Step, inA?: Step) => T
 
 /** Distinguishes calls of the same function. */
 function describeCall(step: Step, ordinal: number): TranslatableText {
-  const text = ordinal > 0 ? describeStep(step, translatableText('{0} (call {1})', nameOf(step), { count: ordinal })) : describeStep(step);
+  if (ordinal === 0 || step.source === 0) return describeStep(step);
+  const text = describeStep(step, translatableText('{0} (call {1})', nameOf(step), { count: ordinal }));
   const { cause } = step;
   return cause?.kind === 'response' || cause?.kind === 'message' ? translatableText('{0} (after {1})', text, describeStep(cause)) : text;
 }

@@ -10,7 +10,7 @@ import type { Divergence, Run, Step } from './step.ts';
 /** @param isComplete - whether a step that a trace does not contain has not happened */
 export function findDivergences(a: Run, b: Run, tests: readonly ChangedTest[], isComplete: boolean): readonly Divergence[] {
   const isSuspect = (step: Step): boolean => tests.some((test) => isDuring(test, step));
-  const changes = [...compareOrder(a, b, isSuspect), ...compareRaces(a), ...compareOutcomes(a, b)];
+  const changes = [...compareOrder(a, isSuspect), ...compareRaces(a), ...compareOutcomes(a, b)];
   const reported = new Set(changes.flatMap(({ kind, steps }) => (kind === 'order' ? steps : [])));
   const all = isComplete ? changes.concat(compareCounts(a, b, reported)) : changes;
   const inOrder = sortByStart(all, tests[0]?.failedIn ?? b);
@@ -31,10 +31,11 @@ function sortByStart(divergences: readonly Divergence[], run: Run): readonly Div
     .map(({ divergence }) => divergence);
 }
 
-/** Common differences make way for the others, except for the last one before something went wrong, which may have caused that. */
+/** Common differences make way for the others, except for the last one before a failure or change that no other swap explains. */
 function postponeCommon(inOrder: readonly Divergence[], endsInFailure: boolean): readonly Divergence[] {
   const firstRare = inOrder.findIndex(({ isCommon }) => !isCommon);
-  const kept = (firstRare < 0 && endsInFailure ? inOrder.length : firstRare) - 1;
+  const wrong = firstRare < 0 && endsInFailure ? inOrder.length : firstRare;
+  const kept = inOrder[wrong]?.kind === 'order' ? -1 : wrong - 1;
   const { early = [], late = [] } = Object.groupBy(inOrder, ({ isCommon }, at) => (isCommon && at !== kept ? 'late' : 'early'));
   return early.concat(late);
 }

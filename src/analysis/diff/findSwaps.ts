@@ -14,15 +14,34 @@ const maxDistance = 64;
 /** From a request through a timer of the server and the response to the `await` of the client. */
 const maxHops = 3;
 
-/** For each step, at most the nearest swap in each run. O(steps × (log steps + maxDistance)). */
-export function findSwaps(a: Run, b: Run): readonly Swap[] {
-  const inB = swapsIn(b).map(([first, second]) => [second.twin, first.twin] as Swap);
-  const swaps = swapsIn(a).concat(inB).map(asWaiters);
-  return [...new Map(swaps.map((swap) => [`${swap[0].key} ${swap[1].key}`, swap])).values()];
+/** A line with this many swapped steps runs in no particular order, like that of a pool or a polling loop. */
+const minUnorderedSteps = 4;
+
+export interface Swaps {
+  readonly swaps: readonly Swap[];
+  /** Whether a step of run A belongs to a line that swaps all the time. */
+  readonly isUnordered: (step: Step) => boolean;
 }
 
-function swapsIn(run: Run): readonly Swap[] {
-  const steps = run.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
+/** O(steps × (log steps + maxDistance)). */
+export function findSwaps(a: Run): Swaps {
+  const steps = a.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
+  const nearest = swapsAmong(steps);
+  const byLine = Map.groupBy(new Set(nearest.flat()), ({ source, kind }) => source || kind);
+  const isUnordered = ({ source, kind }: Step): boolean => kind === 'interval' || (byLine.get(source || kind)?.length ?? 0) >= minUnorderedSteps;
+  // Unordered steps get between any two others, and hide their swap.
+  const hidden = nearest.length === 0 ? [] : swapsAmong(steps.filter((step) => !isUnordered(waiterOf(step))));
+  const unique = new Map(nearest.concat(hidden).map((swap) => [`${swap[0].key} ${swap[1].key}`, swap]));
+  return { swaps: [...unique.values()], isUnordered };
+}
+
+/** For each step, its nearest swap in each run. */
+function swapsAmong(steps: MatchedStep[]): readonly Swap[] {
+  const inB = swapsIn(steps.map(({ twin }) => twin)).map(([first, second]): Swap => [second.twin, first.twin]);
+  return swapsIn(steps).concat(inB).map(asWaiters);
+}
+
+function swapsIn(steps: MatchedStep[]): readonly Swap[] {
   steps.sort((one, other) => one.thread - other.thread || one.position - other.position);
   const swaps: Swap[] = [];
   steps.forEach((first, at) => {
@@ -35,8 +54,7 @@ function swapsIn(run: Run): readonly Swap[] {
 }
 
 function isSwap(first: MatchedStep, second: MatchedStep): boolean {
-  // Any step may be overtaken by a tick, which would hide its other swaps. The tick's own search finds these pairs.
-  return overtakes(second.twin, first.twin) && second.kind !== 'interval' && overtakes(first, second);
+  return overtakes(second.twin, first.twin) && overtakes(first, second);
 }
 
 function overtakes(first: Step, second: Step): boolean {

@@ -46,7 +46,9 @@ export interface Run extends ComparedTrace {
   readonly steps: Step[];
 }
 
-export type MatchedStep = Step & { readonly twin: Step };
+export interface MatchedStep extends Step {
+  readonly twin: MatchedStep;
+}
 
 /** A difference in what the program did. */
 export interface Divergence extends Difference {

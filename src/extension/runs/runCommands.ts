@@ -43,7 +43,7 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
 
 /** The trace of the latest program that still runs, else of the newest run; null if there are no runs. */
 export function newestTrace(activeRuns: ActiveRuns, view: RunsView): vscode.Uri | null {
-  const file = activeRuns.running.at(-1)?.file ?? view.newest()?.file;
+  const file = activeRuns.running.at(-1)?.file ?? view.all()[0]?.file;
   return file === undefined ? null : vscode.Uri.file(file);
 }
 

@@ -60,12 +60,12 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     return runItem(node, this.#stateOf(node.run));
   }
 
-  /** The newest run of the workspace, active or not; undefined if there is none. */
-  newest(): ListedRun | undefined {
+  /** The runs of the workspace, active or not, newest first. */
+  all(): readonly ListedRun[] {
     const runs = (vscode.workspace.workspaceFolders ?? [])
       .filter(({ uri }) => uri.scheme === 'file')
       .flatMap((folder) => listRuns(tracesFolderOf(folder)));
-    return [...runs, ...listRuns(this.#storage)].sort((one, other) => startText(other).localeCompare(startText(one)))[0];
+    return [...runs, ...listRuns(this.#storage)].sort((one, other) => startText(other).localeCompare(startText(one)));
   }
 
   dispose(): void {

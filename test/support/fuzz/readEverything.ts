@@ -1,5 +1,6 @@
-// Reads a trace in all ways in which the product reads one: for `info`, `check`, exports and the timeline.
+// Reads a trace in all ways in which the product reads one: for `info`, `check`, `diff`, exports and the timeline.
 
+import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
 import { summarize } from '../../../src/analysis/summary.ts';
 import { createCheckReport } from '../../../src/cli/checkReport.ts';
 import { checkLines } from '../../../src/cli/checkText.ts';
@@ -65,6 +66,10 @@ export const readers: Readonly<Record<string, (bytes: Uint8Array) => unknown>> =
   check(bytes) {
     const trace = load(bytes);
     return checkLines(createCheckReport(trace, null), styleFor(process.stdout));
+  },
+  diff(bytes) {
+    const run = { trace: load(bytes), damage: null };
+    return compareTraces(run, run);
   },
   ndjson(bytes) {
     for (const _part of exportNdjson(load(bytes)));

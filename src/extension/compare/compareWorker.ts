@@ -1,0 +1,30 @@
+// The worker that loads and compares two traces, so that this doesn't block the extension host.
+
+import { existsSync } from 'node:fs';
+import { parentPort, workerData } from 'node:worker_threads';
+import { compareTraces } from '../../analysis/diff/compareTraces.ts';
+import type { RunName } from '../../analysis/diff/difference.ts';
+import type { ComparedTrace } from '../../analysis/diff/step.ts';
+import { addressOfEvidence } from '../../analysis/evidenceAddress.ts';
+import { loadForComparison } from '../../host/loadTrace.ts';
+import { runFolderOf } from '../editor/traceOnDisk.ts';
+import type { ComparedFiles, CompareMessage } from './shownComparison.ts';
+
+function post(message: CompareMessage): void {
+  parentPort!.postMessage(message);
+}
+
+function load(run: RunName): ComparedTrace {
+  post({ kind: 'reading', run });
+  const file = (workerData as ComparedFiles)[run];
+  return loadForComparison([file, runFolderOf(file)].find(existsSync) ?? file);
+}
+
+const runs = { A: load('A'), B: load('B') };
+post({ kind: 'aligning' });
+const comparison = compareTraces(runs.A, runs.B);
+const differences = comparison.differences.map((difference) => ({
+  ...difference,
+  places: difference.places.map(({ evidence, ...place }) => ({ ...place, address: addressOfEvidence(runs[place.run].trace, evidence) })),
+}));
+post({ kind: 'done', comparison: { ...comparison, differences } });

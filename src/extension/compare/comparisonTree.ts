@@ -1,0 +1,66 @@
+// The rows of the Comparison view: the two runs, and each difference with its places in both.
+
+import * as vscode from 'vscode';
+import type { RunName } from '../../analysis/diff/difference.ts';
+import { formatCount } from '../../text/format.ts';
+import { translateText } from '../../text/translate.ts';
+import { readRunAt } from '../runs/readRun.ts';
+import { nameOf, type RunsView } from '../runs/runsView.ts';
+import type { ComparedFiles, ShownComparison, ShownDifference, ShownPlace } from './shownComparison.ts';
+
+export class ComparisonRow extends vscode.TreeItem {
+  children: ComparisonRow[] = [];
+  /** Where the row leads, with the path of the trace. */
+  target: (ShownPlace & { readonly file: string }) | null = null;
+
+  constructor(text: string, icon: string) {
+    super(text.replaceAll(/\s+/g, ' '));
+    this.tooltip = text;
+    this.iconPath = new vscode.ThemeIcon(icon);
+  }
+}
+
+const icons: Readonly<Record<ShownDifference['kind'], string>> = {
+  order: 'arrow-swap',
+  race: 'milestone',
+  outcome: 'git-branch',
+  count: 'diff',
+  finding: 'warning',
+  wait: 'watch',
+};
+
+export function comparisonRows({ differences, omitted, missing }: ShownComparison, files: ComparedFiles, runs: RunsView): ComparisonRow[] {
+  return [
+    runRow('A', files.A, runs),
+    runRow('B', files.B, runs),
+    ...missing.map((text) => new ComparisonRow(translateText(text), 'info')),
+    ...differences.map((difference, at) => differenceRow(difference, files, at === 0)),
+    ...(omitted > 0 ? [new ComparisonRow(vscode.l10n.t('Further differences: {0}', formatCount(omitted)), 'ellipsis')] : []),
+  ];
+}
+
+/** Looks and acts like the run's row in the list of runs. */
+function runRow(name: RunName, file: string, runs: RunsView): ComparisonRow {
+  const run = readRunAt(file);
+  if (run === null) return new ComparisonRow(`${name}: ${file}`, 'file');
+  const { description, iconPath, tooltip, command } = runs.getTreeItem({ kind: 'run', run });
+  return Object.assign(new ComparisonRow(`${name}: ${nameOf(run)}`, 'file'), { description, iconPath, tooltip, command });
+}
+
+function differenceRow({ kind, message, count, places }: ShownDifference, files: ComparedFiles, isExpanded: boolean): ComparisonRow {
+  const row = new ComparisonRow(translateText(message), icons[kind]);
+  row.description = count > 1 ? `×${formatCount(count)}` : '';
+  row.collapsibleState = isExpanded ? vscode.TreeItemCollapsibleState.Expanded : vscode.TreeItemCollapsibleState.Collapsed;
+  row.children = places.map((place) => placeRow(place, files[place.run]));
+  const withSource = row.children.find(({ target }) => target?.location !== null);
+  if (withSource !== undefined) row.command = { command: 'traceConcurrency.showDifferenceSource', title: '', arguments: [withSource] };
+  return row;
+}
+
+function placeRow(place: ShownPlace, file: string): ComparisonRow {
+  const row = new ComparisonRow(`${place.run}: ${translateText(place.message)}`, 'pulse');
+  row.target = { ...place, file };
+  row.contextValue = place.location === null ? 'place' : 'place source';
+  row.command = { command: 'traceConcurrency.showDifference', title: '', arguments: [row] };
+  return row;
+}

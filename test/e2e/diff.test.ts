@@ -1,0 +1,60 @@
+// `trace-concurrency diff` on real runs. `npm run soak -- flaky` covers more kinds of flaky tests, and Vitest.
+
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { createDiffReport, type DiffReport } from '../../src/cli/diffReport.ts';
+import { diffMarkdown } from '../../src/cli/diffText.ts';
+import { rankOfCause } from '../support/flakyTests.ts';
+import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
+
+async function record(source: string): Promise<string> {
+  const folder = makeFolder({ 'app.mjs': source });
+  await runCli(folder, 'run', '--out', 'run.ctrace', 'app.mjs');
+  return join(folder, 'run.ctrace');
+}
+
+const client = `import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+const server = createServer(async (request, response) => response.writeHead(200).end());
+await once(server.listen(0, '127.0.0.1'), 'listening');
+async function load() {
+  await once(get({ host: '127.0.0.1', port: server.address().port, path: '/' + process.pid }), 'response');
+  console.log(Date.now());
+}
+await load();
+process.exit();`;
+
+it('diff names both lines of a flaky test among the first three differences, despite hundreds of harmless swaps', async () => {
+  expect(await rankOfCause('noisyCache.test.mjs', 'node:test')).toBeLessThanOrEqual(3);
+});
+
+it('diff ignores folders, process ids, ports, timestamps and moved lines, but not an added await or another status', async () => {
+  const edited = client.replace('await load', 'void (await 0);\nawait load').replace('200', '503');
+  const [first, moved, changed] = await Promise.all([client, `\n\n${client}`, edited].map(record));
+  expect(await runCli(makeFolder(), 'diff', first, moved)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^Both runs took the same/),
+  });
+  expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
+    { message: 'Only in B: top-level code resumed at app.mjs:9.' },
+    { message: expect.stringMatching(/^In A, GET .\d+ got status 200. In B, GET .\d+ got status 503 instead.$/) },
+  ]);
+});
+
+it('diff reports another winner of a race as JSON and Markdown, and exits with code 1', async () => {
+  const race = (winner: number): string => `const entries = [Promise.withResolvers(), Promise.withResolvers()];
+setImmediate(() => entries[${winner}].resolve());
+await Promise.race(entries.map(({ promise }) => promise));`;
+  const { code, stdout } = await runCli(makeFolder(), 'diff', '--json', ...(await Promise.all([0, 1].map(race).map(record))));
+  const report = JSON.parse(stdout) as DiffReport;
+  expect(code).toBe(1);
+  expect(report.differences[0]).toMatchObject({ kind: 'race', places: ['A', 'B'].map((run) => ({ run, place: { line: 3 } })) });
+  expect(diffMarkdown(report)).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
+});
+
+it('diff exits with code 2 unless it gets two traces', async () => {
+  expect(await runCli(makeFolder(), 'diff', 'one.ctrace')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('expected two traces'),
+  });
+});

@@ -1,0 +1,49 @@
+// Comparing two runs in the editor.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { commandLine, run } from '../e2e/support/runs.ts';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
+
+const program = `const replies = [1, 20].map((ms) => new Promise((resolve) => setTimeout(resolve, ms)));
+async function deposit(reply) {
+  await reply;
+  process.exitCode = 1;
+}
+async function withdraw(reply) {
+  await reply;
+  process.exitCode = 0;
+}
+if (process.env.UNLUCKY) replies.reverse();
+await Promise.all([deposit(replies[0]), withdraw(replies[1])]);
+`;
+
+it('Compare Traces… shows a swap, which leads to its source line and to its wait in a timeline', async () => {
+  const { page } = workbench;
+  writeFileSync(join(workspace, 'bank.mjs'), program);
+  for (const UNLUCKY of ['1', ''])
+    await run(process.execPath, [commandLine, 'run', 'bank.mjs'], { cwd: workspace, env: { ...process.env, UNLUCKY } });
+  await workbench.command('Trace Concurrency: Compare Traces…');
+  for (const prompt of ['Select the first run', 'Select the run to compare with']) {
+    await page.getByPlaceholder(prompt).waitFor();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();
+  }
+  const panel = page.locator('.part.panel');
+  await panel.getByText('In A, deposit resumed at bank.mjs:3 before withdraw resumed at bank.mjs:7.').click();
+  await page.locator('.part.statusbar').getByText('Ln 3, Col 3').waitFor();
+  await panel.getByText('B: withdraw resumed at bank.mjs:7').click();
+  const timeline = await workbench.timeline();
+  await expect.poll(() => timeline.locator('.panel').first().innerText()).toContain('bank.mjs:7');
+  await workbench.takeScreenshot('comparison');
+  await panel.getByRole('button', { name: 'Close Comparison' }).click();
+});
