@@ -9,9 +9,10 @@ import type { Divergence, Run, Step } from './step.ts';
 export function compareOrder(a: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
   const { swaps, isUnordered } = findSwaps(a);
   const ordinals = numberTasks(a);
-  // All unordered lines of a function count as one.
+  // All unordered lines of a function count as one, and so does everything that an interval has overtaken.
   const codeOf = (step: Step): number | string => (isUnordered(step) ? a.trace.tasks.source[step.task] : step.source) || step.kind;
-  const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${swap.map(codeOf).sort()}`);
+  const groupOf = (swap: Swap): string => String(swap.find(({ kind }) => kind === 'interval')?.source ?? swap.map(codeOf).sort());
+  const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${groupOf(swap)}`);
   return Array.from(groups.values(), (alike) => ({
     ...describeSwap(alike[0], ordinals),
     count: alike.length,

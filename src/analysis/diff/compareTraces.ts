@@ -11,8 +11,10 @@ import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
 import type { ComparedTrace, Run } from './step.ts';
 
-/** Of divergences, of findings and of waits. */
+/** In each part of the list. */
 const maxListed = 50;
+/** This many divergences come before the findings, even if they are common. */
+const minLeading = 3;
 
 /** O(size of the traces × its logarithm). */
 export function compareTraces(first: ComparedTrace, second: ComparedTrace): Comparison {
@@ -22,7 +24,10 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace): Comp
   const tests = findChangedTests(a, b);
   const divergences = findDivergences(a, b, tests, missing.length === 0);
   const findings = compareFindings(a, b, identities);
-  const lists = [divergences, findings, [b, a].flatMap(findLongerWaits)];
+  const { leading = [], common = [] } = Object.groupBy(divergences, ({ isCommon }, at) =>
+    isCommon && at >= minLeading ? 'common' : 'leading',
+  );
+  const lists = [leading, findings, [b, a].flatMap(findLongerWaits), common];
   const listed = lists.flatMap((list) =>
     list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
   );

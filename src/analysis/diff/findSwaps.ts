@@ -28,7 +28,8 @@ export function findSwaps(a: Run): Swaps {
   const steps = a.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
   const nearest = swapsAmong(steps);
   const byLine = Map.groupBy(new Set(nearest.flat()), ({ source, kind }) => source || kind);
-  const isUnordered = ({ source, kind }: Step): boolean => kind === 'interval' || (byLine.get(source || kind)?.length ?? 0) >= minUnorderedSteps;
+  const isUnordered = ({ source, kind }: Step): boolean =>
+    kind === 'interval' || (byLine.get(source || kind)?.length ?? 0) >= minUnorderedSteps;
   // Unordered steps get between any two others, and hide their swap.
   const hidden = nearest.length === 0 ? [] : swapsAmong(steps.filter((step) => !isUnordered(waiterOf(step))));
   const unique = new Map(nearest.concat(hidden).map((swap) => [`${swap[0].key} ${swap[1].key}`, swap]));
