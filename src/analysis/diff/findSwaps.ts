@@ -3,7 +3,7 @@
 // One swap reorders everything that follows from its two steps. So a pair counts only if both were possible at once: in each run, the
 // cause of the later step had already happened when the earlier step did.
 
-import { isMatched, type MatchedStep, type Run, type Step } from './step.ts';
+import { happenedInBoth, isMatched, type MatchedStep, type Run, type Step } from './step.ts';
 
 /** Two steps of run A, in their order. */
 export type Swap = readonly [MatchedStep, MatchedStep];
@@ -55,12 +55,26 @@ function swapsIn(steps: MatchedStep[]): readonly Swap[] {
 }
 
 function isSwap(first: MatchedStep, second: MatchedStep): boolean {
-  return overtakes(second.twin, first.twin) && overtakes(first, second);
+  if (!precedes(second.twin, first.twin) || !precedes(first, second)) return false;
+  const wasPossible = hasOtherCause(first) && hasOtherCause(second) ? wasWaiting : wasCaused;
+  return wasPossible(second, first) && wasPossible(first.twin, second.twin);
 }
 
-function overtakes(first: Step, second: Step): boolean {
-  if (first.position >= second.position || first.thread !== second.thread || !first.hasHappened) return false;
-  return (second.cause?.position ?? -1) < first.position;
+function precedes(first: Step, second: Step): boolean {
+  return first.position < second.position && first.thread === second.thread && first.hasHappened;
+}
+
+/** As when two replies on one channel swap: the messages look the same, but each wakes the other caller. */
+function hasOtherCause(step: MatchedStep): boolean {
+  return step.wait >= 0 && step.cause !== null && step.cause.twin !== step.twin.cause && happenedInBoth(step);
+}
+
+function wasCaused({ cause }: Step, at: Step): boolean {
+  return (cause?.position ?? -1) < at.position;
+}
+
+function wasWaiting({ run: { trace }, wait }: Step, at: Step): boolean {
+  return trace.waits.startNs.at(wait) <= trace.events.timeNs.at(at.position);
 }
 
 /** Prefers the code that waited for the two steps, if it has swapped too. Users know `await sleep()`, and not the timer in it. */
