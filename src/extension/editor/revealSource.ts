@@ -34,7 +34,8 @@ export async function revealSource(location: SourceLocation, timelineColumn: vsc
 /** Prefers the column of another visible text editor to opening a third column. */
 function columnBeside(timelineColumn: vscode.ViewColumn | undefined): vscode.ViewColumn {
   const other = vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn !== undefined && viewColumn !== timelineColumn);
-  return other?.viewColumn ?? vscode.ViewColumn.Beside;
+  const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;
+  return other?.viewColumn ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
 }
 
 /** Returns null if the user does not want to open the file. */
