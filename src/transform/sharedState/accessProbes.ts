@@ -8,11 +8,12 @@ import { runtimeGlobal as G } from '../../model/launch.ts';
 import { debugProbe } from '../../model/probeSyntax.ts';
 import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { type Access, describeExpression, isCall, placeOperands, type Write } from './accesses.ts';
+import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
 import { type Flow, lastName } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
+import { describeExpression, placeOperands } from './places.ts';
 import type { Hazard } from './staleReads.ts';
 import type { Code } from './statementProbes.ts';
 

@@ -2,7 +2,6 @@
 
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { lastName, receiverOf } from './flows.ts';
-import { keyOperands, literalOperand, operandOf } from './operands.ts';
 import { consumerOf, type Path } from './paths.ts';
 
 export interface Access {
@@ -22,15 +21,16 @@ export interface Write extends Access {
   readonly value: Node | undefined;
 }
 
-const reader = /^(?:get|has|includes|read|load|find|fetch)([A-Z]\w*?)??(?:ById|One)?(?:Sync)?$/;
-const writer = /^(set|put|write|save|update|add$|delete$|push$)([A-Z]\w*?)??(?:Sync)?$/;
+const reader = /^(?:get|has|includes|some|exists|read|load|find|fetch)([A-Z]\w*?)??(?:By\w+|One)?(?:Sync)?$/;
+const writer = /^(set|put|write|save|update|insert|create|add$|delete$|push$)([A-Z]\w*?)??(?:Sync)?$/;
 
 export function readAt(path: Path): Access | undefined {
   const { node, parent } = path;
   if (is(node, 'CallExpression')) {
     const match = reader.exec(lastName(node.callee));
-    return match ? { path, owner: receiverOf(node.callee), name: `()${match[1] ?? ''}`, keys: dataArguments(node) } : undefined;
+    return match ? { path, owner: receiverOf(node.callee), name: `()${match[1] ?? ''}`, keys: searchKeys(node) } : undefined;
   }
+  if (is(node, 'BinaryExpression')) return { path, owner: node.right, name: '', keys: [node.left] };
   const declarator = parent?.parent?.node;
   if (is(node, 'ObjectProperty') && is(declarator, 'VariableDeclarator') && declarator.id === parent?.node && declarator.init) {
     return node.computed ? undefined : { path, owner: declarator.init, name: lastName(node.key), keys: [] };
@@ -57,10 +57,21 @@ function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefi
   const [name, operator, noun = ''] = writer.exec(lastName(node.callee)) ?? [];
   const args = operator === undefined ? [] : dataArguments(node);
   if (operator === undefined || args.length === 0 || (name === 'write' && args.length === 1)) return undefined;
-  const hasValue = !/add|delete|push/.test(operator);
-  const keys = hasValue && args.length === 1 ? [] : args.slice(0, 1);
+  const hasValue = !/add|delete|push|insert|create/.test(operator);
+  const keys = inserts({ operator }) || (hasValue && args.length === 1) ? [] : args.slice(0, 1);
   const value = hasValue ? unwrap(args[keys.length]!) : undefined;
   return { path, owner: receiverOf(node.callee), name: `()${noun}`, keys, target: node.callee, operator, value };
+}
+
+/** Such a write has the key that was searched before it. */
+export function inserts({ operator }: Pick<Write, 'operator'>): boolean {
+  return /push|insert|create/.test(operator);
+}
+
+/** `email` in `get(email)`, and in `find((user) => user.email === email)`. */
+function searchKeys(call: NodeOf<'CallExpression'>): readonly Node[] {
+  const body = is(call.arguments[0], 'ArrowFunctionExpression') ? call.arguments[0].body : undefined;
+  return is(body, 'BinaryExpression') && body.operator.startsWith('==') ? [body.right] : dataArguments(call);
 }
 
 function dataArguments(call: NodeOf<'CallExpression'>): readonly Node[] {
@@ -75,25 +86,4 @@ export function placeAt(node: Node, path: Path): Access | undefined {
 
 export function isCall({ name }: Access): boolean {
   return name.startsWith('()');
-}
-
-/** The operands that identify a place, except for the scope of a variable. Undefined if one of them could have side effects. */
-export function placeOperands({ path, owner, name, keys }: Access): string | undefined {
-  const operands = [owner ? operandOf(owner, path) : '[0]', literalOperand(name), ...keys.flatMap((key) => keyOperands(key, path))];
-  return operands.includes(undefined) ? undefined : operands.join();
-}
-
-/** `save(user)` has no key, and matches `load(id)`. Further arguments of a read are options. */
-export function isSamePlace(access: Access | undefined, write: Access): boolean {
-  if (access?.name !== write.name) return false;
-  return placeOperands({ ...access, keys: access.keys.slice(0, write.keys.length) }) === placeOperands(write);
-}
-
-/** `cache[…]`. Keys are omitted, because a literal can be a secret. */
-export function describeExpression(expression: Node): string {
-  const node = unwrap(expression);
-  if (is(node, 'ThisExpression')) return 'this';
-  if (is(node, 'CallExpression')) return `${describeExpression(node.callee)}(${node.arguments.length > 0 ? '…' : ''})`;
-  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || lastName(node.object).startsWith('__vi')) return lastName(node);
-  return describeExpression(node.object) + (node.computed ? '[…]' : `.${lastName(node)}`);
 }

@@ -1,12 +1,12 @@
 // Decides in which way a write relies on an earlier read.
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
-import { is, unwrap } from '../syntax.ts';
+import { is, isFunction, unwrap } from '../syntax.ts';
 import { isCall, type Write } from './accesses.ts';
 import { isAnyIn } from './dataFlow.ts';
 import { lastName, suspends } from './flows.ts';
 import { guardAt, invalidates, isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, type Path } from './paths.ts';
+import { closest, consumerOf, contains, type Path, scopeOf } from './paths.ts';
 
 /** `uses` and `steps` start with the read. */
 export function classify(write: Write, uses: readonly Path[], steps: readonly Path[]): AccessKind | undefined {
@@ -34,8 +34,8 @@ export function empties({ value }: Write): boolean {
 /** `update(id, { greeting: user.name })` replaces only a field that was not read. */
 function isPatch({ operator, value }: Write, uses: readonly Path[]): boolean {
   if (operator !== 'update' || !is(value, 'ObjectExpression')) return false;
-  const fields = uses.map((use) => lastName(consumerOf(use).node));
-  return value.properties.every((each) => is(each, 'ObjectProperty') && !fields.includes(lastName(each.key)));
+  const fields = uses.flatMap((use) => [lastName(use.node), lastName(consumerOf(use).node)]);
+  return value.properties.every((each) => is(each, 'ObjectProperty') && (!isAnyIn(uses, each) || !fields.includes(lastName(each.key))));
 }
 
 function isAct(write: Write, uses: readonly Path[], steps: readonly Path[]): boolean {
@@ -44,11 +44,18 @@ function isAct(write: Write, uses: readonly Path[], steps: readonly Path[]): boo
   if (handler !== undefined || !steps.filter(suspends).some(startsWork)) return false;
   // `if (found) return; if (await matches(file)) found = true` only ends a search early.
   const dependsOnResult = steps.slice(steps.findIndex(suspends)).some((step) => guardAt(step, node)?.throws === false);
-  if (dependsOnResult && write.keys.length === 0 && !write.operator.startsWith('-')) return false;
+  if (dependsOnResult && isFlag(write)) return false;
   return uses.some((use) => {
     const guard = guardAt(use, node);
     return guard !== undefined && invalidates(write, use, guard);
   });
+}
+
+/** As opposed to an amount, an entry, or a field of the object that the call works on. */
+function isFlag(write: Write): boolean {
+  const scope = is(write.owner, 'Identifier') ? scopeOf(write.owner.name, write.path) : undefined;
+  const isOwnObject = scope !== undefined && closest(scope, isFunction) === closest(write.path, isFunction);
+  return !isOwnObject && !isCall(write) && write.keys.length === 0 && !write.operator.startsWith('-');
 }
 
 /** Calls that await one shared promise, or the same module, do nothing twice. */

@@ -4,10 +4,10 @@ import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts
 import { runtimeGlobal as G } from '../../model/launch.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { describeExpression } from './accesses.ts';
 import { type Flow, lastName, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
 import { closest, contains, type Path, statementOf } from './paths.ts';
+import { describeExpression } from './places.ts';
 import type { Code } from './statementProbes.ts';
 import { type Call, findStoreReads } from './storeReads.ts';
 

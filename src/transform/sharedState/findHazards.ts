@@ -1,7 +1,7 @@
 // Selects the accesses of a file that get probes.
 
 import { is, isFunction, unwrap } from '../syntax.ts';
-import { isCall, placeAt, type Write, writeAt } from './accesses.ts';
+import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
 import { calledAs, type Flow, lastName, suspends } from './flows.ts';
 import { type FlowsByName, findOverwrite, handlesMessages } from './overwrites.ts';
 import { consumerOf, type Path, statementOf } from './paths.ts';
@@ -20,7 +20,7 @@ export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
     if (write === undefined || probed.has(write.path)) return [];
     const array = write.operator === 'push' && write.owner ? placeAt(unwrap(write.owner), write.path) : undefined;
     if (array && cleared.has(familyOf(array))) return [{ kind: 'append', access: array }];
-    return updated.has(familyOf(write)) && !/^[?|&]{2}=/.test(write.operator) ? [{ kind: 'assign', access: write }] : [];
+    return updated.has(familyOf(write)) && !/^[?|&]{2}=/.test(write.operator) && !inserts(write) ? [{ kind: 'assign', access: write }] : [];
   };
   return hazards.concat(flows.flatMap((flow) => flow.steps.flatMap((step) => otherWrite(sharedWriteAt(step, flow)))));
 }

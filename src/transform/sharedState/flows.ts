@@ -29,14 +29,14 @@ export function findFlows(program: Node, isLibrary: (node: Node) => boolean): re
       else flows.push(inner);
       return visit({ node: node.body, parent: path }, inner);
     }
-    const { computed, key, property } = node as { computed?: boolean; key?: Node; property?: Node };
+    const { computed, key, property, operator } = node as { operator?: string; computed?: boolean; key?: Node; property?: Node };
     const visitChild = (child: Node): void => visit({ node: child, parent: path }, node.type === 'ClassBody' ? undefined : flow);
     const callbacks: Node[] = [];
     forEachChild(node, (child) => {
       if ('params' in child) callbacks.push(child);
       else if (computed || child !== (key ?? property)) visitChild(child);
     });
-    if (stepTypes.has(node.type)) flow?.steps.push(path);
+    if (stepTypes.has(node.type) || operator === 'in') flow?.steps.push(path);
     callbacks.forEach(visitChild);
   };
   visit({ node: program, parent: undefined }, undefined);

@@ -1,7 +1,7 @@
 // The conditions that a write depends on, and whether the write makes them false for the next caller.
 
 import { is, type Node, unwrap } from '../syntax.ts';
-import type { Write } from './accesses.ts';
+import { inserts, type Write } from './accesses.ts';
 import { lastName } from './flows.ts';
 import { closest, consumerOf, contains, exitOf, type Path } from './paths.ts';
 
@@ -32,15 +32,16 @@ export function invalidates(write: Write, use: Path, guard: Guard): boolean {
   for (let at = use; !is(at.node, 'IfStatement'); at = at.parent!) {
     if (is(at.node, 'UnaryExpression') && at.node.operator === '!') isTrue = !isTrue;
   }
-  const { node } = consumerOf(use);
+  const consumer = consumerOf(use);
+  const { node } = is(consumer.node, 'AwaitExpression') ? consumerOf(consumer) : consumer;
   const written = write.operator === 'delete' ? false : constantOf(write.value);
   const removes = written === false || write.operator.startsWith('-');
   if (written === null || written === 0) return false;
   if (is(node, 'IfStatement', 'UnaryExpression', 'LogicalExpression')) return isTrue === removes;
-  if (!is(node, 'BinaryExpression') || !/^[!=]=/.test(node.operator)) return true;
+  if (!is(node, 'BinaryExpression') || !/^[!=]=/.test(node.operator)) return !inserts(write);
   const compared = constantOf(unwrap(contains(node.left, use.node) ? node.right : node.left));
   const wasEqual = isTrue === node.operator.startsWith('=');
-  if (compared === undefined) return true;
+  if (compared === undefined) return !inserts(write);
   return wasEqual !== (compared ? written === compared : removes);
 }
 

@@ -37,6 +37,8 @@ export function keyOperands(key: Node, at: Path): readonly (string | undefined)[
   const node = unwrap(key);
   const ofParts = (parts: readonly Node[]) => parts.flatMap((part) => keyOperands(part, at));
   if (is(node, 'BinaryExpression') && node.operator === '+') return ofParts([node.left, node.right]);
+  if (is(node, 'ObjectExpression') && node.properties.length > 0) return ofParts(node.properties);
+  if (is(node, 'ObjectProperty')) return ofParts([node.value]);
   if (is(node, 'TemplateLiteral'))
     return [literalOperand(node.quasis.map(({ value }) => value.cooked).join()), ...ofParts(node.expressions)];
   if (is(node, 'CallExpression') && node.arguments.length > 0 && /^(?:join|resolve|String)$/.test(lastName(node.callee))) {

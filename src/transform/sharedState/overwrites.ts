@@ -1,11 +1,12 @@
 // Finds assignments that put the data of one call into shared state, regardless of what is there.
 
 import { is } from '../syntax.ts';
-import { describeExpression, isSamePlace, readAt, type Write } from './accesses.ts';
+import { readAt, type Write } from './accesses.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
 import { calleeName, type Flow, lastName, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
+import { describeExpression, isSamePlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 
 /** See `calledAs`. */

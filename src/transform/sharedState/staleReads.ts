@@ -2,12 +2,13 @@
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
 import { is } from '../syntax.ts';
-import { type Access, isSamePlace, placeOperands, readAt, type Write, writeAt } from './accesses.ts';
+import { type Access, inserts, readAt, type Write, writeAt } from './accesses.ts';
 import { classify, empties } from './classify.ts';
 import { definitionAt, isAnyIn, usesOf } from './dataFlow.ts';
 import { type Flow, lastName, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, contains, isLoop, type Path, reaches, scopeOf, statementOf } from './paths.ts';
+import { isSamePlace, placeOperands } from './places.ts';
 
 /** An access that gets a probe. */
 export interface Hazard {
@@ -66,9 +67,10 @@ function isCurrent(read: Path, write: Write, steps: readonly Path[]): boolean {
 /** `save(user)` writes the entry that `load(id)` has read. */
 function withKeysOfRead(hazard: Required<Hazard>, write: Write): Hazard | undefined {
   const { keys } = readAt(hazard.since)!;
+  if (inserts(write) && keys.length === 0) return undefined;
   if (write.keys.length > 0 || keys.length === 0) return hazard;
   const isSaved = write.operator === 'save' && is(write.value, 'Identifier', 'ObjectExpression');
-  return isSaved ? { ...hazard, access: { ...write, keys } } : undefined;
+  return isSaved || inserts(write) ? { ...hazard, access: { ...write, keys } } : undefined;
 }
 
 /** Bounds the time for very long functions. */
