@@ -4,11 +4,22 @@ import { is, type Node, unwrap } from '../syntax.ts';
 import type { Access } from './accesses.ts';
 import { lastName } from './flows.ts';
 import { keyOperands, literalOperand, operandOf } from './operands.ts';
+import type { Path } from './paths.ts';
 
 /** The operands that identify a place, except for the scope of a variable. Undefined if one of them could have side effects. */
 export function placeOperands({ path, owner, name, keys }: Access): string | undefined {
-  const operands = [owner ? operandOf(owner, path) : '[0]', literalOperand(name), ...keys.flatMap((key) => keyOperands(key, path))];
+  const operands = [...ownerOperands(owner, path), literalOperand(name), ...keys.flatMap((key) => keyOperands(key, path))];
   return operands.includes(undefined) ? undefined : operands.join();
+}
+
+/** Vite turns an imported name into a getter of the module, so the module and the name stand for its value. */
+function ownerOperands(owner: Node | undefined, at: Path): readonly (string | undefined)[] {
+  if (is(owner, 'MemberExpression') && isViteImport(owner.object)) return [operandOf(owner.object, at), literalOperand(lastName(owner))];
+  return [owner ? operandOf(owner, at) : '[0]'];
+}
+
+function isViteImport(node: Node): boolean {
+  return /^__vi(?:te_ssr)?_import_/.test(lastName(node));
 }
 
 /** `save(user)` has no key, and matches `load(id)`. Further arguments of a read are options. */
@@ -22,6 +33,6 @@ export function describeExpression(expression: Node): string {
   const node = unwrap(expression);
   if (is(node, 'ThisExpression')) return 'this';
   if (is(node, 'CallExpression')) return `${describeExpression(node.callee)}(${node.arguments.length > 0 ? '…' : ''})`;
-  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || lastName(node.object).startsWith('__vi')) return lastName(node);
+  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || isViteImport(node.object)) return lastName(node);
   return describeExpression(node.object) + (node.computed ? '[…]' : `.${lastName(node)}`);
 }
