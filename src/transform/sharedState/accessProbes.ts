@@ -14,13 +14,14 @@ import { type Flow, lastName } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
+import { withoutSingleWriters } from './singleWriters.ts';
 import type { Hazard } from './staleReads.ts';
 import type { Code } from './statementProbes.ts';
 
 export function addAccessProbes(flows: readonly Flow[], walk: Walk): void {
   /** The first site identifies the top-level scope of the file. */
   let fileSite: number | undefined;
-  for (const hazard of findHazards(flows)) {
+  for (const hazard of withoutSingleWriters(findHazards(flows), walk.source)) {
     const { kind, access, since } = hazard;
     const place = placeOperands(access);
     const scope = place && scopeOperand(access, walk);
