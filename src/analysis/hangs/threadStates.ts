@@ -5,6 +5,7 @@ import { type Matching, transportTraits } from '../../model/kinds/transports.ts'
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
+import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isOverdue } from './overdue.ts';
@@ -28,6 +29,9 @@ export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] 
   const { tasks, waits, observations } = trace;
   const states = countUntracedChildren(trace).map((count): ThreadState => ({ hasOwnWork: count > 0, timedWait: -1, unreadSender: -1 }));
   for (let task = 0; task < tasks.count; task++) states[tasks.thread[task]].hasOwnWork ||= isActive(trace, task);
+  trace.threads.forEach(({ endNs }, thread) => {
+    states[thread].hasOwnWork ||= handlesOpenDuring(trace, thread, endNs, endNs).some(({ kind }) => kind === 'stdin' || kind === 'watcher');
+  });
   addMessages(trace, states);
   for (const row of observationsOf(trace, 'timedSleep')) {
     const task = observations.task[row];
