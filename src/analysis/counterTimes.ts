@@ -45,12 +45,12 @@ export function sumSeries(trace: Sampled, series: readonly number[], times: Time
 }
 
 /** Integral of value × time over the series. For a series of fractions of time, the result is a time in nanoseconds. */
-export function integralOf({ counters }: Sampled, series: number): number {
+export function integralOf({ counters }: Sampled, series: number, fromNs = 0, toNs: Nanoseconds = Infinity): number {
   const { firstSample, endSample, endNs } = counters.series[series];
   let sum = 0;
   for (let sample = firstSample; sample < endSample; sample++) {
     const end = sample + 1 < endSample ? counters.fromNs.at(sample + 1) : endNs;
-    sum += counters.value[sample] * (end - counters.fromNs.at(sample));
+    sum += counters.value[sample] * Math.max(0, Math.min(end, toNs) - Math.max(counters.fromNs.at(sample), fromNs));
   }
   return sum;
 }

@@ -73,7 +73,7 @@ export function machineUse(trace: Run): MachineUse | null {
 /** The lane of a process, and the indexes of its counter series. */
 type ProcessSeries = readonly [process: number, own: readonly number[]];
 
-function processorsOf({ header }: Run): number {
+export function processorsOf({ header }: Run): number {
   const { cpus, availableParallelism, controlGroup } = header.machine;
   return Math.min(cpus, availableParallelism ?? cpus, controlGroup?.cpus ?? cpus);
 }

@@ -2,20 +2,23 @@
 
 import type { Rule } from './rule.ts';
 import { answeredTwice } from './rules/answeredTwice.ts';
+import { chattyMessages } from './rules/chattyMessages.ts';
 import { closedByPeer } from './rules/closedByPeer.ts';
 import { contextLost } from './rules/contextLost.ts';
 import { deadlock } from './rules/deadlock.ts';
 import { eventLoopBlocked } from './rules/eventLoopBlocked.ts';
-import { keepsProcessOpen } from './rules/keepsProcessOpen.ts';
 import { exitedEarly } from './rules/exitedEarly.ts';
+import { keepsProcessOpen } from './rules/keepsProcessOpen.ts';
 import { messageRace } from './rules/messageRace.ts';
 import { neverSettled } from './rules/neverSettled.ts';
 import { notAwaited } from './rules/notAwaited.ts';
 import { pendingPromisesGrow } from './rules/pendingPromisesGrow.ts';
+import { poolSize } from './rules/poolSize.ts';
 import { possibleDeadlock } from './rules/possibleDeadlock.ts';
 import { readAwaitWrite } from './rules/readAwaitWrite.ts';
 import { resourceExhausted } from './rules/resourceExhausted.ts';
 import { sequentialAwaits } from './rules/sequentialAwaits.ts';
+import { slowAwait } from './rules/slowAwait.ts';
 import { testFailed } from './rules/testFailed.ts';
 import { unboundedConcurrency } from './rules/unboundedConcurrency.ts';
 import { uncaughtException } from './rules/uncaughtException.ts';
@@ -47,4 +50,7 @@ export const rules: readonly Rule[] = [
   possibleDeadlock,
   // Advice.
   sequentialAwaits,
+  poolSize,
+  slowAwait,
+  chattyMessages,
 ];

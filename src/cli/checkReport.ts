@@ -1,10 +1,11 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
-import { criticalPath } from '../analysis/criticalPath.ts';
 import { timeOfEvidence } from '../analysis/evidenceAddress.ts';
 import type { Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
-import type { PathStep } from '../analysis/pathSteps.ts';
+import { criticalPath } from '../analysis/path/criticalPath.ts';
+import { condensePath, type PathPart } from '../analysis/path/pathParts.ts';
+import { type Prediction, predictLongestWaits } from '../analysis/path/predictions.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { RunExcerpt } from '../model/launch.ts';
@@ -27,6 +28,8 @@ export interface CheckReport {
   readonly findings: readonly ReportedFinding[];
   /** Empty if unknown. */
   readonly criticalPath: readonly ReportedStep[];
+  /** How much earlier the run would end if the waits at a line were half as long. */
+  readonly whatIf: readonly Prediction[];
   /** What is missing from the trace, one text each. Problems may be missing too. */
   readonly missing: readonly string[];
 }
@@ -49,7 +52,7 @@ export interface ReportedFinding {
 }
 
 export interface ReportedStep {
-  readonly what: PathStep['what'];
+  readonly what: PathPart['what'];
   readonly name: string;
   readonly place: SourceLocation | null;
   readonly ns: Nanoseconds;
@@ -64,7 +67,7 @@ export function withoutFindings({ missing }: CheckReport): string {
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
-  const path = criticalPath(trace);
+  const path = condensePath(criticalPath(trace));
   const outcome = describeOutcome(trace.header, path);
   const findings = [...reportFindings(trace).values()];
   return {
@@ -73,6 +76,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     outcome,
     findings,
     criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
+    whatIf: predictLongestWaits(trace, path),
     missing: [
       ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
       ...(trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),

@@ -1,5 +1,6 @@
 // The text output of `check`: all findings, the outcome, and the critical path.
 
+import type { Prediction } from '../analysis/path/predictions.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
@@ -22,6 +23,7 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
     ...(findings.length === 0 ? [withoutFindings(report), ''] : findingLines(findings, style).flatMap((lines) => [...lines, ''])),
     ...wrap(printable(outcome), style.width),
     ...pathSection(criticalPath, style),
+    ...whatIfSection(report, style),
     ...missingSection(missing, style),
   ];
 }
@@ -38,6 +40,16 @@ function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly 
     ...lines.map((line) => indent + line),
     ...(rest > 0 ? [style.colors.dim(`${indent}… and ${formatCount(rest)} shorter steps`)] : []),
   ];
+}
+
+function whatIfSection({ whatIf }: CheckReport, style: TextStyle): readonly string[] {
+  const lines = whatIf.flatMap((each) => wrap(predictionText(each, formatLocation(each.place, style)), style.width - indent.length));
+  return lines.length === 0 ? [] : ['', ...lines.map((line) => indent + line)];
+}
+
+export function predictionText({ waits, savedNs }: Prediction, place: string): string {
+  const subject = waits === 1 ? 'the wait' : `the ${formatCount(waits)} waits`;
+  return `If ${subject} at ${place} were half as long, the run would end ${savedNs < 1e6 ? 'no' : formatDuration(savedNs)} earlier.`;
 }
 
 /** In the order of the path. */

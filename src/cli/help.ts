@@ -122,6 +122,9 @@ ${explainTrace}
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning
   --markdown   Print at most 2,000 tokens of Markdown, for CI or a coding agent
   --ignore A,B Do not report the findings of these rules
+  --what-if FILE:LINE
+               Predict how much earlier the run would end if the waits at
+               this line were half as long
   --from 90s   Search only the part of the run after its first 90 seconds
   --to 2m      Search only the part before this time
 

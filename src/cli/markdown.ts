@@ -3,6 +3,7 @@
 import { baseName } from '../model/sourceLocation.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { predictionText } from './checkText.ts';
 import { joinBlocks, markdownPlace, markdownText, section } from './markdownText.ts';
 import { estimateTokens, fitList } from './tokenBudget.ts';
 
@@ -28,7 +29,12 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   const missing = missingList(report.missing);
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
   const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
-  const text = joinBlocks(title, outcome, findings, missing);
+  const main = joinBlocks(title, outcome, findings, missing);
+  const whatIf = report.whatIf
+    .slice(0, 1)
+    .map((each) => predictionText(each, markdownPlace(each.place).trim()))
+    .join('');
+  const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
   return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
 }
 

@@ -1,7 +1,6 @@
 // One sentence about a run: how it ended, how long it took, and where most of the time went.
 
-import { longestPart } from '../analysis/criticalPath.ts';
-import type { PathStep } from '../analysis/pathSteps.ts';
+import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import { isDetached, unknownSignal } from '../model/launch.ts';
 import { shortLocation } from '../model/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace.ts';
@@ -11,10 +10,10 @@ import { formatDuration } from '../text/format.ts';
 const minPart = 1 / 10;
 
 /** `path`: the critical path, empty if unknown. */
-export function describeOutcome({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'durationNs'>, path: readonly PathStep[]): string {
-  const part = longestPart(path);
+export function describeOutcome({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'durationNs'>, path: readonly PathPart[]): string {
+  const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
-  const isUseful = part !== null && part.location !== null && part.ns >= durationNs * minPart;
+  const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;
   const where = isUseful ? `, of which ${describePart(part)}` : '';
   return `${endOf(ended)} after ${formatDuration(durationNs)}${where}.`;
 }
@@ -27,7 +26,7 @@ export function endOf(ended: TraceHeader['ended']): string {
   return ended.signal === null ? `Exit code ${ended.code}` : `Killed by ${ended.signal}`;
 }
 
-function describePart({ what, name, location, ns }: PathStep): string {
+function describePart({ what, name, location, ns }: PathPart): string {
   const subject = location === null ? name : `${name} (${shortLocation(location)})`;
   const duration = formatDuration(ns);
   switch (what) {

@@ -34,7 +34,7 @@ describe.each(nodes)('findings under Node $version', ({ path }) => {
     // On a busy machine, there may be additional stalls.
     expect(findings.map(formatFinding)).toEqual(expect.arrayContaining(expected.filter(isStall)));
     const others = findings
-      .filter(({ rule }) => rule !== 'event-loop-blocked')
+      .filter(({ rule }) => rule !== 'event-loop-blocked' && rule !== 'slow-await')
       .map((finding) => `${formatFinding(finding)} ×${finding.count}`);
     expect(others.toSorted()).toEqual(expected.filter((text) => !isStall(text)).toSorted());
   });

@@ -23,6 +23,7 @@ import { parseTimeRange, timeRangeOptions } from '../timeRange.ts';
 import { traceArgument } from '../traceArgument.ts';
 import { UsageError } from '../usageError.ts';
 import { warnOfDamage, warnOfExcerpt } from '../warnings.ts';
+import { predictOption } from '../whatIfOption.ts';
 
 type Format = (report: CheckReport, trace: Trace, installation: Installation) => string;
 
@@ -35,7 +36,7 @@ const formats: Readonly<Record<string, Format>> = {
 
 export const checkSubcommand: Subcommand = {
   help: checkHelp,
-  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', ...timeRangeOptions },
+  options: { json: 'flag', sarif: 'flag', markdown: 'flag', ignore: 'value', 'what-if': 'value', ...timeRangeOptions },
   stopsAtPositional: false,
   run: check,
 };
@@ -53,8 +54,9 @@ function check(parsed: ParsedOptions, installation: Installation): void {
       .map((name) => ruleNamed(name.trim()).name) ?? [];
   const run = excerptOf(readRecordedRun(path), range);
   const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
+  const line = parsed.values.get('what-if');
   const report = withFindings(
-    whole,
+    line === undefined ? whole : { ...whole, whatIf: [predictOption(trace, line)] },
     whole.findings.filter(({ rule }) => !ignored.includes(rule)),
   );
   warnOfDamage(path, run.damage);

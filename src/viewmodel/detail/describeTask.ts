@@ -1,9 +1,10 @@
 // Describes a task, a slice or a wait.
 
+import { waitBefore } from '../../analysis/path/blocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf, weightOf } from '../../layout/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
-import { lastWaitEndedBy, openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
+import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
@@ -16,6 +17,7 @@ import { cpuFacts } from './machineFacts.ts';
 import { eventsOfSlice, messagesOfTask, type SliceEvents } from './sliceEvents.ts';
 import { storyOfTask, storyOfWait } from './story.ts';
 import { describeWaitTarget } from './waitTarget.ts';
+import { whatIfFacts } from './whatIfFacts.ts';
 
 type Facts = Detail['facts'][number][];
 
@@ -36,7 +38,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
   const { slices, tasks, waits } = index.trace;
   const task = slices.task[slice];
   const sliceEvents = eventsOfSlice(index, slice);
-  const before = waitBefore(index, slice);
+  const before = waitBefore(index.trace, slice);
   const facts: Facts = [
     {
       name: t('this slice'),
@@ -76,7 +78,7 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     { name: t('until'), value: [{ text: open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait)) }] },
   ];
   if (ready > 0) facts.push({ name: t('ready'), value: [{ text: t('{0}, while its thread was busy', formatDuration(ready)) }] });
-  facts.push(...taskFacts(index, task));
+  facts.push(...whatIfFacts(index.trace, wait), ...taskFacts(index, task));
   const woken = waits.wokenBy[wait];
   return {
     title: open ? t('{0} has been waiting {1}', taskTitle(index, task), duration) : t('{0} waited {1}', taskTitle(index, task), duration),
@@ -87,13 +89,6 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     clockEvent: woken,
     messages: woken < 0 || events.task[woken] < 0 ? [] : messagesOfTask(index, events.task[woken]),
   };
-}
-
-/** The wait that ended at the start of the slice; −1 for the task's first slice. */
-function waitBefore(index: TraceIndex, slice: SliceIndex): WaitIndex {
-  const { slices, waits } = index.trace;
-  const wait = lastWaitEndedBy(index.trace, slices.task[slice], slices.startNs.at(slice));
-  return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
 }
 
 function taskFacts(index: TraceIndex, task: TaskIndex): Facts {

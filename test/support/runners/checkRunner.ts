@@ -31,7 +31,7 @@ export async function checkRunner(setup: Setup, packages: string, node: string =
   assert.ok(trace.header.durationNs < dayNs, 'fake timers have changed the clock');
   // The hanging call never settles if its thread ends normally. On a busy machine, user code can stall.
   const findings = collectFindings(trace).filter(
-    ({ rule, name, location }) => name !== 'waitForStock' && (rule !== 'event-loop-blocked' || location === null),
+    ({ rule, name, location }) => name !== 'waitForStock' && rule !== 'slow-await' && (rule !== 'event-loop-blocked' || location === null),
   );
   assert.deepEqual(
     findings.map(({ rule, name }) => `${rule} ${name}`),

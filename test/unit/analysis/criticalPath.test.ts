@@ -1,9 +1,10 @@
-// The critical path of a run.
+// The critical path, and what shorter waits would save.
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { criticalPath, longestPart } from '../../../src/analysis/criticalPath.ts';
-import type { PathStep } from '../../../src/analysis/pathSteps.ts';
+import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalPath.ts';
+import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
+import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
@@ -11,9 +12,11 @@ import { testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 const normalExit = { atNs: 1e5, code: 0, signal: null };
-const stepToText = ({ what, name, location, ns }: PathStep): string =>
+const stepToText = ({ what, name, location, ns }: PathPart): string =>
   `${ns / 1000} ${what} ${name}${location === null ? '' : `:${location.line}`}`;
-const listSteps = (trace: Trace): readonly string[] => criticalPath(trace).map(stepToText);
+const listSteps = (trace: Trace, end?: PathEnd): readonly string[] => condensePath(criticalPath(trace, end)).map(stepToText);
+const sleeps = 'enter(f) promise(p) init(t,Timeout) await(f,p)';
+const wakes = 'before(t) settle(p) after(t) resume(f) exit(f)';
 
 describe('criticalPath', () => {
   it('leads through the functions that were awaited', () => {
@@ -55,30 +58,71 @@ describe('criticalPath', () => {
     `);
   });
 
-  it.each([
-    ['still runs', undefined],
-    ['was stopped by a signal', { atNs: 1e5, code: null, signal: 'SIGTERM' }],
-  ])('is unknown if the program %s', (_, ended) => {
-    expect(criticalPath(traceFromText('A: enter(f) exit(f) exit', ended))).toEqual([]);
+  it('of a stopped run leads to the innermost function that still waits', () => {
+    const trace = traceFromText('A: enter(f) enter(g) promise(p) await(g,p) await(f,g)', { atNs: 1e5, code: null, signal: 'SIGTERM' });
+    expect(criticalPath(trace).at(-1)).toMatchObject({ what: 'waited', name: 'g', endNs: 1e5, row: { kind: 'wait' } });
   });
 
-  it('property: its steps never take more time than the run, whatever was recorded', () => {
+  it('of a task covers its lifetime, and names a timer after the await that it ends', () => {
+    const trace = traceFromText(`A: ${sleeps} ${wakes} exit`, normalExit);
+    expect(listSteps(trace, { kind: 'task', index: 1 })).toMatchInlineSnapshot(`
+      [
+        "20 ran f:1",
+        "27 waited f:2",
+        "10 ran f:2",
+        "19 ready f:2",
+        "10 ran f:1",
+      ]
+    `);
+  });
+
+  it('up to a time has the thread of each step', () => {
+    const trace = traceFromText('A: spawn(B)          exit\nB:          b1   b2  exit', normalExit);
+    const path = criticalPath(trace, { kind: 'time', thread: 1, atNs: 15_000 });
+    expect(path.map(({ what, thread, endNs }) => `${what} on ${thread} until ${endNs}`)).toMatchInlineSnapshot(`
+      [
+        "started on 0 until 2500",
+        "ran on 0 until 3000",
+        "started on 1 until 11500",
+        "ran on 1 until 15000",
+      ]
+    `);
+  });
+
+  it('property: its steps are in order, and neither they nor a saving exceed the run, whatever was recorded', () => {
     fc.assert(
       fc.property(randomRun, ({ threads, sizes }) => {
         const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 }));
         const trace = replay({ ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, segments);
         const path = criticalPath(trace);
-        expect(Math.min(...path.map(({ ns }) => ns), 1)).toBeGreaterThan(0);
-        expect(path.reduce((sum, { ns }) => sum + ns, 0)).toBeLessThanOrEqual(trace.header.durationNs);
+        expect(path.filter(({ startNs, endNs }, at) => startNs >= endNs || startNs < (path[at - 1]?.endNs ?? 0))).toEqual([]);
+        expect(path.at(-1)?.endNs ?? 0).toBeLessThanOrEqual(trace.header.durationNs);
+        expect(savingIfHalved(trace, [...Array(trace.waits.count).keys()])).toBeLessThanOrEqual(trace.header.durationNs);
       }),
     );
   });
 });
 
-describe('longestPart', () => {
+describe('longestParts', () => {
   it('adds up the steps of the same code', () => {
-    const step = (name: string, ns: number): PathStep => ({ what: 'ran', name, location: null, ns });
-    expect(longestPart([step('f', 4), step('g', 5), step('f', 3)])).toEqual(step('f', 7));
-    expect(longestPart([])).toBeNull();
+    const step = (name: string, ns: number): PathPart => ({ what: 'ran', name, location: null, ns });
+    expect(longestParts([step('f', 4), step('g', 5), step('f', 3)])).toEqual([step('f', 7), step('g', 5)]);
+  });
+});
+
+describe('savingIfHalved', () => {
+  const idle = (ms: number): string => ' '.repeat(ms * 1000);
+  const other = 'promise(q) init(u,Timeout)';
+  const needsOther = wakes.replace('exit(f)', 'exit(f) enter(g) await(g,q) resume(g) exit(g)');
+
+  it.each([
+    ['half of a wait that nothing overlaps', `${sleeps} ${idle(20)} ${wakes}`, 10],
+    ['nothing less because of an unrelated timer', `${other} ${sleeps} ${idle(16)} before(u) after(u) ${idle(4)} ${wakes}`, 10],
+    ['only until another branch takes over', `${other} ${sleeps} ${idle(16)} before(u) settle(q) after(u) ${idle(4)} ${needsOther}`, 4],
+    ['only the time in which the thread is free', `${other} ${sleeps} ${idle(8)} before(u) ${idle(9)} after(u) ${idle(3)} ${wakes}`, 3],
+  ])('saves %s', (_, drawing, savedMs) => {
+    const trace = traceFromText(`A: ${drawing} exit`, normalExit);
+    const waits = waitsAtLine(trace, { file: trace.strings[trace.sources.file[1]], line: 2 });
+    expect(savingIfHalved(trace, waits) / 1e6).toBeCloseTo(savedMs, 0);
   });
 });

@@ -30,6 +30,12 @@ const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedF
   findings.filter(({ rule }) => rule !== 'event-loop-blocked');
 
 describe('check', () => {
+  it('predicts the saving for the line of --what-if, and rejects a line without waits', async () => {
+    const { check } = await record(`import { setTimeout } from 'node:timers/promises';\nfor (const ms of [20, 20]) await setTimeout(ms);`);
+    expect((await check('--what-if', 'app.mjs:2')).stdout).toMatch(/If the 2 waits at app.mjs:2 were half as long, the run would end \d/);
+    expect(await check('--what-if', 'app.mjs:1')).toMatchObject({ code: 2, stderr: expect.stringContaining('no wait ended at app.mjs:1') });
+  });
+
   it('prints one JSON object whose evidence exists in the NDJSON export, and exits with 1 because of the error', async () => {
     const { folder, check } = await record(failing);
     const { stdout, code } = await check('--json');
@@ -40,6 +46,7 @@ describe('check', () => {
       headline: 'Unhandled rejection in save: TypeError: read-only <b>|',
       outcome: expect.stringMatching(/^Exit code 13 after .*\.$/),
       criticalPath: expect.any(Array),
+      whatIf: expect.any(Array),
       missing: [],
     });
     expect(report.criticalPath[0]).toEqual({ what: 'started', name: 'app.mjs', place: null, ns: expect.any(Number) });

@@ -1,7 +1,7 @@
 // The time in which a debugger holds a thread.
 
 import { expect, it } from 'vitest';
-import { criticalPath } from '../../../src/analysis/criticalPath.ts';
+import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { selfTimes } from '../../../src/analysis/selfTime.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';
@@ -21,7 +21,7 @@ it('a pause is omitted from running times and the critical path, except for a fu
   });
   const trace = replay({ ...testManifest, ended: { atNs: 950, code: 0, signal: null } }, [segment]);
   expect([...selfTimes(trace)]).toEqual([30, 40, 5]);
-  expect(criticalPath(trace).reduce((sum, { ns }) => sum + ns, 0)).toBe(75);
+  expect(criticalPath(trace).reduce((sum, { startNs, endNs }) => sum + endNs - startNs, 0)).toBe(75);
 });
 
 it('a pause in a live trace lasts until the last sample of the launcher', () => {

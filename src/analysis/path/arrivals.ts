@@ -1,0 +1,30 @@
+// Arrivals: the events at which a thread receives a message, or learns that another thread has ended.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { codeOf, eventKinds } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { threadOfSlice } from './blocks.ts';
+
+const receiveKind = codeOf(eventKinds, 'receive');
+const joinKind = codeOf(eventKinds, 'join');
+/** A block can receive any number of messages, and a path can visit it many times. */
+const maxArrivals = 16;
+
+const arrivalsByThread = oncePerTrace(({ threads, events: { kind, ranges } }) => {
+  const arrivals = threads.map((): EventIndex[] => []);
+  for (const { first, end, thread } of ranges)
+    for (let event = first; event < end; event++) if (kind[event] === receiveKind || kind[event] === joinKind) arrivals[thread].push(event);
+  return arrivals;
+});
+
+/** The last arrivals in a block before `toNs`, in order of time. */
+export function arrivalsIn(trace: Trace, block: SliceIndex, toNs: Nanoseconds = trace.slices.endNs.at(block)): readonly EventIndex[] {
+  const startNs = trace.slices.startNs.at(block);
+  const own = arrivalsByThread(trace)[threadOfSlice(trace, block)];
+  const countUntil = (atNs: Nanoseconds): number => countBefore(own.length, (at) => trace.events.timeNs.at(own[at]) < atNs);
+  const end = countUntil(Math.max(toNs, startNs + 1));
+  return own.slice(Math.max(countUntil(startNs), end - maxArrivals), end);
+}

@@ -1,0 +1,90 @@
+// Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { lastSliceBy, lastWaitEndedBy } from '../../model/taskHistory.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { actorOf } from '../waits.ts';
+
+/** A moment within a block. */
+export interface Point {
+  readonly block: SliceIndex;
+  readonly atNs: Nanoseconds;
+}
+
+/** By thread, in order of time. O(slices); the other functions are binary searches in the result. */
+export const blocksOf: (trace: Trace) => readonly (readonly SliceIndex[])[] = oncePerTrace((trace) => {
+  const { count, depth } = trace.slices;
+  const blocks = trace.threads.map((): SliceIndex[] => []);
+  for (let slice = 0; slice < count; slice++) if (depth[slice] === 0) blocks[threadOfSlice(trace, slice)].push(slice);
+  return blocks;
+});
+
+export function threadOfSlice({ tasks, slices }: Trace, slice: SliceIndex): ThreadIndex {
+  return tasks.thread[slices.task[slice]];
+}
+
+/** The block that contains a slice, or the one `offset` places later on its thread; −1 if there is none. */
+export function blockOf(trace: Trace, slice: SliceIndex, offset = 0): SliceIndex {
+  const own = blocksOf(trace)[threadOfSlice(trace, slice)];
+  return own[countBefore(own.length, (at) => own[at] <= slice) - 1 + offset] ?? -1;
+}
+
+export function endOfBlock({ slices }: Trace, block: SliceIndex): Point | null {
+  return block < 0 ? null : { block, atNs: slices.endNs.at(block) };
+}
+
+/** The wait that ended at the start of a slice; −1 if there is none. */
+export function waitBefore(trace: Trace, slice: SliceIndex): WaitIndex {
+  const { slices, waits } = trace;
+  const wait = lastWaitEndedBy(trace, slices.task[slice], slices.startNs.at(slice));
+  return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
+}
+
+/** The last moment up to `atNs` at which the thread ran. */
+export function pointOfThread(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): Point | null {
+  const { startNs, endNs } = trace.slices;
+  const own = blocksOf(trace)[thread];
+  const block = own[countBefore(own.length, (at) => startNs.at(own[at]) < atNs) - 1];
+  return block === undefined ? null : { block, atNs: Math.min(atNs, endNs.at(block)) };
+}
+
+/** Like {@link pointOfThread}. Adjacent blocks can share a time, so a block in which the task ran is preferred. */
+export function pointOfTask(trace: Trace, task: TaskIndex, atNs: Nanoseconds): Point | null {
+  const slice = lastSliceBy(trace, task, atNs);
+  const block = slice >= 0 && trace.slices.endNs.at(slice) >= atNs ? blockOf(trace, slice) : -1;
+  return block >= 0 ? { block, atNs } : pointOfThread(trace, trace.tasks.thread[task], atNs);
+}
+
+export function pointOfEvent(trace: Trace, event: EventIndex): Point | null {
+  if (event < 0) return null;
+  const task = actorOf(trace, event);
+  const atNs = trace.events.timeNs.at(event);
+  return task < 0 ? pointOfThread(trace, threadOfEvent(trace, event), atNs) : pointOfTask(trace, task, atNs);
+}
+
+/** By block: how long its thread had run before it. */
+const busyBefore = oncePerTrace((trace) => {
+  const { count, startNs, endNs } = trace.slices;
+  const before = new Float64Array(count);
+  for (const own of blocksOf(trace)) {
+    let sumNs = 0;
+    for (const block of own) {
+      before[block] = sumNs;
+      sumNs += endNs.at(block) - startNs.at(block);
+    }
+  }
+  return before;
+});
+
+/** How long a thread ran between two times. */
+export function busyTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+  const until = (atNs: Nanoseconds): Nanoseconds => {
+    const point = pointOfThread(trace, thread, atNs);
+    return point === null ? 0 : busyBefore(trace)[point.block] + point.atNs - trace.slices.startNs.at(point.block);
+  };
+  return until(toNs) - until(fromNs);
+}

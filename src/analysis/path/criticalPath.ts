@@ -1,0 +1,101 @@
+// The critical path: the steps that determined when a run, a task, a request or a test ended.
+
+import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { openWaitOf, taskEnd } from '../../model/taskHistory.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { blocksOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
+import { PathSearch } from './pathSearch.ts';
+import type { PathStep } from './pathSteps.ts';
+
+/** The path of a task or a span covers its lifetime. The others begin with the run. */
+export type PathEnd =
+  | { readonly kind: 'run' }
+  | { readonly kind: 'task'; readonly index: TaskIndex }
+  | { readonly kind: 'span'; readonly index: SpanIndex }
+  | { readonly kind: 'time'; readonly thread: ThreadIndex; readonly atNs: Nanoseconds };
+
+interface Bounds {
+  readonly fromNs: Nanoseconds;
+  readonly toNs: Nanoseconds;
+  /** The last code on the path. */
+  readonly last: Point | null;
+  /** The waits after it, the outermost first. */
+  readonly open: readonly WaitIndex[];
+}
+
+const functionCodes = taskCodesOf('function');
+const maxOpenWaits = 64;
+
+/**
+ * In order of time. Each step starts where the previous one ends, except at a pause in a debugger. The start is missing if the path has
+ * more than about `maxBlocks` blocks. O(slices + events) once per trace, then O(steps × log slices).
+ */
+export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): readonly PathStep[] {
+  const { fromNs, toNs, last, open } = boundsOf(trace, end);
+  const search = new PathSearch(trace, fromNs, toNs);
+  if (last !== null) search.search(last, open, maxBlocks);
+  return search.steps.reverse();
+}
+
+/** The end of the last code on a thread that no other thread started. */
+export function lastPointOfRun(trace: Trace): Point | null {
+  let last: Point | null = null;
+  for (const [thread, own] of blocksOf(trace).entries()) {
+    const point = trace.threads[thread].creator < 0 ? endOfBlock(trace, own.at(-1) ?? -1) : null;
+    if (point !== null && (last === null || point.atNs > last.atNs)) last = point;
+  }
+  return last;
+}
+
+function boundsOf(trace: Trace, end: PathEnd): Bounds {
+  switch (end.kind) {
+    case 'run':
+      return boundsOfRun(trace);
+    case 'task':
+      return boundsOfTask(trace, end.index);
+    case 'span':
+      return boundsOfSpan(trace, end.index);
+    case 'time':
+      return { fromNs: 0, toNs: end.atNs, last: pointOfThread(trace, end.thread, end.atNs), open: [] };
+  }
+}
+
+function boundsOfRun(trace: Trace): Bounds {
+  const { ended, durationNs } = trace.header;
+  const last = lastPointOfRun(trace);
+  if (last === null || typeof ended?.code === 'number') return { fromNs: 0, toNs: last?.atNs ?? 0, last, open: [] };
+  return boundsOfUnfinished(trace, threadOfSlice(trace, last.block), 0, durationNs);
+}
+
+function boundsOfSpan(trace: Trace, span: SpanIndex): Bounds {
+  const { thread, startNs, endNs, outcome } = trace.spans;
+  const [fromNs, toNs] = [startNs.at(span), endNs.at(span)];
+  if (activityOutcomes[outcome[span]] === 'unfinished') return boundsOfUnfinished(trace, thread[span], fromNs, toNs);
+  return { fromNs, toNs, last: pointOfThread(trace, thread[span], toNs), open: [] };
+}
+
+/** What has not ended is blocked by the code that still runs, or else by its oldest function that still waits. */
+function boundsOfUnfinished(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Bounds {
+  const { tasks } = trace;
+  const last = pointOfThread(trace, thread, toNs);
+  for (let task = 0; task < tasks.count && last?.atNs !== toNs; task++) {
+    const isOwn = tasks.thread[task] === thread && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= fromNs;
+    if (isOwn && tasks.createdNs.at(task) < toNs && openWaitOf(trace, task) >= 0) return { ...boundsOfTask(trace, task), fromNs, toNs };
+  }
+  return { fromNs, toNs, last, open: [] };
+}
+
+function boundsOfTask(trace: Trace, task: TaskIndex): Bounds {
+  const { tasks, waits } = trace;
+  const open: WaitIndex[] = [];
+  for (let wait = openWaitOf(trace, task); wait >= 0 && open.length < maxOpenWaits && !open.includes(wait); ) {
+    open.push(wait);
+    wait = waits.awaited[wait] < 0 ? -1 : openWaitOf(trace, waits.awaited[wait]);
+  }
+  const toNs = taskEnd(trace, task);
+  const inner = open.at(-1);
+  const last = inner === undefined ? pointOfTask(trace, task, toNs) : pointOfTask(trace, waits.task[inner], waits.startNs.at(inner));
+  return { fromNs: tasks.createdNs.at(task), toNs, last, open };
+}

@@ -1,0 +1,77 @@
+// The edges of the graph of waits: what had to happen before a block could start.
+
+import type { EventIndex, SliceIndex, WaitIndex } from '../../model/indexes.ts';
+import { aggregateOfWait } from '../../model/taskHistory.ts';
+import { eventAt } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { arrivalsIn } from './arrivals.ts';
+import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
+import { presumedCauses } from './presumedCauses.ts';
+
+export interface Dependency extends Point {
+  /** What happened from this point until the block started, if it is the last dependency. */
+  readonly what: 'waited' | 'ready' | 'message' | 'started';
+  /** The receive, join or spawn; otherwise −1. */
+  readonly event: EventIndex;
+}
+
+/** The latest first. All lie in blocks that started earlier. O(dependencies × log slices). */
+export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Dependency[] {
+  const { slices, waits, events, tasks, threads } = trace;
+  const found: Dependency[] = [];
+  const add = (what: Dependency['what'], point: Point | null, event = -1): void => {
+    if (point !== null && point.block >= 0 && startsBefore(trace, point.block, block))
+      found.push({ what, event, block: point.block, atNs: Math.min(point.atNs, slices.startNs.at(block)) });
+  };
+  if (taskKinds[tasks.kind[slices.task[block]]] === 'root' && slices.previous[block] < 0) {
+    const spawn = events.cause[eventAt(threads[threadOfSlice(trace, block)], 1)] ?? -1;
+    add('started', pointOfEvent(trace, spawn), spawn);
+    return found;
+  }
+  const wait = waitBefore(trace, block);
+  for (const waker of wakersOf(trace, wait)) add('ready', pointOfEvent(trace, waker));
+  for (const arrival of arrivalsIn(trace, block))
+    add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
+  const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
+  if (!hasCause) for (const point of presumedCauses(trace, block, wait)) add('waited', point);
+  const since = startOfWait(trace, block);
+  if (found.length === 0 || !isAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since);
+  return found.sort((a, b) => b.atNs - a.atNs);
+}
+
+/** A server accepts a connection whenever the client is ready. That edge is not recorded, but the one of the first message is. */
+function isAccept({ slices, tasks, strings }: Trace, point: Point | null): boolean {
+  return point !== null && /^(?:tcp|pipe) server$/.test(strings[tasks.name[slices.task[point.block]]]);
+}
+
+function startsBefore(trace: Trace, a: SliceIndex, b: SliceIndex): boolean {
+  return threadOfSlice(trace, a) === threadOfSlice(trace, b) ? a < b : trace.slices.startNs.at(a) < trace.slices.startNs.at(b);
+}
+
+/** Where the task of a block was suspended or created. */
+function startOfWait(trace: Trace, block: SliceIndex): Point | null {
+  const { slices, tasks } = trace;
+  const previous = slices.previous[block];
+  if (previous >= 0) return { block: blockOf(trace, previous), atNs: slices.endNs.at(previous) };
+  const task = slices.task[block];
+  const createdNs = Math.min(tasks.createdNs.at(task), slices.startNs.at(block));
+  return tasks.parent[task] < 0 ? pointOfThread(trace, tasks.thread[task], createdNs) : pointOfTask(trace, tasks.parent[task], createdNs);
+}
+
+/** The waker, and the other members of a `Promise.all`. */
+function wakersOf(trace: Trace, wait: WaitIndex): readonly EventIndex[] {
+  const { waits, events, aggregates } = trace;
+  const waker = wait < 0 ? -1 : waits.wokenBy[wait];
+  if (waker < 0) return [];
+  // The end of an `Atomics.wait` is an event of the thread that slept.
+  const wakers = [eventKinds[events.kind[waker]] === 'receive' ? events.cause[waker] : waker];
+  const row = aggregateOfWait(trace, wait);
+  const mode = aggregateModes[aggregates.mode[row]];
+  if (mode !== 'all' && mode !== 'allSettled') return wakers;
+  for (let member = aggregates.firstMember[row]; member < aggregates.firstMember[row + 1]; member++) {
+    const settle = aggregates.memberSettle[member];
+    if (settle >= 0 && settle < waker) wakers.push(settle);
+  }
+  return wakers;
+}

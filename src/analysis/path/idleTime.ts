@@ -1,0 +1,20 @@
+// Distinguishes a slow operation from one whose thread was unable to take its result.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
+import { findSeries, integralOf } from '../counterTimes.ts';
+import { busyTime } from './blocks.ts';
+
+/** Whether, for most of the time, the thread neither ran nor waited for a CPU. False if the run has a pause or gap there. O(spans + samples). */
+export function wasIdle(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  const { spans, counters } = trace;
+  for (let span = 0; span < spans.count; span++) {
+    const kind = spanKinds[spans.kind[span]];
+    if ((kind === 'paused' || kind === 'gap') && spans.startNs.at(span) < toNs && spans.endNs.at(span) > fromNs) return false;
+  }
+  const runnable = findSeries(trace, [...counters.series.keys()], 'runnable', (_, own) => own === thread);
+  const starvedNs = runnable.reduce((sum, series) => sum + integralOf(trace, series, fromNs, toNs), 0);
+  return Math.max(starvedNs, busyTime(trace, thread, fromNs, toNs)) < (toNs - fromNs) / 2;
+}

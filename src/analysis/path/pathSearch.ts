@@ -1,0 +1,129 @@
+// Searches a critical path backwards: from each block to its latest dependency.
+
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
+import { arrivalsIn } from './arrivals.ts';
+import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
+import { dependenciesOf } from './dependencies.ts';
+import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, threadTitle, type WaitChain } from './pathSteps.ts';
+
+/** The work of a search is measured in blocks. */
+const costOfStep = 1 / 10;
+const costOfRow = 1 / 1000;
+
+export class PathSearch {
+  /** Latest first. */
+  readonly steps: PathStep[] = [];
+  readonly #trace: Trace;
+  readonly #fromNs: Nanoseconds;
+  /** The path is known from this time on. */
+  #nowNs: Nanoseconds;
+  #chain: WaitChain | null = null;
+  #cost = 0;
+
+  constructor(trace: Trace, fromNs: Nanoseconds, toNs: Nanoseconds) {
+    this.#trace = trace;
+    this.#fromNs = fromNs;
+    this.#nowNs = toNs;
+  }
+
+  /** `open`: the waits that lasted from `last` until the end of the path, the outermost first. */
+  search(last: Point, open: readonly WaitIndex[], maxBlocks: number): void {
+    const trace = this.#trace;
+    const thread = threadOfSlice(trace, last.block);
+    for (const wait of open) this.#chain = extendChain(trace, this.#chain, wait);
+    const innermost = open.at(-1);
+    if (innermost === undefined) this.#add('waited', { name: threadTitle(trace, thread), source: 0 }, thread, null, last.atNs);
+    else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
+    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < maxBlocks; this.#cost++)
+      point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
+  }
+
+  /** Synchronous calls, such as `spawnSync`, receive in the middle of a block what was sent after its start. */
+  #stepToSender(block: SliceIndex): Point | null {
+    const { events, slices } = this.#trace;
+    const arrival = arrivalsIn(this.#trace, block, this.#nowNs).at(-1);
+    if (arrival === undefined) return null;
+    const sender = pointOfEvent(this.#trace, events.cause[arrival]);
+    if (sender === null || sender.block === block || sender.atNs <= slices.startNs.at(block)) return null;
+    this.#addCode(block, events.timeNs.at(arrival));
+    this.#addArrival(arrival, sender.atNs);
+    return sender;
+  }
+
+  #stepToDependency(block: SliceIndex): Point | null {
+    const trace = this.#trace;
+    const { slices, waits } = trace;
+    this.#addCode(block, slices.startNs.at(block));
+    const wait = waitBefore(trace, block);
+    this.#chain = extendChain(trace, this.#chain, wait);
+    const latest = dependenciesOf(trace, block).at(0);
+    if (latest === undefined) {
+      // The run starts with its first process.
+      if (block === blocksOf(trace)[0][0]) this.#addStart(block, -1, trace.header.excerpt?.fromNs ?? 0);
+    } else if (waitReasons[waits.reason[wait]] === 'debugger') this.#nowNs = Math.min(this.#nowNs, latest.atNs);
+    else if (latest.what === 'started') this.#addStart(block, latest.event, latest.atNs);
+    else if (latest.event >= 0) this.#addArrival(latest.event, latest.atNs);
+    else this.#addWait(latest.what, slices.task[block], wait, latest.atNs);
+    return latest ?? null;
+  }
+
+  /** Adds a step for each part of a block in which another slice was on top of the stack. */
+  #addCode(block: SliceIndex, sinceNs: Nanoseconds): void {
+    const trace = this.#trace;
+    const { slices } = trace;
+    const thread = threadOfSlice(trace, block);
+    const next = blockOf(trace, block, 1);
+    const parts: [SliceIndex, Nanoseconds][] = [];
+    const stack: SliceIndex[] = [];
+    const returnTo = (depth: number): void => {
+      for (; stack.length > Math.max(1, depth); stack.pop()) parts.push([stack.at(-2)!, slices.endNs.at(stack.at(-1)!)]);
+    };
+    for (let slice = block; slice < (next < 0 ? slices.count : next); slice++, this.#cost += costOfRow) {
+      if (threadOfSlice(trace, slice) !== thread) continue;
+      if (slices.startNs.at(slice) >= this.#nowNs) break;
+      returnTo(slices.depth[slice]);
+      stack.push(slice);
+      parts.push([slice, slices.startNs.at(slice)]);
+    }
+    returnTo(1);
+    this.#cost += parts.length * costOfStep;
+    for (const [index, startNs] of parts.reverse())
+      this.#add('ran', labelOfCode(trace, slices.task[index], this.#chain), thread, { kind: 'slice', index }, Math.max(sinceNs, startNs));
+  }
+
+  #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
+    const row = wait < 0 ? null : ({ kind: 'wait', index: wait } as const);
+    this.#add(what, labelOfWait(this.#trace, task, this.#chain), this.#trace.tasks.thread[task], row, sinceNs);
+  }
+
+  #addArrival(index: EventIndex, sinceNs: Nanoseconds): void {
+    const { events, strings } = this.#trace;
+    const isJoin = eventKinds[events.kind[index]] === 'join';
+    const name = isJoin
+      ? threadTitle(this.#trace, threadOfEvent(this.#trace, events.cause[index]))
+      : strings[events.name[index]] || nameOf(transports, events.detail[index]);
+    const label = { name, source: events.source[index] };
+    this.#add(isJoin ? 'waited' : 'message', label, threadOfEvent(this.#trace, index), { kind: 'event', index }, sinceNs);
+  }
+
+  #addStart(block: SliceIndex, spawn: EventIndex, sinceNs: Nanoseconds): void {
+    const thread = threadOfSlice(this.#trace, block);
+    const label = { name: threadTitle(this.#trace, thread), source: spawn < 0 ? 0 : this.#trace.events.source[spawn] };
+    this.#add('started', label, thread, spawn < 0 ? null : { kind: 'event', index: spawn }, sinceNs);
+  }
+
+  #add(what: PathStep['what'], { name, source }: StepLabel, thread: ThreadIndex, row: PathStep['row'], sinceNs: Nanoseconds): void {
+    const startNs = Math.max(sinceNs, this.#fromNs);
+    if (startNs < this.#nowNs) {
+      const location = sourceLocation(this.#trace, source);
+      this.steps.push({ what, name, location, thread, startNs, endNs: this.#nowNs, row, chain: this.#chain });
+      this.#nowNs = startNs;
+    }
+    while (this.#chain !== null && this.#trace.waits.startNs.at(this.#chain.wait) >= this.#nowNs) this.#chain = this.#chain.outer;
+  }
+}

@@ -1,0 +1,72 @@
+// The steps of a critical path, named after the code that users know.
+
+import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
+import { threadName } from '../threadName.ts';
+
+export interface PathStep {
+  /** `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread was busy. */
+  readonly what: 'ran' | 'waited' | 'started' | 'message' | 'ready';
+  /** The function, thread or message. */
+  readonly name: string;
+  readonly location: SourceLocation | null;
+  /** For a message, the receiver. */
+  readonly thread: ThreadIndex;
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds;
+  /** The slice that ran, the wait, or the receive, join or spawn. Null if the trace has no row for this time. */
+  readonly row: { readonly kind: 'slice' | 'wait' | 'event'; readonly index: number } | null;
+  readonly chain: WaitChain | null;
+}
+
+/** The waits in user code that could not end before a step, from the innermost to the outermost. */
+export interface WaitChain {
+  readonly wait: WaitIndex;
+  readonly outer: WaitChain | null;
+}
+
+export interface StepLabel {
+  readonly name: string;
+  readonly source: SourceIndex;
+}
+
+const functionCodes = taskCodesOf('function');
+const sleepName = /(?:^|\.)(?:sleep|delay|wait|pause|timeout)(?:Ms)?$/;
+
+/** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */
+export function extendChain({ waits, tasks, sources, strings }: Trace, outer: WaitChain | null, wait: WaitIndex): WaitChain | null {
+  if (wait < 0 || waits.source[wait] === 0 || strings[sources.file[waits.source[wait]]].includes('node_modules')) return outer;
+  const task = waits.task[wait];
+  if (!functionCodes.has(tasks.kind[task]) && taskKinds[tasks.kind[task]] !== 'promise') return outer;
+  return outer !== null && sleepName.test(strings[tasks.name[task]]) ? outer : { wait, outer };
+}
+
+/** A wait of a timer or another callback is named after the wait in user code that it ended. */
+export function labelOfWait(trace: Trace, task: TaskIndex, chain: WaitChain | null): StepLabel {
+  const { tasks, waits, strings } = trace;
+  return chain !== null && (tasks.source[task] === 0 || isOnThreadOf(trace, task, chain))
+    ? { name: strings[tasks.name[waits.task[chain.wait]]], source: waits.source[chain.wait] }
+    : { name: strings[tasks.name[task]], source: tasks.source[task] };
+}
+
+/** Code without a source location is named after the wait in user code that it ended, or after its thread. */
+export function labelOfCode(trace: Trace, task: TaskIndex, chain: WaitChain | null): StepLabel {
+  const { tasks, strings } = trace;
+  if (tasks.source[task] !== 0) return { name: strings[tasks.name[task]], source: tasks.source[task] };
+  if (chain !== null && !functionCodes.has(tasks.kind[task]) && isOnThreadOf(trace, task, chain)) return labelOfWait(trace, task, chain);
+  return { name: threadTitle(trace, tasks.thread[task]), source: 0 };
+}
+
+function isOnThreadOf({ tasks, waits }: Trace, task: TaskIndex, { wait }: WaitChain): boolean {
+  return tasks.thread[waits.task[wait]] === tasks.thread[task];
+}
+
+/** A main thread is named after its process. */
+export function threadTitle(trace: Trace, thread: ThreadIndex): string {
+  const { lane, threadId } = trace.threads[thread];
+  const process = trace.lanes[trace.lanes[lane].parent];
+  return threadId === 0 && process !== undefined ? process.name : threadName(trace, thread);
+}

@@ -1,0 +1,32 @@
+// What halving the waits at a line would save, as reports show it.
+
+import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { longestParts, type PathPart } from './pathParts.ts';
+import { canPredictQuickly, savingIfHalved, waitsAtLine } from './whatIf.ts';
+
+export interface Prediction {
+  readonly place: SourceLocation;
+  /** The number of waits at the line. */
+  readonly waits: number;
+  readonly savedNs: Nanoseconds;
+}
+
+const maxLines = 3;
+const minPartOfRun = 1 / 20;
+
+/** Null if no wait has ended at the line. */
+export function predictLine(trace: Trace, line: Omit<SourceLocation, 'column'>): Prediction | null {
+  const waits = waitsAtLine(trace, line);
+  const place = waits.length === 0 ? null : sourceLocation(trace, trace.waits.source[waits[0]]);
+  return place === null ? null : { place, waits: waits.length, savedNs: Math.round(savingIfHalved(trace, waits)) };
+}
+
+/** For the lines at which the run's critical path waited longest. Empty for a large trace. */
+export function predictLongestWaits(trace: Trace, path: readonly PathPart[]): readonly Prediction[] {
+  if (!canPredictQuickly(trace)) return [];
+  const long = longestParts(path).filter(({ what, ns }) => what === 'waited' && ns >= trace.header.durationNs * minPartOfRun);
+  const lines = new Map(long.flatMap(({ location }) => (location === null ? [] : [[`${location.file}:${location.line}`, location]])));
+  return [...lines.values()].slice(0, maxLines).flatMap((line) => predictLine(trace, line) ?? []);
+}

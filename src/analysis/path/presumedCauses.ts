@@ -1,0 +1,73 @@
+// Presumes what led to a block whose cause is not recorded, such as the callback of a socket to a database.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { arrivalsIn } from './arrivals.ts';
+import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
+
+/** A microtask follows the code that made it ready without a break. */
+const maxBreakNs = 1e6;
+const maxSearchedBlocks = 32;
+/** The handles that close when a child process or worker ends. */
+const closesWithChild = /^(?:pipe|message)$/;
+
+/** `wait`: the one before the block. Empty for timers and operations, which take their time from when they were started. */
+export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex): readonly (Point | null)[] {
+  const { slices, tasks, waits, header } = trace;
+  const task = slices.task[block];
+  if (isCallback(trace, block))
+    return taskKinds[tasks.kind[task]] === 'io' && tasks.createEvent[task] < 0 ? causesOfHandle(trace, block) : [];
+  const previous = endOfBlock(trace, blockOf(trace, block, -1));
+  const isAdjacent = previous !== null && slices.startNs.at(block) - previous.atNs < maxBreakNs;
+  return isAdjacent && header.level === 'full' && waitReasons[waits.reason[wait]] !== 'debugger' ? [previous] : [];
+}
+
+/** A handle may have been idle for long. Its callback answers the code that waits for it or else, like a `close` event, the last code that ran. */
+function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null)[] {
+  const { slices, waits, events, threads, tasks, strings } = trace;
+  const thread = threadOfSlice(trace, block);
+  const startNs = slices.startNs.at(block);
+  const answered = waitEndedBy(trace, block);
+  const hasData = arrivalsIn(trace, block).some((event) => eventKinds[events.kind[event]] === 'receive');
+  const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
+  if (hasData) return [asked];
+  const child = closesWithChild.test(strings[tasks.name[slices.task[block]]]) ? endOfLastChild(trace, thread, startNs) : null;
+  if (asked !== null) return [asked, child];
+  const { creator } = threads[thread];
+  return [endOfBlock(trace, blockOf(trace, block, -1)), child, creator < 0 ? null : pointOfThread(trace, creator, startNs)];
+}
+
+/** By creator, in the order of their ends. */
+const childrenOf = oncePerTrace(({ threads }) =>
+  Map.groupBy(
+    [...threads.keys()].sort((a, b) => threads[a].endNs - threads[b].endNs),
+    (thread) => threads[thread].creator,
+  ),
+);
+
+/** The last code of the child that ended last before a time. */
+function endOfLastChild(trace: Trace, creator: ThreadIndex, atNs: Nanoseconds): Point | null {
+  const children = childrenOf(trace).get(creator) ?? [];
+  const child = children[countBefore(children.length, (at) => trace.threads[children[at]].endNs <= atNs) - 1];
+  return child === undefined ? null : pointOfThread(trace, child, atNs);
+}
+
+/** The first wait that began before a callback and ended in the microtasks after it; −1 if there is none. */
+function waitEndedBy(trace: Trace, callback: SliceIndex): WaitIndex {
+  for (let offset = 1; offset <= maxSearchedBlocks; offset++) {
+    const block = blockOf(trace, callback, offset);
+    if (block < 0 || isCallback(trace, block)) break;
+    const wait = waitBefore(trace, block);
+    if (wait >= 0 && trace.waits.startNs.at(wait) < trace.slices.startNs.at(callback)) return wait;
+  }
+  return -1;
+}
+
+function isCallback({ tasks, slices }: Trace, block: SliceIndex): boolean {
+  return taskTraits[taskKinds[tasks.kind[slices.task[block]]]].role === 'callback';
+}

@@ -1,0 +1,101 @@
+// Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
+
+import type { SliceIndex, WaitIndex } from '../../model/indexes.ts';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { BlockQueue } from './blockQueue.ts';
+import { blocksOf, type Point, pointOfTask, threadOfSlice } from './blocks.ts';
+import { waitGraphOf } from './waitGraph.ts';
+
+/** By block: from which recorded time on the delay before it, and its code, take half as long. */
+interface Speedup {
+  readonly delays: Map<SliceIndex, Nanoseconds>;
+  readonly code: Map<SliceIndex, Nanoseconds>;
+}
+
+/** For predictions that the user has not asked for, and that must not delay anything. */
+const maxQuickSlices = 30_000;
+
+/** Whether the run has exited, and the trace has all of its dependencies and undisturbed times. */
+export function canPredict({ header, spans }: Trace): boolean {
+  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'paused') return false;
+  return typeof header.ended?.code === 'number' && header.level === 'full' && header.excerpt === null && header.dropped + header.lost === 0;
+}
+
+export function canPredictQuickly(trace: Trace): boolean {
+  return trace.slices.count <= maxQuickSlices && canPredict(trace);
+}
+
+/** Requires {@link canPredict}. Assumes that the program would do the same work on the same threads. O(slices × log slices). */
+export function savingIfHalved(trace: Trace, waits: readonly WaitIndex[]): Nanoseconds {
+  // Comparing two simulations cancels most of what the model gets wrong about the order of blocks.
+  return Math.max(0, unchanged(trace).endNs - simulate(trace, speedupOf(trace, waits))) || 0;
+}
+
+/** The waits at a line that have ended. O(waits). */
+export function waitsAtLine({ waits, sources, strings }: Trace, { file, line }: Omit<SourceLocation, 'column'>): readonly WaitIndex[] {
+  const found: WaitIndex[] = [];
+  for (let wait = 0; wait < waits.count; wait++) {
+    const source = waits.source[wait];
+    if (sources.line[source] === line && strings[sources.file[source]] === file && !Number.isNaN(waits.endNs.at(wait))) found.push(wait);
+  }
+  return found;
+}
+
+const unchanged = oncePerTrace((trace) => ({ endNs: simulate(trace, speedupOf(trace, [])) }));
+
+/** A wait is half as long if everything that it depends on is twice as fast while it lasts. */
+function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
+  const { waits, slices } = trace;
+  const { dependencies } = waitGraphOf(trace);
+  const speedup: Speedup = { delays: new Map(), code: new Map() };
+  for (const wait of halved.toSorted((a, b) => waits.startNs.at(a) - waits.startNs.at(b))) {
+    const sinceNs = waits.startNs.at(wait);
+    const resumed = pointOfTask(trace, waits.task[wait], waits.endNs.at(wait));
+    // A timer that was cancelled has blocked nothing.
+    const isCancelled = !(slices.startNs.at(trace.tasks.lastSlice[waits.task[wait]]) > sinceNs) && waits.wokenBy[wait] < 0;
+    const pending = resumed === null || isCancelled ? [] : [resumed.block];
+    for (const block of pending) {
+      if (speedup.delays.has(block)) continue;
+      speedup.delays.set(block, sinceNs);
+      for (const earlier of dependencies[block]) {
+        if (earlier.atNs <= sinceNs) continue;
+        if (!speedup.code.has(earlier.block)) speedup.code.set(earlier.block, sinceNs);
+        pending.push(earlier.block);
+      }
+    }
+  }
+  return speedup;
+}
+
+/** Each thread runs its blocks one at a time, in the order in which they become ready. Returns the end of the run; NaN if there is a cycle. */
+function simulate(trace: Trace, { delays, code }: Speedup): Nanoseconds {
+  const { slices, threads } = trace;
+  const { dependencies, dependents, delayedFromNs, ends } = waitGraphOf(trace);
+  const readyNs = new Float64Array(slices.count);
+  const startNs = new Float64Array(slices.count).fill(Number.NaN);
+  const fulfilled = new Uint32Array(slices.count);
+  const idleFromNs = new Float64Array(threads.length);
+  const queue = new BlockQueue(readyNs);
+  const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block));
+  const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
+  const release = (block: SliceIndex): void => {
+    readyNs[block] = latestOf(dependencies[block]) + lengthOf(delayedFromNs[block], slices.startNs.at(block), delays.get(block));
+    queue.add(block);
+  };
+  for (const own of blocksOf(trace)) for (const block of own) if (dependencies[block].length === 0) release(block);
+  for (let block = queue.take(); block !== undefined; block = queue.take()) {
+    const thread = threadOfSlice(trace, block);
+    startNs[block] = Math.max(readyNs[block], idleFromNs[thread]);
+    idleFromNs[thread] = timeOf({ block, atNs: slices.endNs.at(block) });
+    for (const later of dependents[block] ?? []) if (++fulfilled[later] === dependencies[later].length) release(later);
+  }
+  return latestOf(ends);
+}
+
+function lengthOf(fromNs: Nanoseconds, toNs: Nanoseconds, halvedFromNs = toNs): Nanoseconds {
+  return toNs - fromNs - Math.max(0, toNs - Math.max(fromNs, halvedFromNs)) / 2;
+}

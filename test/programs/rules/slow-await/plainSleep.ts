@@ -1,0 +1,5 @@
+// Top-level code sleeps on purpose.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+
+await sleep(300);
