@@ -41,7 +41,6 @@ export const rules: readonly Rule[] = [
   messageRace,
   answeredTwice,
   closedByPeer,
-
   // Harm.
   pendingPromisesGrow,
   unboundedConcurrency,

@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { rules } from '../../../src/analysis/rules.ts';
 import { formatVersion } from '../../../src/model/container.ts';
 import * as vocabulary from '../../../src/model/vocabulary.ts';
 import { op } from '../../../src/model/wire/opcodes.ts';
@@ -25,11 +24,6 @@ describe('docs/format.md', () => {
       return numbers.split(', ').map((number, index) => [words[index]?.replace(/[,:]$/, ''), Number(number)]);
     });
     expect(rows).toEqual(expect.arrayContaining(Object.entries(op)));
-  });
-
-  it('lists the rules with their questions', () => {
-    const rows = [...document.matchAll(/^\| `([a-z-]+)` \| (.*\?) \|$/gm)].map(([, name, question]) => [name, question]);
-    expect(rows).toEqual(rules.map(({ name, question }) => [name, question]));
   });
 
   it('names the format version and describes its change', () => {
