@@ -1,8 +1,20 @@
 // The programs in test/programs/rules have exactly the findings that their comments announce.
 
-import { expect, it } from 'vitest';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkProgram, corpus } from '../support/ruleCorpus.ts';
+import { programs, runTraced } from './support/runs.ts';
 
-it.each(corpus)('%s has exactly the findings that its comments announce', async (program) => {
-  expect(await checkProgram(program)).toMatchObject({ missed: [], unexpected: [] });
+describe.each(nodes)('findings under Node $version', ({ path }) => {
+  it.each(corpus)('%s has exactly the findings that its comments announce', async (program) => {
+    expect(await checkProgram(program, path)).toMatchObject({ missed: [], unexpected: [] });
+  });
+
+  it.each(['full', 'light'])('a program that only waits has no finding at the level %s, whatever it waits for', async (level) => {
+    const { trace, code } = await runTraced(['--level', level, 'waits.mjs'], { node: path, cwd: join(programs, 'waiting') });
+    expect([code, collectFindings(loadTrace(trace).trace).map(({ id }) => id)]).toEqual([0, []]);
+  });
 });

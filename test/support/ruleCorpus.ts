@@ -33,7 +33,7 @@ const incidentalRules: ReadonlySet<string> = new Set([
 const stopDelayMs = 1300;
 
 export interface Verdict {
-  /** Announced by a comment, and among the first three findings. */
+  /** Announced by a comment, and among the first three findings, or as many as are announced. */
   readonly found: readonly string[];
   readonly missed: readonly string[];
   readonly unexpected: readonly string[];
@@ -43,7 +43,7 @@ export async function checkProgram(program: string, node: string = process.execP
   const findings = (await findingsOf(program, node)).filter(({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`));
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
-  const found = expected.filter((pattern) => actual.slice(0, 3).some((text) => matches(text, pattern)));
+  const found = expected.filter((pattern) => actual.slice(0, Math.max(3, expected.length)).some((text) => matches(text, pattern)));
   return {
     found,
     missed: expected.filter((pattern) => !found.includes(pattern)),

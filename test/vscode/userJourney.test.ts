@@ -56,17 +56,17 @@ describe('packaged extension', () => {
       // A program that still runs would also fail the next test.
       writeFileSync(join(workspace, 'enough'), '');
       await workbench.page.keyboard.press('Escape');
-      await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
-      rmSync(join(workspace, 'enough'));
+      await workbench.page
+        .locator('.statusbar-item', { hasText: 'slow.ts' })
+        .waitFor({ state: 'detached' })
+        .finally(() => rmSync(join(workspace, 'enough')));
     });
   });
 
   it('Run Current File shows the lanes of the program while it runs', async () => {
-    await workbench.open('slow.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
-    expect(tracesIn(workspace)).toEqual([]);
+    const earlier = tracesIn(workspace);
+    const timeline = await runSlow();
+    expect(tracesIn(workspace)).toEqual(earlier);
     await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
     const countTasks = async (): Promise<string> => (await timeline.locator('.status .counts').textContent()) ?? '';
     const first = await countTasks();
@@ -74,7 +74,7 @@ describe('packaged extension', () => {
     await waitFor(async () => (await countTasks()) !== first, 'more tasks');
     await workbench.takeScreenshot('live');
     writeFileSync(join(workspace, 'enough'), '');
-    await waitFor(async () => tracesIn(workspace).length === 1, 'the trace');
+    await waitFor(async () => tracesIn(workspace).length > earlier.length, 'the trace');
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
     expect(await workbench.page.locator('.terminal-wrapper').count()).toBe(1);

@@ -10,6 +10,7 @@ import {
   evidenceOf,
   foundAt,
   mergeAlike,
+  nameOfSource,
   nameOfTask,
   relatedAt,
   sourceOfWait,
@@ -19,7 +20,7 @@ import { findCycles } from '../hangs/findCycles.ts';
 import type { LockUse } from '../hangs/lock.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
 import { isTask, reachable, type WaitNode } from '../hangs/waitNode.ts';
-import { type Found, functionName, type Rule } from '../rule.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 export const deadlock: Rule = {
   name: 'deadlock',
@@ -47,8 +48,12 @@ function describeCycle(trace: Trace, cycle: readonly WaitNode[], listed: Set<Wai
     listed,
   );
   const others = cycle.filter((node) => isTask(node) && sourceOfWait(trace, node) !== steps[0].source && node.task !== steps[0].task);
-  const acquired = [...new Set(locks.map(([{ source }]) => source))].flatMap((source) =>
-    relatedAt(trace, source, translatableText('It was acquired here')),
+  const acquired = [...new Map(locks.map(([{ source, holder }]) => [source, holder]))].flatMap(([source, holder]) =>
+    relatedAt(
+      trace,
+      source,
+      translatableText('{0} holds what it got from {1}', capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, source)),
+    ),
   );
   return {
     ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),

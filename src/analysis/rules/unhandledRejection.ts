@@ -14,7 +14,13 @@ export const unhandledRejection: Rule = {
   ].join('\n\n'),
   severity: 'error',
   suggestion: translatableText('Await the promise in a try block, or add a catch handler.'),
-  find: (trace) => findFailures(trace, 'unhandledRejection').map((found) => ({ ...found, message: messageOf(found) })),
+  find: (trace) =>
+    findFailures(trace, 'unhandledRejection').map((found) => ({
+      ...found,
+      message: messageOf(found),
+      // Node.js also reports a module that fails to load as a rejection.
+      ...(found.location === null && { suggestion: null }),
+    })),
 };
 
 function messageOf({ name, error, count }: Failure): TranslatableText {

@@ -1,6 +1,7 @@
 // Notifies views of changes to a live trace, rarely enough that their updates leave time for other work.
 
 import type { TraceChange } from '../../protocol/liveSource.ts';
+import { paceChanges } from './paceChanges.ts';
 
 export interface Timing {
   nowMs(): number;
@@ -35,7 +36,12 @@ export class ChangeNotifier {
   }
 
   /** Returns a function that unsubscribes. */
-  subscribe(listener: (change: TraceChange) => void): () => void {
+  subscribe(onChange: (change: TraceChange) => void, loadedGeneration: () => number): () => void {
+    const listener: typeof onChange = paceChanges(
+      (change) => this.#listeners.has(listener) && onChange(change),
+      loadedGeneration,
+      this.#timing,
+    );
     this.#listeners.add(listener);
     // Late subscribers are notified of the end, too.
     if (!this.#live && !this.#isScheduled) this.#timing.later(0, () => this.#listeners.has(listener) && listener(this.#describe()));

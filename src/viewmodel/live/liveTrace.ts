@@ -99,7 +99,7 @@ export class LiveTrace {
     );
     return {
       ...measured,
-      onChange: (listener) => this.#notifier.subscribe(listener),
+      onChange: (listener) => this.#notifier.subscribe(listener, () => shown?.generation ?? 0),
       advance: async () => {
         shown = this.#notifier.measureUpdate(() => this.#replay());
         return shown.generation;

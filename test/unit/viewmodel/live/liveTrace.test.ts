@@ -157,12 +157,15 @@ describe('LiveTrace', () => {
 
 describe('LiveTrace, for change notifications', () => {
   const marks = Array.from({ length: 200 }, () => ({ kind: 23, passed: 1, a: 0, b: 0 }));
-  const start = () => {
+  const start = (keepsUp = true) => {
     const clock = new ManualClock();
     const live = new LiveTrace(testManifest, clock);
     const changes: (TraceChange & { readonly atMs: number })[] = [];
     const source = live.open();
-    const stop = source.onChange((change) => changes.push({ ...change, atMs: clock.nowMs() }));
+    const stop = source.onChange((change) => {
+      changes.push({ ...change, atMs: clock.nowMs() });
+      if (keepsUp) void source.advance();
+    });
     return { clock, live, changes, source, stop, frames: framesOf({ pid: 1 }, marks, [1]) };
   };
 
@@ -174,6 +177,21 @@ describe('LiveTrace, for change notifications', () => {
     }
     expect(changes[0]).toMatchObject({ atMs: 0, generation: 1, live: true });
     expect(changes.map(({ atMs }) => atMs)).toEqual(Array.from({ length: 41 }, (_, at) => at * 50));
+  });
+
+  it('notifies a view that does not keep up once per second, and of the end at once', () => {
+    const { clock, live, changes, frames } = start(false);
+    for (const frame of frames.slice(0, 150)) {
+      live.push('one', [frame]);
+      clock.runFor(10);
+    }
+    live.end(testManifest, new Map());
+    clock.runFor(5000);
+    expect(changes.map(({ atMs, live }) => [atMs, live])).toEqual([
+      [0, true],
+      [1050, true],
+      [1500, false],
+    ]);
   });
 
   it('notifies of samples once per second, and of everything with the next record', () => {

@@ -8,7 +8,7 @@ const execute = promisify(execFile);
 
 async function build(): Promise<void> {
   await sleep(1);
-  await execute(process.execPath, ['--invalid-option']); // finds: unhandled-rejection build ×2
+  await execute(process.execPath, ['--invalid-option']); // finds: unhandled-rejection: Unhandled rejection in build: … (2 times)
 }
 
 async function deploy(): Promise<void> {
@@ -28,7 +28,7 @@ async function buildAndCleanUp(): Promise<void> {
 }
 
 /** Whether `build` or the timer failed is unknown. */
-async function buildAndWait(): Promise<void> { // finds: unhandled-rejection  ×1
+async function buildAndWait(): Promise<void> { // finds: unhandled-rejection: Unhandled rejection: …
   try {
     await build();
   } finally {

@@ -15,19 +15,19 @@ async function ignoresError(): Promise<void> {
   } catch {
     // Expected.
   }
-  throw new TypeError('no page'); // finds: unhandled-rejection ignoresError ×1
+  throw new TypeError('no page'); // finds: unhandled-rejection: Unhandled rejection in ignoresError: …
 }
 
 async function replacesError(): Promise<void> {
   try {
     await readRow();
   } catch (cause) {
-    throw new Error('no page', { cause }); // finds: unhandled-rejection replacesError ×1
+    throw new Error('no page', { cause }); // finds: unhandled-rejection: Unhandled rejection in replacesError: …
   }
 }
 
 function check(row: number): void {
-  if (row > 1) throw new RangeError('no such row'); // finds: unhandled-rejection check ×1
+  if (row > 1) throw new RangeError('no such row'); // finds: unhandled-rejection: Unhandled rejection in check: …
 }
 
 async function callsHelper(): Promise<void> {
@@ -39,7 +39,7 @@ async function callsHelper(): Promise<void> {
 }
 
 async function waitsForCallback(): Promise<void> {
-  await new Promise((_, reject) => setTimeout(() => reject(new Error('late')), 1)); // finds: unhandled-rejection waitsForCallback ×1
+  await new Promise((_, reject) => setTimeout(() => reject(new Error('late')), 1)); // finds: unhandled-rejection: Unhandled rejection in waitsForCallback: …
 }
 
 for (const load of [ignoresError, replacesError, callsHelper]) {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 async function load(): Promise<void> {
   await sleep(5);
-  throw new TypeError('no such thing'); // finds: unhandled-rejection load ×1
+  throw new TypeError('no such thing'); // finds: unhandled-rejection: Unhandled rejection in load: …
 }
 
 async function main(): Promise<void> {

@@ -7,7 +7,7 @@ async function parse(): Promise<void> {
 }
 
 async function save(): Promise<void> {
-  throw new Error('disk full'); // finds: unhandled-rejection save ×1
+  throw new Error('disk full'); // finds: unhandled-rejection: Unhandled rejection in save: …
 }
 
 setTimeout(() => {

@@ -5,7 +5,7 @@ process.on('unhandledRejection', () => {});
 
 async function fails(): Promise<void> {
   await sleep(5);
-  throw new Error('boom'); // finds: unhandled-rejection fails ×3
+  throw new Error('boom'); // finds: unhandled-rejection: Unhandled rejection in fails: … (3 times)
 }
 
 async function passesOn(): Promise<void> {
@@ -13,7 +13,7 @@ async function passesOn(): Promise<void> {
 }
 
 async function failsAtOnce(): Promise<void> {
-  throw new RangeError('at once'); // finds: unhandled-rejection failsAtOnce ×1
+  throw new RangeError('at once'); // finds: unhandled-rejection: Unhandled rejection in failsAtOnce: …
 }
 
 async function isCaught(): Promise<void> {

@@ -8,7 +8,7 @@ async function waitForever(): Promise<void> {
 
 async function parse(): Promise<void> {
   await null;
-  throw new Error('invalid input'); // finds: unhandled-rejection parse ×1
+  throw new Error('invalid input'); // finds: unhandled-rejection: Unhandled rejection in parse: …
 }
 
 if (isMainThread) {
