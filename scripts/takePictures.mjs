@@ -1,4 +1,4 @@
-// Takes the pictures of the README: records the sample program, opens its timeline in a browser, selects a wait and numbers what the README explains.
+// Takes the picture of the README: records the sample program, opens its timeline in a browser, selects a wait and numbers what the README explains.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -43,23 +43,20 @@ async function addNumbers(view) {
 }
 
 const browser = await chromium.launch({ executablePath: ensureChromium(), args: ['--no-sandbox', '--disable-gpu'] });
-for (const colorScheme of ['dark', 'light']) {
-  const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, deviceScaleFactor: 1.5, colorScheme });
-  const view = await context.newPage();
-  await view.goto(pathToFileURL(page).href);
-  const search = view.getByRole('combobox').or(view.getByRole('searchbox')).first();
-  await search.fill('fetchPage kind:wait dur:>8ms');
-  await view.waitForTimeout(800);
-  await search.press('Enter');
-  await search.press('Escape');
-  await view.locator('canvas').first().focus();
-  for (const key of ['f', 's', 's', 's']) {
-    await view.keyboard.press(key);
-    await view.waitForTimeout(300);
-  }
-  await view.waitForTimeout(500);
-  await addNumbers(view);
-  await view.screenshot({ path: `media/timeline-${colorScheme}.png` });
-  await context.close();
+const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, deviceScaleFactor: 1.5, colorScheme: 'dark' });
+const view = await context.newPage();
+await view.goto(pathToFileURL(page).href);
+const search = view.getByRole('combobox').or(view.getByRole('searchbox')).first();
+await search.fill('fetchPage kind:wait dur:>8ms');
+await view.waitForTimeout(800);
+await search.press('Enter');
+await search.press('Escape');
+await view.locator('canvas').first().focus();
+for (const key of ['f', 's', 's', 's']) {
+  await view.keyboard.press(key);
+  await view.waitForTimeout(300);
 }
+await view.waitForTimeout(500);
+await addNumbers(view);
+await view.screenshot({ path: 'media/timeline-dark.png' });
 await browser.close();

@@ -32,7 +32,7 @@ describe('findings', () => {
     // On a busy machine, there may be additional stalls.
     const texts = (await page.locator('.findings li').allInnerTexts()).filter((text) => !text.includes('blocked the event loop'));
     expect(texts.map((text) => text.replaceAll(/\s+/g, ' '))).toEqual([
-      'Warning: Unhandled rejection in save: TypeError: read-only app.mjs:4 · Await the promise in a try block, or add a catch handler.',
+      'Warning: Unhandled rejection in save: TypeError: read-only app.mjs:4 · Await the promise in a try block, or add a catch handler. Called from here: app.mjs:7',
       'Warning: lock never settled: it was still waiting when the program ended. app.mjs:3 · Make sure that the wait always ends, also after an error, or add a timeout. main is waiting for it here: app.mjs:5',
     ]);
     await item.focus();
