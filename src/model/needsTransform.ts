@@ -7,9 +7,10 @@ const trivia = String.raw`(?:\s|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/[^\n]*(?:\n|$))*`
 
 const tasks = new RegExp(
   [
-    String.raw`\b(?:async|await|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore)\b`,
+    String.raw`\b(?:async|await|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore|getConnection)\b`,
     String.raw`\.${trivia}(?:then|catch|finally)\b`,
     String.raw`\(['"]message['"],`,
+    String.raw`[pP]ool\.connect\b`,
     String.raw`\bnew${trivia}Promise\b`,
     String.raw`\bPromise${trivia}\??\.`,
   ].join('|'),

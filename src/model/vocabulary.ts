@@ -107,6 +107,8 @@ export const siteKinds = [
   'access',
   'lock', // a call that acquires a lock, named like `pool.acquire()`
   'awaited event', // follows the site of an `await` or a promise that waits for an event, and has the event's name
+  'destructured', // a call whose result is destructured or iterated; it has no probe, because V8 quotes it in error messages
+  'caller', // follows such a site, and is named after the async function that contains it
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

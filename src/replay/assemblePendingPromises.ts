@@ -9,24 +9,29 @@ import type { RowTables } from './rows/viewTables.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 const jobReturned = codeOf(observationKinds, 'jobReturned');
+const leaseRequested = codeOf(observationKinds, 'leaseRequested');
 
 /** `waiting`: the tasks that await a promise. O(observations + promises). */
 export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromise[] {
   const { tasks, observations } = tables;
   const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
-  const jobs = parts.map((): number[] => []);
+  const ofLocks = parts.map((): number[] => []);
   for (let row = 0; row < observations.count; row++) {
-    if (observations.kind[row] === jobReturned) jobs[tasks.thread[observations.task[row]]].push(observations.value[row]);
+    const kind = observations.kind[row];
+    if (kind === jobReturned || kind === leaseRequested) ofLocks[tasks.thread[observations.task[row]]].push(observations.value[row]);
   }
-  return [...waitingByThread].flatMap(([thread, own]) => listPending(parts[thread].replay.state, thread, own, jobs[thread]));
+  return parts.flatMap(({ replay }, thread) => {
+    const own = waitingByThread.get(thread) ?? [];
+    return own.length + ofLocks[thread].length === 0 ? [] : listPending(replay.state, thread, own, ofLocks[thread]);
+  });
 }
 
-function listPending(state: ThreadTasks, thread: number, waiting: readonly number[], jobs: readonly number[]): PendingPromise[] {
+function listPending(state: ThreadTasks, thread: number, waiting: readonly number[], ofLocks: readonly number[]): PendingPromise[] {
   const { promises, tasks, aggregates } = state;
   const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0;
   const awaitedBy = Map.groupBy(waiting, (task) => tasks.awaited[task]);
   const followed = findFollowed(state);
-  const reached = new Set([...awaitedBy.keys()].concat(jobs).filter(isPending));
+  const reached = new Set([...awaitedBy.keys()].concat(ofLocks).filter(isPending));
   const list: PendingPromise[] = [];
   for (const id of reached) {
     const owner = promises.owner[id];

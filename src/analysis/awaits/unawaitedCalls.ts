@@ -4,6 +4,7 @@ import type { TaskIndex } from '../../model/indexes.ts';
 import type { IgnoredPromise } from '../../model/promiseFacts.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, siteKinds, taskKinds } from '../../model/vocabulary.ts';
+import { destructuredCalls } from './destructuredCalls.ts';
 
 export interface UnawaitedCall extends IgnoredPromise {
   readonly name: string;
@@ -19,9 +20,12 @@ const iteration = /(?:^|\.)(?:forEach|map|flatMap)\(async …\)$/;
 export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
   const { sources, strings, promises } = trace;
   // In a live trace, the facts about promises can be older than the tasks.
-  const known = promises.ignored.filter(({ settledNs }) => trace.header.ended !== null || !Number.isNaN(settledNs));
+  const known = promises.ignored
+    .concat(destructuredCalls(trace))
+    .filter(({ settledNs }) => trace.header.ended !== null || !Number.isNaN(settledNs));
   const calls = known.map((call): UnawaitedCall => {
-    const kind = siteKinds[sources.kind[call.source]];
+    const site = siteKinds[sources.kind[call.source]];
+    const kind = site === 'destructured' ? 'used as value' : site;
     return {
       ...call,
       name: strings[sources.name[call.source]],

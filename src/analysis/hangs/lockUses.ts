@@ -14,14 +14,13 @@ const maxCallbackDepth = 8;
 
 /** Empty while the program runs. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
-  const { observations, tasks, spans } = trace;
+  const { observations, tasks } = trace;
   if (trace.header.ended === null) return [];
   const direct = observationsOf(trace, 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed');
   const jobs = observationsOf(trace, 'jobQueued', 'jobStarted', 'jobReturned');
   if (direct.length + jobs.length === 0) return [];
   const threadOf = (row: ObservationIndex): ThreadIndex => tasks.thread[observations.task[row]];
-  const incomplete = new Set(observationsOf(trace, 'lockLimitReached').map(threadOf));
-  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'gap') incomplete.add(spans.thread[span]);
+  const incomplete = incompleteThreads(trace);
   const [directOf, jobsOf] = [Map.groupBy(direct, threadOf), Map.groupBy(jobs, threadOf)];
   return trace.threads.flatMap((_, thread) => {
     if (incomplete.has(thread)) return [];
@@ -29,6 +28,14 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
     return [...new Set([...acquired.values(), ...replayJobs(trace, thread, jobsOf.get(thread) ?? [], acquired)])];
   });
 });
+
+/** Those in which uses of locks may be missing. */
+export function incompleteThreads(trace: Trace): ReadonlySet<ThreadIndex> {
+  const { observations, tasks, spans } = trace;
+  const found = new Set(observationsOf(trace, 'lockLimitReached').map((row) => tasks.thread[observations.task[row]]));
+  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'gap') found.add(spans.thread[span]);
+  return found;
+}
 
 /** By id. */
 function replayAcquisitions(trace: Trace, thread: ThreadIndex, rows: readonly ObservationIndex[]): ReadonlyMap<number, Lock> {

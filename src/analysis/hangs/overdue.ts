@@ -53,6 +53,12 @@ export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unf
   return activityOutcomes[spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
 }
 
+/** The start of the first test or request of a thread that never ended; infinite if all did. */
+export function unfinishedSince(trace: Trace, thread: ThreadIndex): Nanoseconds {
+  const span = spansByThread(trace)[thread].activities.find((each) => activityOutcomes[trace.spans.outcome[each]] === 'unfinished');
+  return span === undefined ? Number.POSITIVE_INFINITY : trace.spans.startNs.at(span);
+}
+
 function hasTimedOut({ spans, strings }: Trace, span: SpanIndex): boolean {
   return activityOutcomes[spans.outcome[span]] === 'failed' && testTimeout.test(strings[spans.detail[span]]);
 }

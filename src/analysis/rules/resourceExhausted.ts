@@ -6,11 +6,13 @@ import { translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Evidence } from '../finding.ts';
+import { describeLease } from '../hangs/describeLease.ts';
 import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, relatedAt, tasksAmong } from '../hangs/describeWaits.ts';
 import { type Lock, type LockUse, never } from '../hangs/lock.ts';
 import { holdersAt, isLeaked, peakHolders, waitOfRequest } from '../hangs/lockFacts.ts';
 import { locksOf } from '../hangs/lockUses.ts';
 import { isOverdue } from '../hangs/overdue.ts';
+import { findStalledLeases } from '../hangs/stalledLeases.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
 import { reachable, type WaitNode } from '../hangs/waitNode.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
@@ -24,7 +26,7 @@ export const resourceExhausted: Rule = {
   help: [
     'Calls could not get a lock, a permit or a connection: they were still waiting at the end, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information.',
     "Release in a `finally` block, and don't hold a connection while waiting for something else.",
-    'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. It does not follow what is stored or returned, and it is silent about a leak as long as no call has to wait.',
+    'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait.',
   ].join('\n\n'),
   severity: 'error',
   suggestion: translatableText('Release it in a finally block, so that no path can skip the release.'),
@@ -33,7 +35,8 @@ export const resourceExhausted: Rule = {
     const locks = waitGraphOf(trace).nodes.filter(({ holds }) => holds !== null);
     const blocking = new Set(locks.map(({ holds }) => holds![0].lock));
     const failed = locksOf(trace).flatMap((lock) => (blocking.has(lock) ? [] : describeFailed(trace, lock)));
-    return mergeAlike(locks.flatMap((node) => describeBlocking(trace, node, listed)).concat(failed));
+    const stalled = findStalledLeases(trace).map((lease) => describeLease(trace, lease));
+    return mergeAlike(locks.flatMap((node) => describeBlocking(trace, node, listed)).concat(failed, stalled));
   },
 };
 

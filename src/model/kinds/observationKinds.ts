@@ -54,6 +54,10 @@ export const observationKinds = [
   'lockLimitReached',
   /** The `Atomics.wait` that follows has a timeout of at least a second. */
   'timedSleep',
+  /** As `lockRequested`, if the release has no probe. `value`: the promise of the call, or 0 if it takes a callback. */
+  'leaseRequested',
+  /** Some request from the same site was granted. */
+  'leaseGranted',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

@@ -14,6 +14,7 @@ const maxObservations = 300_000;
 const limitReached = codeOf(observationKinds, 'lockLimitReached');
 const jobQueued = codeOf(observationKinds, 'jobQueued');
 const jobReturned = codeOf(observationKinds, 'jobReturned');
+const leaseRequested = codeOf(observationKinds, 'leaseRequested');
 const { isPromise } = util.types;
 
 export function createLockProbe(recorder: Recorder): LockProbe {
@@ -22,7 +23,8 @@ export function createLockProbe(recorder: Recorder): LockProbe {
   return (site, kind, operands) => {
     if (count === maxObservations) return operands;
     const value = operands[0];
-    const promise = (kind === jobQueued || kind === jobReturned) && isPromise(value) ? PromiseStamp.of(value) : 0;
+    const promise =
+      (kind === jobQueued || kind === jobReturned || kind === leaseRequested) && isPromise(value) ? PromiseStamp.of(value) : 0;
     recorder.observe(kind, site, operands.length > 1 ? ids.idAt(operands[1] as Path) : 0, promise);
     if (++count === maxObservations) recorder.observe(limitReached, 0, 0);
     return operands;

@@ -14,6 +14,8 @@ interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
+  /** Of the calls that are neither awaited nor destructured. */
+  readonly otherNames: Set<string>;
 }
 
 interface Context {
@@ -34,12 +36,13 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
   const bodies: Body[] = [];
   const asyncNames = new Set<string>();
   const enter = (isSuspect: boolean): Context => {
-    bodies.push({ isSuspect, calls: new Map(), variables: new Map(), values: new Set(), awaited: new Set() });
+    bodies.push({ isSuspect, calls: new Map(), variables: new Map(), values: new Set(), awaited: new Set(), otherNames: new Set() });
     return { body: bodies.at(-1)!, isQuoted: false, isInTry: false };
   };
   const visit = (node: Node, parent: Node, use: ResultUse, context: Context): void => {
     if (!isFunction(node)) {
       noteUse(node, use, context);
+      if (is(node, 'CallExpression')) noteDestructuring(node, parent, context.body);
       forEachChild(node, (child) => visit(child, node, useOfChild(child, node, use), contextOfChild(child, node, context)));
     } else if (node.body) {
       if (node.async) asyncNames.add(nameOf(node, parent, source));
@@ -80,10 +83,22 @@ function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }: Contex
   }
 }
 
-function suspectCalls({ isSuspect, calls, variables, values, awaited }: Body, asyncNames: ReadonlySet<string>): [Node, SiteKind][] {
+function noteDestructuring(call: CallNode, parent: Node, { calls, otherNames }: Body): void {
+  const isDestructured = is(parent, 'VariableDeclarator', 'ForOfStatement') && canBeQuoted(call, parent);
+  if (isDestructured) calls.set(call, 'destructured');
+  else if (!is(parent, 'AwaitExpression')) otherNames.add(calleeName(call.callee).split('.').at(-1)!);
+}
+
+function suspectCalls(
+  { isSuspect, calls, variables, values, awaited, otherNames }: Body,
+  asyncNames: ReadonlySet<string>,
+): [Node, SiteKind][] {
   for (const [name, call] of variables) if (values.has(name) && !awaited.has(name)) calls.set(call, 'used as value');
-  return [...calls].filter(([call]) => {
+  return [...calls].filter(([call, kind]) => {
     const name = calleeName(call.callee);
-    return asyncNames.has(name.split('.').at(-1)!) || (isSuspect && !harmless.some((pattern) => pattern.test(name)));
+    const method = name.split('.').at(-1)!;
+    // Without a probe, only its name identifies the call.
+    if (kind === 'destructured' && otherNames.has(method)) return false;
+    return asyncNames.has(method) || (isSuspect && !harmless.some((pattern) => pattern.test(name)));
   });
 }

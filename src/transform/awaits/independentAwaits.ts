@@ -3,7 +3,7 @@
 import type { SiteKind } from '../../model/vocabulary.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
-import { queryName, readsBody } from './queries.ts';
+import { findQueryWrappers, type QueryFile, queryName, readsBody } from './queries.ts';
 
 export interface AwaitRole {
   readonly kind: SiteKind;
@@ -21,10 +21,11 @@ const rest: AwaitRole = { kind: 'rest of step', name: '' };
 /** O(code that contains an await × its depth). */
 export function findIndependentAwaits(program: Node, source: string): ReadonlyMap<Node, AwaitRole> {
   const roles: Roles = new Map();
+  const file = findQueryWrappers(program, source);
   const visit = (node: Node, outerLoop: Node | null): void => {
     if (!textOf(node, source).includes('await')) return;
-    if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, source, roles);
-    if (is(node, 'ForOfStatement', 'ForStatement')) markLoop(node, outerLoop, source, roles);
+    if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, file, roles);
+    if (is(node, 'ForOfStatement', 'ForStatement')) markLoop(node, outerLoop, file, roles);
     const loop = /^(?:For|While|DoWhile)Statement$/.test(node.type) ? node : outerLoop;
     forEachChild(node, (child) => visit(child, isFunction(node) ? null : loop));
   };
@@ -33,13 +34,14 @@ export function findIndependentAwaits(program: Node, source: string): ReadonlyMa
 }
 
 /** `outerLoop`: one whose iterations may depend on each other. Only another await in it shows where they end. */
-function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: Node | null, source: string, roles: Roles): void {
+function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: Node | null, file: QueryFile, roles: Roles): void {
+  const { source } = file;
   const body = effectsOf(loop.body);
   const awaits = body.awaits.sort((a, b) => a.end - b.end);
-  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryName(awaits[0], source);
+  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryName(awaits[0], file);
   if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
   if (outerLoop !== null && effectsOf(outerLoop).awaits.length === awaits.length) return;
-  if (awaits.every((each) => readsBody(each) || queryName(each, source) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
+  if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
 }
 
 function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, body: Effects): boolean {
@@ -52,7 +54,8 @@ function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'
   return carried.isDisjointFrom(body.read.union(effectsOf(range).read)) && !effectsOf(body.awaits[0]!).read.isDisjointFrom(local);
 }
 
-function markStatements(statements: readonly Node[], source: string, roles: Roles): void {
+function markStatements(statements: readonly Node[], file: QueryFile, roles: Roles): void {
+  const { source } = file;
   /** The variables with results of the current series, and the text of its calls. */
   const results = new Set<string>();
   const calls = new Set<string>();
@@ -64,7 +67,7 @@ function markStatements(statements: readonly Node[], source: string, roles: Role
         markStep([node], rest, roles);
         continue;
       }
-      const name = queryName(node, source);
+      const name = queryName(node, file);
       const needs = effectsOf(node.argument);
       if (name === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
       if (calls.size === 0) results.clear();

@@ -1,8 +1,8 @@
 // Guesses from its words whether an awaited call only reads data, so that it may run at the same time as others.
 
 import { wordsOf } from '../../model/wordsOf.ts';
-import { calleeName } from '../names.ts';
-import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { calleeName, nameOf } from '../names.ts';
+import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 const reading =
   /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|api|db|repo|repository|service)\b/;
@@ -13,12 +13,40 @@ const changingText =
   /\b(?:POST|PUT|PATCH|DELETE)\b|['"`]\s*(?:insert|update|delete|create|alter|drop|begin|INSERT|UPDATE|CREATE|ALTER|DROP|BEGIN)\b/;
 const bodyReaders = /(?:^|\.)(?:json|text|arrayBuffer|blob|bytes)$/;
 
+export interface QueryFile {
+  readonly source: string;
+  /** By name: whether each such function does nothing but return a query, like `(id) => db.get(id)`. */
+  readonly wrappers: ReadonlyMap<string, boolean>;
+}
+
+/** O(program). */
+export function findQueryWrappers(program: Node, source: string): QueryFile {
+  const file = { source, wrappers: new Map<string, boolean>() };
+  const visit = (node: Node, parent: Node): void => {
+    if (isFunction(node) && node.body) {
+      const [name, argument] = [nameOf(node, parent, source).split('.').at(-1)!, onlyResult(node.body)];
+      file.wrappers.set(name, file.wrappers.get(name) !== false && queryName({ argument }, file) !== null);
+    }
+    forEachChild(node, (child) => visit(child, node));
+  };
+  if (source.includes('await')) visit(program, program);
+  return file;
+}
+
+/** `X` for `{ return await X; }`; any other block stays as it is. */
+function onlyResult(body: Node): Node {
+  const first = is(body, 'BlockStatement') ? body.body[0] : undefined;
+  const result = (is(first, 'ReturnStatement') && first.argument) || body;
+  return is(result, 'AwaitExpression') ? result.argument : result;
+}
+
 /** The name of the called function; null if it may change something. */
-export function queryName({ argument }: NodeOf<'AwaitExpression'>, source: string): string | null {
+export function queryName({ argument }: { readonly argument: Node }, { source, wrappers }: QueryFile): string | null {
   const call = firstCall(argument);
   if (call === null || call.arguments.some(isFunction) || changingText.test(source.slice(call.start, call.end))) return null;
   const name = calleeName(call.callee);
-  return reading.test(wordsOf(name)) && !changing.test(wordsOf(name.split('.').at(-1)!)) ? name : null;
+  const method = name.split('.').at(-1)!;
+  return (reading.test(wordsOf(name)) || wrappers.get(method)) && !changing.test(wordsOf(method)) ? name : null;
 }
 
 /** `await response.json()`, which completes the query before it. */

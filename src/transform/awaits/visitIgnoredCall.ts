@@ -9,6 +9,13 @@ import type { Scope, Walk } from '../walk.ts';
 export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
   const kind = walk.ignoredCalls.get(node);
   if (kind === undefined || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
+  if (kind === 'destructured') {
+    if (scope.isAsyncFunction) {
+      walk.edits.site(kind, calleeName(node.callee), node);
+      walk.edits.site('caller', scope.name, node);
+    }
+    return visitCall(node, parent, scope, walk);
+  }
   walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site(kind, calleeName(node.callee), node));
   visitCall(node, parent, scope, walk);
   walk.edits.insert(node.end, ')');

@@ -3,6 +3,7 @@
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
+import { planLease } from './leases.ts';
 import { describeCall, type LockCall, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
@@ -54,6 +55,7 @@ function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, wal
     const isHandedOver = awaited.handle === '' && handedOver.has(ownerOf(call));
     if (usesPool.test(call.text)) planUse(call, walk);
     else if (!isHandedOver && areReleasesKnown(call, awaited, own, index)) planAcquisition(call, awaited, own, walk);
+    else planLease(call, call.node, awaited.node, walk);
   }
 }
 

@@ -30,7 +30,7 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
     walk.edits.insert(node.start, walk.isDebugged ? withoutStop(alone) : `${alone};`, site);
     return visitInner();
   }
-  const isBefore = kind === 'jobStarted';
+  const isBefore = kind === 'jobStarted' || (kind === 'leaseGranted' && node.type !== 'AwaitExpression');
   // V8 would stop at the final `[0]` of the body of an arrow function, but stops at the start of a conditional.
   const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : ['', ''];
   openProbe(node, start + (isBefore ? `[${alone},` : open), walk, site);

@@ -5,6 +5,7 @@ import type { Walk } from '../walk.ts';
 import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';
 import { planJob } from './jobs.ts';
+import { planCallbackLease } from './leases.ts';
 
 const mayUseLocks =
   /acquire|release|(?<!b|c)lock|mutex|exclusive|synchronized|\bsem|permit|pool|limit|queue|withConn|\.(?:give|leave|signal)\(/i;
@@ -14,5 +15,8 @@ export function planLockProbes(program: Node, walk: Walk): void {
   const functions = indexFunctions(program);
   planAcquisitions(functions, walk);
   // Inner calls first, because one can be the whole body of an outer job.
-  for (const { node } of functions[0]!.calls.toReversed()) planJob(node, walk);
+  for (const { node } of functions[0]!.calls.toReversed()) {
+    planJob(node, walk);
+    planCallbackLease(node, walk);
+  }
 }

@@ -5,6 +5,7 @@ import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
 import { calledAs, type Flow, lastName, suspends } from './flows.ts';
 import { type FlowsByName, findOverwrite, handlesMessages } from './overwrites.ts';
 import { consumerOf, type Path, statementOf } from './paths.ts';
+import { findSizeCheck } from './sizeChecks.ts';
 import { findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.ts';
 
 export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
@@ -34,7 +35,7 @@ function hazardsAt(index: number, flow: Flow, functions: FlowsByName): readonly 
   const write = sharedWriteAt(flow.steps[index]!, flow);
   if (write === undefined) return [];
   const steps = stepsBefore(index, flow);
-  const stale = findStaleRead(write, steps, flow);
+  const stale = findStaleRead(write, steps, flow) ?? findSizeCheck(write, steps, flow);
   return stale === undefined ? findOverwrite(write, steps, flow, functions) : [stale];
 }
 

@@ -1,6 +1,7 @@
 // Which calls get lock probes.
 
 import { expect, it } from 'vitest';
+import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
 import { siteKinds } from '../../../src/model/vocabulary.ts';
 import { transform } from '../../../src/transform/transform.ts';
 
@@ -22,6 +23,14 @@ it.each([
   'async function begin() { await mutex.acquire(); if (isBroken) mutex.release(); } function commit() { mutex.release(); }',
   'using guard = await mutex.acquire();',
   'const client = await pool.connect(); client?.release().catch(log);',
-  'limit(async () => { const limit = 1; });',
-  'queue.map(async () => load());',
-])('%s gets no lock probes', (body) => expect(locksIn(body)).toEqual([]));
+  'pool.connect(function (error, client) { use(client); });',
+])('%s is only a lease, because its release is unknown', (body) => {
+  const { edits } = transform({ source: `async function f() { ${body} }`, fileName: 'a.mjs', format: 'module', typescript: false })!;
+  const codes = JSON.stringify(edits).matchAll(/\.l\([^,]+,(\d+)/g);
+  expect(Array.from(codes, ([, code]) => observationKinds[Number(code)]).sort()).toEqual(['leaseGranted', 'leaseRequested']);
+});
+
+it.each(['items.acquire().then(() => consume());', 'limit(async () => { const limit = 1; });', 'queue.map(async () => load());'])(
+  '%s gets no lock probes',
+  (body) => expect(locksIn(body)).toEqual([]),
+);

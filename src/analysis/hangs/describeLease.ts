@@ -1,0 +1,39 @@
+// Describes a lock or pool that has stopped granting requests, although its holders are unknown.
+
+import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { translatableText } from '../../model/translatableText.ts';
+import type { Found } from '../rule.ts';
+import { describeWaiters, foundAt, nameOfSource, relatedAt, tasksAmong } from './describeWaits.ts';
+import type { StalledLease } from './stalledLeases.ts';
+import { waitGraphOf } from './waitGraph.ts';
+import type { WaitNode } from './waitNode.ts';
+
+/** Points to the last request that was served: for a mutex, that of its holder. */
+export function describeLease(trace: Trace, { thread, served, blocked, behind }: StalledLease): Found {
+  const { source, task } = trace.observations;
+  const last = served.at(-1)!;
+  const others = [...new Set(served.map((row) => source[row]))].filter((site) => site !== source[last]);
+  return {
+    ...foundAt(trace, 'exhausted', task[last], source[last]),
+    severity: trace.threads[thread].isFinished ? 'error' : 'information',
+    message: translatableText(
+      'Calls are blocked at {0}: earlier calls have probably not released what they got from it.',
+      nameOfSource(trace, source[blocked[0]]),
+    ),
+    count: blocked.length,
+    evidence: [{ kind: 'task', index: task[last] }],
+    explains: tasksAmong(behind.concat(blocked.flatMap((row) => pendingCallOf(trace, thread, row)))),
+    related: others
+      .flatMap((site) => relatedAt(trace, site, translatableText('It is also acquired here')))
+      .concat(describeWaiters(trace, behind)),
+  };
+}
+
+/** The call of `acquire` itself, if that is an async function in user code. With `then`, there is one more promise in between. */
+function pendingCallOf(trace: Trace, thread: ThreadIndex, request: ObservationIndex): readonly WaitNode[] {
+  const { observations, tasks } = trace;
+  const first = waitGraphOf(trace).byPromise[thread].get(observations.value[request])?.needs[0];
+  const call = first?.promise ? first.needs[0] : first;
+  return call !== undefined && tasks.parent[call.task] === observations.task[request] ? [call] : [];
+}
