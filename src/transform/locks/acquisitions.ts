@@ -4,7 +4,7 @@ import { is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
 import { planLease } from './leases.ts';
-import { describeCall, type LockCall, pathToLock } from './lockCall.ts';
+import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 interface Call extends LockCall {
@@ -82,7 +82,7 @@ function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: rea
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {
   const path = pathToLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
   if (path === null) return;
-  const site = walk.edits.site('lock', `${call.text}()`, node);
+  const site = walk.edits.site('lock', siteNameOf(call), node);
   planProbe(call.node, 'lockRequested', site, path, walk);
   planProbe(node, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', site, '', walk);
   for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
@@ -90,5 +90,5 @@ function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonl
 
 function planUse(call: LockCall, walk: Walk): void {
   const path = pathToLock(call, false, walk);
-  if (path !== null) planProbe(call.node, 'poolUsed', walk.edits.site('lock', `${call.text}()`, call.node), path, walk);
+  if (path !== null) planProbe(call.node, 'poolUsed', walk.edits.site('lock', siteNameOf(call), call.node), path, walk);
 }

@@ -4,7 +4,7 @@ import { namesMutex, namesSharedLock } from '../../model/lockNames.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { describeCall, type LockCall, pathToLock } from './lockCall.ts';
+import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 const runsJob = /^(?:run|add|use|with|acquire|schedule|enqueue|submit|exec|execute|dispatch)$/;
@@ -19,7 +19,7 @@ export function planJob(node: CallNode, walk: Walk): void {
   // The job evaluates the path again, so its variables must mean the same there.
   if (!start || path === null || declaresAny(job, new Set(path.replace(/".*?"/g, '').split(/[[\],]/)), false) || path.includes('\\'))
     return;
-  const site = walk.edits.site('lock', `${call.text}()`, node);
+  const site = walk.edits.site('lock', siteNameOf(call), node);
   planProbe(node, 'jobQueued', site, path, walk);
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);
 }

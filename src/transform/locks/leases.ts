@@ -4,7 +4,7 @@ import { namesMutex } from '../../model/lockNames.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, is, isErased, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { describeCall, type LockCall, pathToLock } from './lockCall.ts';
+import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 const takesFromPool = /pool\.(?:acquire|connect|getConnection)$/i;
@@ -15,7 +15,7 @@ export function planLease(call: LockCall, request: Node, grant: Node, walk: Walk
   const needsRelease = takesFromPool.test(call.text) || (/\.(?:acquire|lock)$/.test(call.text) && namesMutex(call.text));
   const path = needsRelease ? pathToLock(call, true, walk) : null;
   if (path === null || walk.isLibrary(request)) return;
-  const site = walk.edits.site('lock', `${call.text}()`, call.node);
+  const site = walk.edits.site('lock', siteNameOf(call), call.node);
   planProbe(request, 'leaseRequested', site, path, walk);
   planProbe(grant, 'leaseGranted', site, '', walk);
 }

@@ -11,7 +11,7 @@ export interface LockCall {
   readonly method: string;
   /** Null for the call of a function. */
   readonly receiver: Node | null;
-  /** `this.pool.acquire` */
+  /** `this.pool.acquire`. It can contain literals, so traces get {@link siteNameOf} instead. */
   readonly text: string;
 }
 
@@ -25,6 +25,19 @@ export function describeCall(node: CallNode, { source }: Walk): LockCall {
   const receiver = is(outer, 'MemberExpression', 'OptionalMemberExpression') ? unwrap(outer.object) : null;
   const isShort = receiver !== null && callee.end - callee.start <= maxTextLength;
   return { node, method, receiver, text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method };
+}
+
+/** `locks.get(id).acquire()`. Consists only of names, because a literal or a comment can be a secret. */
+export function siteNameOf({ node, method, text }: LockCall): string {
+  return `${text === method ? method : namesIn(node.callee).replace(/__vi\w+__\./g, '')}()`;
+}
+
+function namesIn(wrapped: Node): string {
+  const node = unwrap(wrapped);
+  if (is(node, 'SequenceExpression')) return namesIn(node.expressions.at(-1)!);
+  if (is(node, 'CallExpression')) return `${namesIn(node.callee)}(${node.arguments.map(namesIn).join()})`;
+  const name = lastSegment(node)?.name ?? '…';
+  return is(node, 'MemberExpression') ? namesIn(node.object) + (node.computed ? `[${namesIn(node.property)}]` : `.${name}`) : name;
 }
 
 /** The `Path` of tracer/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */

@@ -34,3 +34,11 @@ it.each(['items.acquire().then(() => consume());', 'limit(async () => { const li
   '%s gets no lock probes',
   (body) => expect(locksIn(body)).toEqual([]),
 );
+
+it.each([
+  ['await open("pg://me:secret@host", options).pool.query();', 'open(…,options).pool.query()'],
+  ['locks["secret"].runExclusive(() => load());', 'locks[…].runExclusive()'],
+  ['this.mutex /* secret */.runExclusive(() => load());', 'this.mutex.runExclusive()'],
+  ['locks[4711].runExclusive(() => load());', 'locks[…].runExclusive()'],
+  ['return await open("secret").pool.connect();', 'open(…).pool.connect()'],
+])('the name of the lock in %s has no literal or comment', (body, name) => expect(locksIn(body)).toEqual([name]));
