@@ -16,6 +16,8 @@ type Await = NodeOf<'AwaitExpression'>;
 
 /** Code that measures or tests its calls runs them in order on purpose. */
 const observers = /\b(?:Date\.now|performance\.now|hrtime|console\.time|assert|expect)\b/;
+/** Bounds the time for generated code. */
+const maxAwaitsPerStatement = 100;
 const rest: AwaitRole = { kind: 'rest of step', name: '' };
 
 /** O(code that contains an await × its depth). */
@@ -40,8 +42,15 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
   const awaits = body.awaits.sort((a, b) => a.end - b.end);
   const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryName(awaits[0], file);
   if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
-  if (outerLoop !== null && effectsOf(outerLoop).awaits.length === awaits.length) return;
+  if (outerLoop !== null && countAwaits(outerLoop) === awaits.length) return;
   if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
+}
+
+const awaitCounts = new WeakMap<Node, number>();
+
+function countAwaits(loop: Node): number {
+  if (!awaitCounts.has(loop)) awaitCounts.set(loop, effectsOf(loop).awaits.length);
+  return awaitCounts.get(loop)!;
 }
 
 function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, body: Effects): boolean {
@@ -90,6 +99,7 @@ function plainEffects(statement: Node, source: string): Effects | null {
     (isAssignment && text.includes('await'));
   if (!isPlain || observers.test(text)) return null;
   const effects = effectsOf(statement);
+  if (effects.awaits.length > maxAwaitsPerStatement) return null;
   return effects.types.has('ConditionalExpression') || effects.types.has('LogicalExpression') ? null : effects;
 }
 

@@ -1,12 +1,13 @@
 // Probes that compare the store of an `AsyncLocalStorage` where work is handed over with the store where it runs.
 
+import { countBefore } from '../../model/binarySearch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { runtimeGlobal as G } from '../../model/launch.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Flow, lastName, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
-import { closest, contains, type Path, statementOf } from './paths.ts';
+import { closest, type Path, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import type { Code } from './statementProbes.ts';
 import { type Call, findStoreReads } from './storeReads.ts';
@@ -19,13 +20,14 @@ const choosingCallee = /exit|without|outside|detach|runIn|snapshot|restore/i;
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
   if (!walk.source.includes('getStore')) return;
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
+  const sorted = calls.toSorted((a, b) => a.node.start - b.node.start);
   const probed = new Set<Path>();
   let batchStorage: Node | undefined;
   for (const [call, storage] of findStoreReads(calls)) {
     const callback = closest(call, (node, path) => isFunction(node) && !keepsContext(path));
     const loop = closest(call, (node) => isFunction(node) || is(node, 'ForOfStatement'))!;
     if (callback && !probed.has(callback)) probeCallback(callback, storage, walk);
-    if (!probed.has(loop) && probeBatch(loop, call, storage, calls, walk)) batchStorage = storage;
+    if (!probed.has(loop) && probeBatch(loop, call, storage, sorted, walk)) batchStorage = storage;
     probed.add(loop).add(callback ?? loop);
   }
   if (batchStorage !== undefined) for (const call of calls) probeEnqueue(call, batchStorage, walk);
@@ -48,11 +50,12 @@ function probeCallback(callback: Path, storage: Node, walk: Walk): void {
   statements.addFirst(callback, statements.statement(probe('call', site, operand, variable, walk)));
 }
 
-/** A loop is a batch if it answers each job. */
+/** A loop is a batch if it answers each job. `calls`: sorted by their start. */
 function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[], walk: Walk): boolean {
   if (!is(loop.node, 'ForOfStatement')) return false;
   const [operand, jobs] = [operandOf(storage, loop), operandOf(withoutCopy(loop.node.right), loop)];
-  const names = calls.filter(({ node }) => contains(loop.node, node)).map(({ node }) => lastName(node.callee));
+  const indexAt = (offset: number): number => countBefore(calls.length, (at) => calls[at]!.node.start < offset);
+  const names = calls.slice(indexAt(loop.node.start), indexAt(loop.node.end)).map(({ node }) => lastName(node.callee));
   if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => /^(?:resolve|done|callback|cb)$/.test(name))) return false;
   const site = walk.edits.site('access', describeExpression(loop.node.right), read.node);
   walk.statements.add('before', loop, walk.statements.statement(probe('batch', site, operand, jobs, walk)));

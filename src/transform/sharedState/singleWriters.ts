@@ -5,13 +5,16 @@ import { calledAs, calleeName } from './flows.ts';
 import { closest, type Path } from './paths.ts';
 import type { Hazard } from './staleReads.ts';
 
+/** Each one costs a search of the whole file. */
+const maxCandidates = 50;
+
 export function withoutSingleWriters(hazards: readonly Hazard[], source: string): readonly Hazard[] {
   const counts = new Map<string, number>();
   for (const { access } of hazards) counts.set(access.name, (counts.get(access.name) ?? 0) + 1);
-  return hazards.filter(
-    ({ kind, access: { owner, name, path } }) =>
-      kind !== 'update' || owner !== undefined || counts.get(name)! > 1 || !runsOnce(closest(path, isFunction)!, source),
-  );
+  const candidates = hazards.filter(({ kind, access }) => kind === 'update' && access.owner === undefined && counts.get(access.name) === 1);
+  if (candidates.length > maxCandidates) return hazards;
+  const removed = new Set(candidates.filter(({ access }) => runsOnce(closest(access.path, isFunction)!, source)));
+  return hazards.filter((hazard) => !removed.has(hazard));
 }
 
 /** Whether the only mention of a function is a call by a top-level statement. */
