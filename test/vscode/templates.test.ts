@@ -24,9 +24,15 @@ describe('New from Template', () => {
 
     const input = page.locator('.quick-input-widget input[type="text"]');
     await page.locator('.quick-input-widget', { hasText: 'Select the folder for the new project: Actors' }).waitFor();
-    await input.fill(`${workspace}/`);
-    await page.locator('.quick-input-widget .monaco-button', { hasText: 'Create Here' }).click();
-    await page.locator('.quick-input-widget', { hasText: 'Name of the new project' }).waitFor();
+    const namePrompt = page.locator('.quick-input-widget', { hasText: 'Name of the new project' });
+    // Try again, because the dialog may still be loading its first folder.
+    await waitFor(async () => {
+      if (await namePrompt.isVisible()) return true;
+      await input.fill(`${workspace}/`, { timeout: 10_000 });
+      await page.locator('.quick-input-widget .monaco-button', { hasText: 'Create Here' }).click({ timeout: 10_000 });
+      await namePrompt.waitFor({ timeout: 10_000 });
+      return true;
+    }, 'the question for the name');
     await input.fill('My Shop');
     await page.locator('.quick-input-widget', { hasText: 'Use lowercase letters' }).waitFor();
     await input.fill('my-shop');

@@ -65,7 +65,9 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
   await ready();
 
   const input = page.locator('.quick-input-widget input[type="text"]');
-  const rowOf = (text: string): Locator => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
+  // The title of a timeline contains the name of its program.
+  const rowOf = (text: string): Locator =>
+    page.locator('.quick-input-list .monaco-list-row', { hasText: text, hasNotText: `Timeline: ${text} (` }).first();
   const closed = (): Promise<void> => page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   const shortTimeout = { timeout: 5000 };
 
