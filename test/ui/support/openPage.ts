@@ -1,9 +1,12 @@
 // Opens timeline pages in Chromium and reads what they show, including pixels.
 
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
 interface Builder {
@@ -16,6 +19,10 @@ export interface UiFixture {
   readonly browser: Browser;
   /** Opens an HTML file. */
   openFile(file: string, options?: BrowserContextOptions): Promise<OpenPage>;
+  /** Opens the page of a recording of `media/sample`, and waits until the trace has been read. */
+  openSample(options?: BrowserContextOptions): Promise<OpenPage>;
+  /** The same for any trace file. */
+  openTrace(trace: string, options?: BrowserContextOptions): Promise<OpenPage>;
   /** Opens a page with the synthetic trace. `choices`: parameters of syntheticEntry.ts, as in a URL query. */
   openSynthetic(choices?: string, options?: BrowserContextOptions): Promise<OpenPage>;
   stop(): Promise<void>;
@@ -64,9 +71,20 @@ export async function createUiFixture(): Promise<UiFixture> {
     return { page, pageErrors, requests };
   };
 
+  const openTrace = async (trace: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
+    const file = join(folder, `${basename(trace)}.html`);
+    if (!existsSync(file)) await promisify(execFile)(process.execPath, ['dist/cli.cjs', 'export', trace, '--format', 'html', '-o', file]);
+    const opened = await openAddress(pathToFileURL(file).href, options);
+    await opened.page.waitForFunction(() => performance.getEntriesByName('timeline indexed').length > 0);
+    await waitForPaint(opened.page);
+    return opened;
+  };
+
   return {
     folder,
     browser,
+    openTrace,
+    openSample: (options) => openTrace('test/fixtures/sample.ctrace', options),
     openFile: (file, options = {}) => openAddress(pathToFileURL(file).href, options),
     async openSynthetic(choices = '', options = {}) {
       const opened = await openAddress(`${pathToFileURL(synthetic).href}#${choices}`, options);
