@@ -1,6 +1,6 @@
 // Creates DOM elements. Text is only inserted as text nodes, because a trace is untrusted and must not be parsed as HTML.
 
-type Child = Node | string | null;
+export type Child = Node | string | null;
 
 export interface Attributes {
   readonly [name: string]: string | number | boolean | null;

@@ -38,8 +38,7 @@ export type CommandId =
   | 'hideIdle'
   | 'follow'
   | 'pause'
-  | 'detail'
-  | 'statistics'
+  | 'panel'
   | 'legend'
   | 'theme'
   | 'help'
@@ -68,10 +67,9 @@ export const commands: readonly Command[] = [
   { id: 'toggleCollapsed', title: translatable('Expand or collapse the selected lane'), group: 'View', keys: ['x'], scope: 'page' },
   { id: 'oneTaskPerRow', title: translatable('One task per row'), group: 'View', keys: ['e'], scope: 'page' },
   { id: 'hideIdle', title: translatable('Hide idle lanes'), group: 'View', keys: ['i'], scope: 'page' },
-  { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['n'], scope: 'page' },
-  { id: 'pause', title: translatable('Pause live updates'), group: 'View', keys: ['p'], scope: 'page' },
-  { id: 'detail', title: translatable('Details'), group: 'View', keys: ['1'], scope: 'page' },
-  { id: 'statistics', title: translatable('Statistics'), group: 'View', keys: ['2'], scope: 'page' },
+  { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['g'], scope: 'page' },
+  { id: 'pause', title: translatable('Pause live updates'), group: 'View', keys: ['u'], scope: 'page' },
+  { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'], scope: 'page' },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'], scope: 'page' },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['t'], scope: 'page' },
   { id: 'help', title: translatable('Keyboard shortcuts'), group: 'View', keys: ['?', 'F1'], scope: 'page' },

@@ -37,19 +37,15 @@ export function createFrame(parts: FrameParts): PageFrame {
   const progress = progressState();
   progress.show(t('Loading lanes and events'), null);
   let placeholder: HTMLElement | null = progress.element;
-  view.append(
-    parts.toolbar,
-    parts.banner,
-    element('div', { class: 'overview' }, caption, parts.minimap),
-    element('div', { class: 'axis-row' }, element('div', { class: 'corner' }), parts.axis),
-    lanes,
-    rowSplitter(view, parts.panel),
-    parts.panel,
-    parts.status,
-    ...parts.floating,
-  );
+  const overviewRow = element('div', { class: 'overview' }, caption, parts.minimap);
+  const axisRow = element('div', { class: 'axis-row' }, element('div', { class: 'corner' }), parts.axis);
+  const stage = element('main', { class: 'stage' }, overviewRow, axisRow, lanes, parts.status);
+  const workspace = element('div', { class: 'workspace' }, stage, ...panelSplitters(view, parts.panel), parts.panel);
+  view.append(parts.toolbar, parts.banner, workspace, ...parts.floating);
   // Everything but the progress message, which screen readers have to reach.
-  const inertParts = [...view.children].flatMap((part) => (part === lanes ? [...lanes.children] : part)) as HTMLElement[];
+  const inertParts = [view, workspace, stage, lanes]
+    .flatMap((parent) => [...parent.children] as HTMLElement[])
+    .filter((part) => !part.contains(lanes));
   for (const part of inertParts) part.inert = true;
   lanes.append(placeholder);
   return {
@@ -77,14 +73,26 @@ function columnSplitter(view: HTMLElement, caption: HTMLElement): HTMLElement {
   });
 }
 
-function rowSplitter(view: HTMLElement, panel: HTMLElement): HTMLElement {
-  return createSplitter({
-    label: t('Panel height'),
-    axis: 'row',
-    minSize: 60,
-    maxSize: () => view.clientHeight * 0.7,
-    current: () => panel.offsetHeight,
-    sign: -1,
-    resize: (pixels) => view.style.setProperty('--panel-height', `${pixels}px`),
-  });
+/** CSS shows the one that fits the position of the panel. */
+function panelSplitters(view: HTMLElement, panel: HTMLElement): HTMLElement[] {
+  return [
+    createSplitter({
+      label: t('Panel width'),
+      axis: 'column',
+      minSize: 240,
+      maxSize: () => view.clientWidth * 0.6,
+      current: () => panel.offsetWidth,
+      sign: -1,
+      resize: (pixels) => view.style.setProperty('--panel-width', `${pixels}px`),
+    }),
+    createSplitter({
+      label: t('Panel height'),
+      axis: 'row',
+      minSize: 60,
+      maxSize: () => view.clientHeight * 0.7,
+      current: () => panel.offsetHeight,
+      sign: -1,
+      resize: (pixels) => view.style.setProperty('--panel-height', `${pixels}px`),
+    }),
+  ];
 }

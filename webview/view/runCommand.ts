@@ -5,7 +5,6 @@ import { t, translatable } from '../../src/text/translate.ts';
 import { visibleRowRange } from '../draw/scale.ts';
 import type { CommandId } from '../input/commands.ts';
 import { nearestInRow } from '../input/pick.ts';
-import type { Tabs } from '../panels/tabs.ts';
 import type { Navigation } from '../state/navigation.ts';
 import type { TileStore } from '../state/tileStore.ts';
 import { selectedLaneOf, type ViewState } from '../state/viewState.ts';
@@ -16,7 +15,7 @@ import type { ViewContext } from './viewContext.ts';
 export interface CommandDependencies extends ViewContext {
   readonly lanes: LanesView;
   readonly tiles: TileStore;
-  readonly tabs: Tabs;
+  readonly togglePanel: () => void;
   readonly appearance: Appearance;
   readonly reveal: (location: SourceLocation) => void;
   readonly toggleFollow: () => void;
@@ -35,7 +34,7 @@ const themeNames = {
 } as const;
 
 export function createRunCommand(dependencies: CommandDependencies): (id: CommandId) => void {
-  const { store, navigation, rowControl, selecting, tabs, announcer, onError } = dependencies;
+  const { store, navigation, rowControl, selecting, announcer, onError } = dependencies;
   const actions: Readonly<Record<CommandId, () => void>> = {
     zoomIn: () => navigation.zoom(1 / zoomStep, zoomCenter(store.get())),
     zoomOut: () => navigation.zoom(zoomStep, zoomCenter(store.get())),
@@ -64,8 +63,7 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
         .then(() => announcer.announce(store.get().rowOptions.hideIdle ? t('Idle lanes hidden') : t('All lanes visible')), onError),
     follow: dependencies.toggleFollow,
     pause: dependencies.togglePause,
-    detail: () => tabs.open('detail'),
-    statistics: () => tabs.open('statistics'),
+    panel: dependencies.togglePanel,
     legend: dependencies.openLegend,
     theme: () => chooseNextTheme(dependencies),
     help: dependencies.openHelp,

@@ -6,30 +6,26 @@ import { showDetail } from '../panels/detail.ts';
 import { type FindingActions, findingsTitle, showFindings } from '../panels/findings.ts';
 import { screenReaderText } from '../panels/screenReaderText.ts';
 import type { LiveMode } from './liveMode.ts';
+import type { SidePanel } from './sidePanel.ts';
 import type { ViewContext } from './viewContext.ts';
 
-/** Keeps `panel` up to date. Returns the element that describes the timeline to screen readers. */
-export function showSelectionDetails(context: ViewContext, panel: HTMLElement, live: LiveMode): HTMLElement {
+/** Keeps `pages` up to date. Returns the element that describes the timeline to screen readers. */
+export function showSelectionDetails(context: ViewContext, pages: SidePanel['pages'], live: LiveMode): HTMLElement {
   const { store, links, copy, announcer, showTargets, onError } = context;
   const description = element('p', { class: 'visually-hidden', id: 'selection-text' });
   let visited = '';
-  let shownSelection = store.get().selection;
   const actions: FindingActions = {
     reveal: links.reveal,
     show(id) {
       visited = id;
-      // The details replace the list and its focused item.
-      panel.focus();
       showTargets.show({ kind: 'finding', id }, 1).catch(onError);
     },
   };
-  showFindings(panel, null, actions, visited);
-  store.subscribe(({ detail, findings, selection }, before) => {
+  showFindings(pages.run, null, actions, visited);
+  store.subscribe(({ detail, findings }, before) => {
     if (detail === before.detail && (detail !== null || findings === before.findings)) return;
-    if (detail === null) showFindings(panel, findings, actions, visited);
-    else showDetail(panel, detail, links, copy);
-    if (detail !== null && selection !== shownSelection) panel.scrollTop = 0;
-    shownSelection = selection;
+    if (detail === null) showFindings(pages.run, findings, actions, visited);
+    else showDetail(pages.selection, detail, links, copy);
     const announcement =
       detail !== null ? screenReaderText(detail) : before.detail !== null ? t('Nothing selected') : findingsTitle(findings);
     description.textContent = announcement;

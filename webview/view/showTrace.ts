@@ -86,7 +86,6 @@ async function showNewLanes({ context, area, panels, trace, painter }: ViewParts
   area.hovering.leave();
   store.update({ rowOptions, rows, generation });
   painter.paintAll();
-  await panels.side.refresh();
 }
 
 function startLiveUpdates(
@@ -110,7 +109,6 @@ function startLiveUpdates(
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
       loadFindings(isLive);
-      panels.side.refresh().catch(onError);
       // Not `paintAll`: resizing the canvases would leave the lanes blank until the next frame.
       painter.paintMinimap();
       frames.request(painter.paintScene);

@@ -1,49 +1,45 @@
-// The panel below the lanes: details of the selection, and tabs whose data is fetched when they are opened.
+// The panel beside or below the timeline: shows the page of the selection, else that of the selected area, else that of the run.
 
-import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
-import { element } from '../dom/element.ts';
-import type { DataPanel, PanelActions } from '../panels/dataPanel.ts';
-import { createTabs, type Tabs } from '../panels/tabs.ts';
-import { statisticsPanel } from '../statistics/statisticsPanel.ts';
-import type { Theme } from '../theme/theme.ts';
+import { button, element } from '../dom/element.ts';
+import type { ViewState } from '../state/viewState.ts';
+import type { ViewContext } from './viewContext.ts';
 
-/** The tabs after Details, from left to right. */
-const dataPanels: readonly DataPanel<unknown>[] = [statisticsPanel];
+type PageName = 'run' | 'area' | 'selection';
 
 export interface SidePanel {
-  readonly tabs: Tabs;
-  /** Container for the details of the selection. */
-  readonly detail: HTMLElement;
-  /** Redraws the open data panel in the current theme. */
-  redraw(): Promise<void>;
-  /** Discards the data of all panels because the trace has changed, and fetches that of the open one again. */
-  refresh(): Promise<void>;
+  /** Scrolls, and can have the focus. */
+  readonly element: HTMLElement;
+  /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. A hidden page keeps its content. */
+  readonly pages: Readonly<Record<PageName, HTMLElement>>;
 }
 
-export function createSidePanel(
-  source: TimelineSource,
-  theme: () => Theme,
-  actions: PanelActions,
-  onError: (error: unknown) => void,
-): SidePanel {
-  const detail = element('div', {});
-  const dataTabs = dataPanels.map((content) => ({ id: content.id, title: t(content.title), panel: element('div', {}), content }));
-  const loaded = new Map<string, Promise<unknown>>();
-  async function draw(id: string): Promise<void> {
-    const tab = dataTabs.find((candidate) => candidate.id === id);
-    if (tab === undefined) return;
-    if (!loaded.has(id)) loaded.set(id, tab.content.load(source));
-    await tab.content.show(tab.panel, await loaded.get(id), theme(), actions);
+function pageOf({ detail, range }: ViewState): PageName {
+  if (detail !== null) return 'selection';
+  return range === null ? 'run' : 'area';
+}
+
+export function createSidePanel({ store, selecting }: ViewContext): SidePanel {
+  const page = (name: PageName): HTMLElement => element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' });
+  const pages = { run: page('run'), area: page('area'), selection: page('selection') };
+  const arrow = element('span', { 'aria-hidden': 'true' }, '‹ ');
+  const back = button({ class: 'link back', hidden: true }, () => selecting.clear(), arrow, t('The run'));
+  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, back, ...Object.values(pages));
+  /** Where the user left the page of the run. */
+  let left: { readonly scrollTop: number; readonly focused: HTMLElement | null } = { scrollTop: 0, focused: null };
+
+  store.subscribe((now, before) => {
+    const name = pageOf(now);
+    if (pages[name].hidden) turnTo(name);
+    else if (name === 'selection' && now.selection !== before.selection) panel.scrollTop = 0;
+  });
+  function turnTo(name: PageName): void {
+    const hadFocus = panel.contains(document.activeElement);
+    if (!pages.run.hidden) left = { scrollTop: panel.scrollTop, focused: pages.run.querySelector(':focus') };
+    for (const each of Object.values(pages)) each.hidden = each !== pages[name];
+    back.hidden = name === 'run';
+    panel.scrollTop = name === 'run' ? left.scrollTop : 0;
+    if (hadFocus) (name === 'run' && left.focused?.isConnected ? left.focused : panel).focus({ preventScroll: true });
   }
-  const tabs = createTabs([{ id: 'detail', title: t('Details'), panel: detail }, ...dataTabs], (id) => void draw(id).catch(onError));
-  return {
-    tabs,
-    detail,
-    redraw: () => draw(tabs.current),
-    refresh() {
-      loaded.clear();
-      return draw(tabs.current);
-    },
-  };
+  return { element: panel, pages };
 }

@@ -52,14 +52,14 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
     if (now.window !== before.window) loadVisiblePart();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
-  const selectionText = showSelectionDetails(context, panels.side.detail, live);
+  const selectionText = showSelectionDetails(context, panels.side.pages, live);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
     banner: trace.banner,
     minimap: panels.minimap.element,
     axis: area.lanes.axis,
     lanes: area.lanes.element,
-    panel: panels.side.tabs.element,
+    panel: panels.side.element,
     status: panels.status.element,
     floating: [context.announcer.region, context.announcer.toast, selectionText, ...panels.dialogs],
   });

@@ -33,17 +33,17 @@ export function createViewPanels(
   theme: CurrentTheme,
   liveActions: { readonly toggleFollow: () => void; readonly togglePause: () => void },
 ): ViewPanels {
-  const { source, host, navigation, announcer, links, onError } = context;
+  const { source, host, navigation, announcer, links } = context;
   const commands = withBindings(host.keys);
   const legend = createLegend();
   const help = createHelp(commands, host.doubleClick);
-  const side = createSidePanel(source, () => theme.colors, { select: links.select, show: (window) => navigation.fit(window) }, onError);
+  const side = createSidePanel(context);
   const runCommand = createRunCommand({
     ...context,
     ...liveActions,
     lanes,
     tiles,
-    tabs: side.tabs,
+    togglePanel: () => side.element.toggleAttribute('hidden'),
     appearance: theme.appearance,
     reveal: links.reveal,
     openHelp: () => help.showModal(),
@@ -70,7 +70,6 @@ export function createViewPanels(
     dialogs: [help, legend.dialog],
     applyTheme() {
       if (legend.dialog.open) legend.paint(theme.colors);
-      side.redraw().catch(onError);
     },
   };
 }
