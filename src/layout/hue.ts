@@ -1,48 +1,37 @@
-// Chooses a color for each function that is the same in every run and on every machine.
+// Chooses the color of each thread. Threads of one family share it, and it doesn't change while the trace grows.
 
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
+import type { ThreadIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
+import { familyKey } from './threadNames.ts';
 
-export const hueCount = 6;
+/** The color of code of Node.js and libraries. All lower hues are for threads. */
+export const grayHue = 6;
+export const hueCount: number = grayHue + 1;
 
-/**
- * The hue of a function, 0–5: an FNV-1a hash of its file and name.
- * @param cwd - the working directory of the run. Files below it are hashed relative to it, so that another checkout has the same colors.
- */
-function hueOf(file: string, name: string, cwd: string): number {
-  const relative = cwd !== '' && file.startsWith(cwd) ? file.slice(cwd.length) : file;
-  return hash(`${relative.replaceAll('\\', '/')}\n${name}`) % hueCount;
+export function hueOfThread(trace: Trace, thread: ThreadIndex): number {
+  return huesOf(trace)[trace.threads[thread].lane];
 }
 
-function hash(text: string): number {
-  let state = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) state = Math.imul(state ^ text.charCodeAt(i), 0x01000193);
-  // The low bits of FNV-1a are poorly distributed for short texts.
-  state ^= state >>> 15;
-  return state >>> 0;
-}
-
-/**
- * The color of each lane. Lanes of the same function have the same color. Processes get different colors, as long as there are
- * enough, because the minimap shows them together.
- */
-export function huesOf({ lanes, sources, strings, header }: Trace): Uint8Array {
-  // Cached, because the same function can have a lane in every thread.
-  const known = new Map<string, number>();
-  const taken = new Set<number>();
-  return Uint8Array.from(lanes, ({ kind, source, name }) => {
-    const file = source > 0 ? strings[sources.file[source]] : '';
-    const key = `${file}\n${name}`;
-    const hue = known.get(key) ?? hueOf(file, name, header.cwd);
-    known.set(key, hue);
-    return kind === 'process' ? takeHue(hue, taken) : hue;
+/** By lane: the hue of its thread. A process has that of its first thread, and lanes without a thread are gray. */
+export const huesOf: (trace: Trace) => Uint8Array = oncePerTrace((trace) => {
+  const hues = new Uint8Array(trace.lanes.length).fill(grayHue);
+  const families = new Map<string, number>();
+  trace.lanes.forEach(({ kind, thread, parent }, lane) => {
+    if (trace.threads[thread] === undefined) return;
+    if (kind !== 'thread') {
+      hues[lane] = hues[parent];
+      return;
+    }
+    const key = familyKey(trace, thread);
+    hues[lane] = families.get(key) ?? hueOfFamily(families.size);
+    families.set(key, hues[lane]);
+    if (hues[parent] === grayHue) hues[parent] = hues[lane];
   });
-}
+  return hues;
+});
 
-/** Returns `wanted` or the next unused hue. Reuses hues when all are taken. */
-function takeHue(wanted: number, taken: Set<number>): number {
-  if (taken.size === hueCount) taken.clear();
-  let hue = wanted;
-  while (taken.has(hue)) hue = (hue + 1) % hueCount;
-  taken.add(hue);
-  return hue;
+/** Hues are reused when all are taken, except that of the program's main thread. */
+function hueOfFamily(ordinal: number): number {
+  return ordinal === 0 ? 0 : 1 + ((ordinal - 1) % (grayHue - 1));
 }

@@ -1,5 +1,6 @@
 // Display names of tasks, threads and messages, and links to them.
 
+import { shortThreadName } from '../layout/threadNames.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
@@ -34,12 +35,7 @@ export function taskPhrase(index: TraceIndex, task: TaskIndex): Phrase {
   return { text: taskTitle(index, task), select: { kind: 'task', index: task } };
 }
 
-/** The thread's name after that of its process: `crawler ▸ main`. */
-export function threadTitle(trace: Trace, thread: ThreadIndex): string {
-  const lane = trace.lanes[trace.threads[thread].lane];
-  const process = lane.parent < 0 ? undefined : trace.lanes[lane.parent];
-  return process === undefined ? lane.name : `${process.name} ▸ ${lane.name}`;
-}
+export const threadTitle: typeof shortThreadName = shortThreadName;
 
 export function threadPhrase(trace: Trace, thread: ThreadIndex): Phrase {
   return { text: threadTitle(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };

@@ -43,7 +43,6 @@ function drawFills(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, them
   const perNs = 1 / scale.nsPerPixel;
   const origin = (tile.originNs - scale.fromNs) * perNs;
   let color = -1;
-  ctx.lineWidth = 1;
   for (let i = 0; i < from.length; i++) {
     const left = Math.max(origin + from[i] * perNs, -4);
     const right = Math.min(origin + to[i] * perNs, scale.width + 4);
@@ -51,23 +50,17 @@ function drawFills(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, them
     if (right < left || left > scale.width || top > scale.height || top < -rowHeight) continue;
     if (hue[i] !== color) {
       color = hue[i];
-      ctx.fillStyle = theme.outlined ? theme.background : theme.hues[color].fill;
-      ctx.strokeStyle = theme.hues[color].fill;
+      ctx.fillStyle = theme.hues[color].fill;
     }
     const width = Math.max(right - left, 1);
     if (width >= minNamedWidth) named.push(i);
     if (flags[i] !== 0) withError.push(i);
-    drawBox(ctx, left, top + sliceInset, width, theme);
+    drawBox(ctx, left, top + sliceInset, width);
   }
 }
 
-function drawBox(ctx: CanvasRenderingContext2D, left: number, top: number, width: number, theme: Theme): void {
-  if (theme.outlined && width >= 3) {
-    ctx.fillRect(left, top, width, sliceHeight);
-    ctx.strokeRect(left + 0.5, top + 0.5, width - 1, sliceHeight - 1);
-  } else if (theme.outlined) {
-    ctx.strokeRect(left + 0.5, top + 0.5, 0.5, sliceHeight - 1);
-  } else if (width < minRoundedWidth) {
+function drawBox(ctx: CanvasRenderingContext2D, left: number, top: number, width: number): void {
+  if (width < minRoundedWidth) {
     ctx.fillRect(left, top, width, sliceHeight);
   } else {
     ctx.beginPath();

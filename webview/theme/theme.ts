@@ -1,10 +1,18 @@
 // The colors for drawing on a canvas, read from the CSS variables of the page.
 
+import { hueCount } from '../../src/layout/hue.ts';
 import { readableOn } from './contrast.ts';
 
+/** The strengths of one hue. All are opaque. */
 interface HueColors {
+  /** Running. */
   readonly fill: string;
-  /** Color of text on the fill. */
+  /** Running something that it called. */
+  readonly calling: string;
+  readonly waiting: string;
+  /** The background of a thread's strip. */
+  readonly idle: string;
+  /** Color of text on `fill`. On `waiting` and `idle`, text has the foreground color. */
   readonly text: string;
 }
 
@@ -20,30 +28,39 @@ export interface Theme {
   readonly arrow: string;
   readonly rangeTint: string;
   readonly card: string;
-  /** Draws outlines instead of fills, in high contrast themes. */
+  /** In high contrast themes, weak strengths need an outline or a pattern. Running is always filled. */
   readonly outlined: boolean;
+  /** By `hueOfThread`, and `grayHue`. */
   readonly hues: readonly HueColors[];
   readonly font: string;
 }
 
-const hueCount = 6;
+/** The CSS color of a hue, for the DOM. It follows the theme. */
+export function cssHue(hue: number, strength: Exclude<keyof HueColors, 'text'> = 'fill'): string {
+  const fill = `var(--tc-hue-${hue})`;
+  return strength === 'fill' ? fill : `color-mix(in srgb, ${fill} var(--tc-${strength}), var(--tc-background))`;
+}
 
 /** Reads the current theme at `root`. Computes styles, so call it only when the theme changes, not in every frame. */
 export function readTheme(root: HTMLElement): Theme {
   // Lets the browser resolve the colors on an element, because they can use any CSS notation, including system colors.
   const probe = document.createElement('span');
   probe.hidden = true;
+  probe.style.forcedColorAdjust = 'none';
   root.append(probe);
-  const color = (name: string): string => {
-    probe.style.color = `var(--tc-${name})`;
+  const resolve = (css: string): string => {
+    probe.style.color = css;
     return getComputedStyle(probe).color;
   };
+  const color = (name: string): string => resolve(`var(--tc-${name})`);
   const outlined = getComputedStyle(root).getPropertyValue('--tc-outlined').trim() === '1';
   const background = color('background');
   const foreground = color('foreground');
   const hues = Array.from({ length: hueCount }, (_, hue): HueColors => {
-    const fill = color(`hue-${hue}`);
-    return { fill, text: outlined ? foreground : readableOn(fill) };
+    const [fill, calling, waiting, idle] = (['fill', 'calling', 'waiting', 'idle'] as const).map((strength) =>
+      resolve(cssHue(hue, strength)),
+    );
+    return { fill, calling, waiting, idle, text: readableOn(fill) };
   });
   const theme: Theme = {
     background,

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../src/layout/geometry.ts';
-import { huesOf } from '../../../src/layout/hue.ts';
 import { defaultRowOptions, layoutRows, type RowOptions, rowOfTask } from '../../../src/layout/rows.ts';
 import { maxGroupRows } from '../../../src/layout/taskPacking.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
@@ -109,25 +108,5 @@ describe('layoutRows', () => {
     };
     expect(rowsOf(idle).map(({ label }) => label)).toContain('sleeper');
     expect(rowsOf(idle, { hideIdle: true }).map(({ label }) => label)).not.toContain('sleeper');
-  });
-
-  it('gives a function the same hue when the program is in another folder', () => {
-    const elsewhere: Trace = {
-      ...small,
-      header: { ...small.header, cwd: '/home/me/app' },
-      strings: small.strings.map((text) => text.replace('/app/', '/home/me/app/')),
-    };
-    expect(rowsOf(elsewhere).map(({ hue }) => hue)).toEqual(rowsOf(small).map(({ hue }) => hue));
-    expect(new Set(rowsOf(syntheticTrace({ events: 5_000 })).map(({ hue }) => hue)).size).toBe(6);
-  });
-
-  it('gives six processes different hues, starting with the hue of their name', () => {
-    const process = small.lanes.find(({ kind }) => kind === 'process')!;
-    const many: Trace = { ...small, lanes: [small.lanes[0], ...Array.from({ length: 8 }, () => ({ ...process, name: 'fork.ts' }))] };
-    const single: Trace = { ...many, lanes: many.lanes.slice(0, 2) };
-    const hues = Array.from(huesOf(many).subarray(1));
-    expect(new Set(hues.slice(0, 6)).size).toBe(6);
-    expect(hues.slice(6)).toEqual(hues.slice(0, 2));
-    expect(hues[0]).toBe(huesOf(single)[1]);
   });
 });

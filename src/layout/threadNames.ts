@@ -1,0 +1,52 @@
+// The short names of threads in the timeline, and the families of threads that run the same code.
+
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
+import type { ThreadIndex } from '../model/indexes.ts';
+import type { Trace } from '../model/trace.ts';
+
+const extension = /\.[cm]?[jt]sx?$/;
+
+/** Unique in the trace: `crawler.ts` for a main thread, `reader 1` for one of several threads of `reader.ts`. */
+export function shortThreadName(trace: Trace, thread: ThreadIndex): string {
+  return namesOf(trace)[thread];
+}
+
+/** The file of a thread, or the name that the program gave it, without a number at its end. */
+export function familyName(trace: Trace, thread: ThreadIndex): string {
+  const name = recordedName(trace, thread);
+  return name.replace(/[ #:_-]{0,2}\d{1,10}$/, '') || 'worker';
+}
+
+/** Equal for the workers of one file, and for the child processes of one file. Doesn't change while the trace grows. */
+export function familyKey(trace: Trace, thread: ThreadIndex): string {
+  if (thread === 0) return 'program';
+  return `${trace.threads[thread].threadId === 0 ? 'process' : 'worker'} ${familyName(trace, thread)}`;
+}
+
+/** Without the suffix that makes the names of lanes unique. */
+function recordedName({ lanes, threads }: Trace, thread: ThreadIndex): string {
+  const { lane, threadId, pid } = threads[thread];
+  const { name } = (threadId === 0 && lanes[lanes[lane].parent]) || lanes[lane];
+  const suffix = threadId === 0 ? ` (pid ${pid})` : ` #${threadId}`;
+  return name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
+}
+
+const namesOf = oncePerTrace((trace): readonly string[] => {
+  const names = trace.threads.map((_, thread) => recordedName(trace, thread));
+  const taken = new Set(names);
+  const lastOrdinals = new Map<string, number>();
+  // Lanes keep their order while the trace grows, so that threads keep their numbers.
+  const byLane = [...names.keys()].sort((a, b) => trace.threads[a].lane - trace.threads[b].lane);
+  for (const [name, threads] of Map.groupBy(byLane, (thread) => names[thread])) {
+    if (threads.length === 1) continue;
+    const stem = name.replace(extension, '');
+    const prefix = /\d$/.test(stem) ? `${stem} #` : `${stem} `;
+    for (const thread of threads.filter((thread) => thread > 0)) {
+      let ordinal = (lastOrdinals.get(prefix) ?? 0) + 1;
+      while (taken.has(prefix + ordinal)) ordinal++;
+      lastOrdinals.set(prefix, ordinal);
+      names[thread] = prefix + ordinal;
+    }
+  }
+  return names;
+});
