@@ -1,18 +1,24 @@
 // Rows and tiles, the output of layout and the input of drawing. Horizontal units are trace time, vertical units are rows.
 
 import type { LaneIndex, TaskIndex } from '../model/indexes.ts';
-import type { Nanoseconds } from '../model/units.ts';
+import type { CssPixels, Nanoseconds } from '../model/units.ts';
 
-/**
- * A row of the timeline. If a task group takes several rows, the first one has the label.
- * `collapsed`: the lanes below a machine, process or thread are hidden, or all tasks of a group share one row.
- */
+/** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
-  /** `thread` rows show the thread's slices at depth 0. `tasks` rows show the tasks of one function. */
-  readonly kind: 'machine' | 'process' | 'thread' | 'tasks' | 'system' | 'activity';
+  /** `thread`: the strip of a thread. `tasks`: the calls of one function. `group`: stands for the rows below it. */
+  readonly kind: 'heading' | 'process' | 'thread' | 'group' | 'tasks' | 'system' | 'activity';
+  /** −1 for a heading. */
   readonly lane: LaneIndex;
-  /** Index of the row within its task group; 0 has the label. */
+  /** Identifies the row with its tracks in `RowOptions`. See `rowKey`. */
+  readonly key: number;
+  /** Index of the track; 0 has the label. */
   readonly rowInGroup: number;
+  /** Upper edge, from the top of the list. */
+  readonly y: CssPixels;
+  readonly height: CssPixels;
+  /** The part of the row that slices fill, from its upper edge. */
+  readonly barTop: CssPixels;
+  readonly barHeight: CssPixels;
   /** Indentation level of the label: 0 for the outermost lanes. */
   readonly level: number;
   /** Text on the left, such as `fetchPage`. */

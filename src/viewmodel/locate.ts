@@ -21,7 +21,7 @@ interface RowAnchor {
 export function locateSelection(index: TraceIndex, layout: RowLayout, selection: Selection): TimelinePosition {
   const { lane, task } = rowAnchorOf(index, selection);
   const [fromNs, toNs] = timeOf(index, selection);
-  const lanes = collapsedAncestors(index, layout, lane);
+  const lanes = layout.hiddenBy.get(lane) ?? [];
   const anchorRow = task < 0 ? rowOfLane(layout, lane) : rowOfTask(index, layout, task);
   const row = selection.kind === 'span' ? rowOfSpan(index, layout, selection.index) : anchorRow;
   return { fromNs, toNs, row: lanes.length > 0 ? -1 : row, lanes };
@@ -127,14 +127,4 @@ function threadOf(index: TraceIndex, selection: Selection): number {
     index.trace,
     selection.kind === 'message' ? eventOfMessage(index, selection.index) : (selection.index as EventIndex),
   );
-}
-
-/** The collapsed ancestors of `lane`, outermost first; empty if its own row is visible. */
-function collapsedAncestors(index: TraceIndex, layout: RowLayout, lane: LaneIndex): number[] {
-  const row = rowOfLane(layout, lane);
-  if (row >= 0 && layout.rows[row].lane === lane) return [];
-  const { lanes } = index.trace;
-  const collapsed: number[] = [];
-  for (let at = lanes[lane].parent; at >= 0; at = lanes[at].parent) if (layout.collapsed.has(at)) collapsed.unshift(at);
-  return collapsed;
 }

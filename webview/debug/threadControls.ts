@@ -7,7 +7,6 @@ import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
-import { rowHeight } from '../draw/scale.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 
@@ -60,10 +59,7 @@ export class ThreadControls {
       const row = rows.findIndex(({ kind, lane }) => kind === 'thread' && this.#threadOf(lane) === thread);
       group.hidden = row < 0;
       if (row < 0) continue;
-      // Stays at the top edge while the lanes of the thread scroll by.
-      const next = rows.findIndex(({ level }, index) => index > row && level <= rows[row].level);
-      const lastRow = (next < 0 ? rows.length : next) - 1;
-      group.style.top = `${Math.min(Math.max(row * rowHeight, scrollTop), lastRow * rowHeight) - scrollTop}px`;
+      group.style.top = `${rows[row].y + rows[row].barTop - scrollTop}px`;
       // Tab can move the focus to a thread that is scrolled out of view.
       group.onkeyup = () => this.#context.navigation.scrollToRow(row);
       group.ariaLabel = t('Paused thread {0}', rows[row].label);

@@ -1,7 +1,7 @@
 // Screen coordinates of message arrows.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { rowHeight, type Scale, yOf } from './scale.ts';
+import { middleOf, type Scale } from './scale.ts';
 
 export interface ArrowEnds {
   readonly x0: number;
@@ -21,10 +21,9 @@ export function arrowEnds(tile: Tile, i: number, scale: Scale): ArrowEnds {
   const receiver = toRow[i];
   const x0 = origin + from[i] / scale.nsPerPixel;
   const x1 = origin + to[i] / scale.nsPerPixel;
-  const middle = rowHeight / 2;
-  if (sender < 0) return { x0: x1 - stubLength, y0: yOf(scale, receiver) + 5, x1, y1: yOf(scale, receiver) + middle };
-  if (receiver < 0) return { x0, y0: yOf(scale, sender) + middle, x1: x0 + stubLength, y1: yOf(scale, sender) + 5 };
-  return { x0, y0: yOf(scale, sender) + middle, x1, y1: yOf(scale, receiver) + middle };
+  if (sender < 0) return { x0: x1 - stubLength, y0: middleOf(scale, receiver) - 9, x1, y1: middleOf(scale, receiver) };
+  if (receiver < 0) return { x0, y0: middleOf(scale, sender), x1: x0 + stubLength, y1: middleOf(scale, sender) - 9 };
+  return { x0, y0: middleOf(scale, sender), x1, y1: middleOf(scale, receiver) };
 }
 
 export function isOnScreen(ends: ArrowEnds, scale: Scale): boolean {
@@ -43,5 +42,5 @@ export function bendOf({ x0, x1 }: ArrowEnds): number {
 
 /** True for stubs, and for messages whose sender and receiver share a row. */
 export function staysInRow({ y0, y1 }: ArrowEnds): boolean {
-  return Math.abs(y1 - y0) < rowHeight / 2;
+  return Math.abs(y1 - y0) < stubLength / 2;
 }

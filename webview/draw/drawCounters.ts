@@ -3,11 +3,8 @@
 import type { Row, Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { hatchOf } from './hatch.ts';
-import { rowHeight, type Scale, visibleRowRange, yOf } from './scale.ts';
+import { barHeightOf, barTopOf, type Scale, visibleRowRange } from './scale.ts';
 
-/** Space above and below the chart in its row, in CSS pixels. */
-const inset = 3;
-const areaHeight = rowHeight - inset * 2 - 1;
 const areaOpacity = 0.32;
 /** For the part between the mean and the peak. */
 const peakOpacity = 0.14;
@@ -55,7 +52,8 @@ function forEachArea(tile: Tile, scale: Scale, wanted: 0 | 1, draw: (area: Area)
     // Rounded to whole pixels, to avoid visible seams between adjacent areas.
     const left = Math.round(Math.max(origin + from[i] * perNs, -4));
     const right = Math.round(Math.min(origin + to[i] * perNs, scale.width + 4));
-    const baseline = yOf(scale, row[i]) + inset + areaHeight;
+    const areaHeight = barHeightOf(scale, row[i]);
+    const baseline = barTopOf(scale, row[i]) + areaHeight;
     if (right <= left || baseline < 0 || baseline - areaHeight > scale.height) continue;
     draw({
       row: row[i],
@@ -94,7 +92,7 @@ export function drawCounterScales(ctx: CanvasRenderingContext2D, rows: readonly 
   for (let row = first; row < Math.min(end, rows.length); row++) {
     const { top } = rows[row];
     if (top === undefined) continue;
-    const y = yOf(scale, row) + inset;
+    const y = barTopOf(scale, row);
     const width = ctx.measureText(top).width;
     ctx.globalAlpha = 0.75;
     ctx.fillStyle = theme.background;

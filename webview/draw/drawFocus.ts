@@ -2,7 +2,7 @@
 
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { Theme } from '../theme/theme.ts';
-import { rowHeight, type Scale, sliceHeight, sliceInset, xOf, yOf } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
 export interface Focus {
   readonly selected: { readonly interval: TimeWindow; readonly row: number } | null;
@@ -42,14 +42,14 @@ function drawRing(ctx: CanvasRenderingContext2D, interval: TimeWindow, row: numb
   const left = Math.max(xOf(scale, interval.fromNs), -10);
   const right = Math.min(xOf(scale, interval.toNs), scale.width + 10);
   if (right < left) return;
-  const top = yOf(scale, row) + sliceInset;
-  if (top > scale.height || top < -rowHeight) return;
+  const top = barTopOf(scale, row);
+  if (!isRowVisible(scale, row)) return;
   const width = Math.max(right - left, 4);
   // The inner outline has the background color, so that the outer one contrasts with any fill.
   ctx.lineWidth = 4;
   ctx.strokeStyle = theme.background;
-  ctx.strokeRect(left - 2, top - 2, width + 4, sliceHeight + 4);
+  ctx.strokeRect(left - 2, top - 2, width + 4, barHeightOf(scale, row) + 4);
   ctx.lineWidth = 2;
   ctx.strokeStyle = theme.accent;
-  ctx.strokeRect(left - 3, top - 3, width + 6, sliceHeight + 6);
+  ctx.strokeRect(left - 3, top - 3, width + 6, barHeightOf(scale, row) + 6);
 }

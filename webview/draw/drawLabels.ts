@@ -4,7 +4,7 @@ import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
 import { spanShape } from './drawSpans.ts';
-import { rowHeight, type Scale, yOf } from './scale.ts';
+import { barTopOf, isRowVisible, type Scale } from './scale.ts';
 
 /** A text that may use the pixels from `left` to `right`. */
 export interface Label {
@@ -30,7 +30,7 @@ export function drawLabels(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
     return { ...label, text, right: label.left + ctx.measureText(text).width + 2 * padding };
   }
   for (const { text, row, left, right } of placeLabels(visibleLabels(tile, scale), shorten)) {
-    const top = yOf(scale, row);
+    const top = barTopOf(scale, row) - 5;
     ctx.fillStyle = theme.background;
     ctx.fillRect(left, top, right - left, 9);
     ctx.fillStyle = theme.foreground;
@@ -54,8 +54,8 @@ function visibleLabels({ spans, marks, names, originNs }: Tile, scale: Scale): r
   const labels: Label[] = [];
   const xOf = (offsetNs: number): number => (originNs - scale.fromNs + offsetNs) / scale.nsPerPixel;
   function add(text: string, row: number, left: number, end: number, isMovable = false): void {
-    const [top, right] = [yOf(scale, row), Math.min(end, scale.width)];
-    if (left >= 0 && right - left >= minWidth && top > -rowHeight && top < scale.height) labels.push({ text, row, left, right, isMovable });
+    const right = Math.min(end, scale.width);
+    if (left >= 0 && right - left >= minWidth && isRowVisible(scale, row)) labels.push({ text, row, left, right, isMovable });
   }
   for (let i = 0; i < spans.from.length; i++) {
     if (spanShape(spans.kind[i]) !== 'bracket') continue;

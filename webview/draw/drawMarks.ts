@@ -3,7 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { isAlarm } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
-import { rowHeight, type Scale, yOf } from './scale.ts';
+import { middleOf, type Scale } from './scale.ts';
 
 const radius = 5;
 
@@ -15,7 +15,7 @@ export function drawMarks(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
   ctx.strokeStyle = theme.background;
   for (let i = 0; i < at.length; i++) {
     const x = origin + at[i] * perNs;
-    const y = yOf(scale, row[i]) + rowHeight / 2;
+    const y = middleOf(scale, row[i]);
     if (x < -radius || x > scale.width + radius || y < -radius || y > scale.height + radius) continue;
     const isRedMark = isAlarm(kind[i]);
     ctx.fillStyle = isRedMark ? theme.alarm : theme.foreground;

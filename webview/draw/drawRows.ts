@@ -1,8 +1,8 @@
-// Draws the background of the lanes: shaded process rows, row separators and the time grid.
+// Draws the background of the lanes: row separators and the time grid.
 
 import type { Row } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
-import { rowHeight, type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
+import { type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
 
 export interface RowBackground {
   readonly rows: readonly Row[];
@@ -15,13 +15,11 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   ctx.fillRect(0, 0, scale.width, scale.height);
   const { first, end } = visibleRowRange(scale);
   const last = Math.min(end, background.rows.length);
-  ctx.fillStyle = theme.band;
-  for (let row = first; row < last; row++) {
-    const { kind } = background.rows[row];
-    if (kind === 'process' || kind === 'machine') ctx.fillRect(0, yOf(scale, row), scale.width, rowHeight);
-  }
   ctx.fillStyle = theme.gridLine;
   for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), 0, 1, scale.height);
   ctx.fillStyle = theme.rowLine;
-  for (let row = first; row < last; row++) ctx.fillRect(0, yOf(scale, row) + rowHeight - 1, scale.width, 1);
+  for (let row = first; row < last; row++) {
+    const { kind, rowInGroup } = background.rows[row];
+    if (kind !== 'thread' && rowInGroup === 0) ctx.fillRect(0, yOf(scale, row) - 1, scale.width, 1);
+  }
 }

@@ -2,10 +2,11 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
-import { rowHeight, type Scale, sliceHeight, sliceInset, yOf } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 
 /** Narrower slices have no label, because a truncated name would not be useful. */
 const minNamedWidth = 40;
+const minNamedHeight = 14;
 /** Narrower slices have no rounded corners, which would cost time and not be visible. */
 const minRoundedWidth = 6;
 
@@ -18,7 +19,7 @@ export function drawSlices(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
   ctx.lineWidth = 2;
   for (const i of withError) {
     const box = boxOf(tile, scale, i);
-    ctx.strokeRect(box.left, box.top - 1, Math.max(box.width, 3), sliceHeight + 2);
+    ctx.strokeRect(box.left, box.top - 1, Math.max(box.width, 3), box.height + 2);
     drawFlag(ctx, box.left, box.top, theme);
   }
 }
@@ -27,6 +28,7 @@ interface Box {
   readonly left: number;
   readonly top: number;
   readonly width: number;
+  readonly height: number;
 }
 
 function boxOf(tile: Tile, scale: Scale, i: number): Box {
@@ -35,7 +37,7 @@ function boxOf(tile: Tile, scale: Scale, i: number): Box {
   // Clipped to the canvas plus a margin, because Skia is slow with coordinates in the millions.
   const left = Math.max(origin + from[i] / scale.nsPerPixel, -4);
   const right = Math.min(origin + to[i] / scale.nsPerPixel, scale.width + 4);
-  return { left, top: yOf(scale, row[i]) + sliceInset, width: right - left };
+  return { left, top: barTopOf(scale, row[i]), height: barHeightOf(scale, row[i]), width: right - left };
 }
 
 function drawFills(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme, named: number[], withError: number[]): void {
@@ -46,25 +48,25 @@ function drawFills(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, them
   for (let i = 0; i < from.length; i++) {
     const left = Math.max(origin + from[i] * perNs, -4);
     const right = Math.min(origin + to[i] * perNs, scale.width + 4);
-    const top = yOf(scale, row[i]);
-    if (right < left || left > scale.width || top > scale.height || top < -rowHeight) continue;
+    const top = barTopOf(scale, row[i]);
+    if (right < left || left > scale.width || !isRowVisible(scale, row[i])) continue;
     if (hue[i] !== color) {
       color = hue[i];
       ctx.fillStyle = theme.hues[color].fill;
     }
     const width = Math.max(right - left, 1);
-    if (width >= minNamedWidth) named.push(i);
+    if (width >= minNamedWidth && barHeightOf(scale, row[i]) >= minNamedHeight) named.push(i);
     if (flags[i] !== 0) withError.push(i);
-    drawBox(ctx, left, top + sliceInset, width);
+    drawBox(ctx, { left, top, width, height: barHeightOf(scale, row[i]) });
   }
 }
 
-function drawBox(ctx: CanvasRenderingContext2D, left: number, top: number, width: number): void {
+function drawBox(ctx: CanvasRenderingContext2D, { left, top, width, height }: Box): void {
   if (width < minRoundedWidth) {
-    ctx.fillRect(left, top, width, sliceHeight);
+    ctx.fillRect(left, top, width, height);
   } else {
     ctx.beginPath();
-    ctx.roundRect(left, top, width, sliceHeight, 2);
+    ctx.roundRect(left, top, width, height, 2);
     ctx.fill();
   }
 }
@@ -78,7 +80,7 @@ function drawNames(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, them
     if (text === '') continue;
     ctx.fillStyle = theme.hues[tile.slices.hue[i]].text;
     // Keeps the name visible if the slice starts to the left of the canvas.
-    ctx.fillText(text, Math.max(box.left, 0) + 5, box.top + sliceHeight / 2 + 0.5);
+    ctx.fillText(text, Math.max(box.left, 0) + 5, box.top + box.height / 2 + 0.5);
   }
 }
 

@@ -5,7 +5,7 @@ import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
-import { rowHeight, type Scale, sliceInset, yOf } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 
 export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   const { from, to, row, kind, name, outcome } = tile.spans;
@@ -14,9 +14,16 @@ export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
   for (let i = 0; i < from.length; i++) {
     const left = Math.max(origin + from[i] * perNs, -4);
     const right = Math.min(origin + to[i] * perNs, scale.width + 4);
-    const top = yOf(scale, row[i]);
-    if (right < left || left > scale.width || top > scale.height || top < -rowHeight) continue;
-    const box = { left, top, width: Math.max(right - left, 1), name: tile.names[name[i]], outcome: activityOutcomes[outcome[i]] };
+    const top = barTopOf(scale, row[i]);
+    if (right < left || left > scale.width || !isRowVisible(scale, row[i])) continue;
+    const box = {
+      left,
+      top,
+      height: barHeightOf(scale, row[i]),
+      width: Math.max(right - left, 1),
+      name: tile.names[name[i]],
+      outcome: activityOutcomes[outcome[i]],
+    };
     painters[spanShape(kind[i])](ctx, box, theme, scale);
   }
 }
@@ -40,6 +47,7 @@ interface Box {
   readonly left: number;
   readonly top: number;
   readonly width: number;
+  readonly height: number;
 }
 
 interface SpanBox extends Box {
@@ -58,58 +66,54 @@ const outcomeSigns: Readonly<Record<ActivityOutcome, string>> = {
 };
 const textPadding = 6;
 const minNamedWidth = 40;
+const minNamedHeight = 14;
 
-function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, name, outcome }: SpanBox, theme: Theme): void {
+function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, outcome }: SpanBox, theme: Theme): void {
   const color = outcome === 'failed' ? theme.alarm : theme.dim;
-  const height = rowHeight - sliceInset * 2;
   ctx.fillStyle = color;
   ctx.globalAlpha = 0.2;
-  ctx.fillRect(left, top + sliceInset, width, height);
+  ctx.fillRect(left, top, width, height);
   ctx.globalAlpha = 1;
   ctx.strokeStyle = color;
   ctx.lineWidth = 1;
-  ctx.strokeRect(left, top + sliceInset + 0.5, width, height - 1);
-  if (width < minNamedWidth) return;
+  ctx.strokeRect(left, top + 0.5, width, height - 1);
+  if (width < minNamedWidth || height < minNamedHeight) return;
   ctx.font = `11px ${theme.font}`;
   ctx.textBaseline = 'middle';
   ctx.fillStyle = theme.foreground;
-  ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + rowHeight / 2);
+  ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + height / 2);
 }
 
 function drawFrame(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.strokeStyle = theme.alarm;
   ctx.lineWidth = 2;
-  ctx.strokeRect(box.left, box.top + sliceInset - 2, box.width, rowHeight - sliceInset * 2 + 4);
+  ctx.strokeRect(box.left, box.top - 2, box.width, box.height + 4);
 }
 
 function drawBar(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.fillStyle = theme.foreground;
-  ctx.fillRect(box.left, box.top + rowHeight - 5, box.width, 3);
+  ctx.fillRect(box.left, box.top + box.height, box.width, 3);
 }
 
 function drawShade(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.save();
   ctx.fillStyle = theme.foreground;
-  ctx.fillRect(box.left, box.top, 1, rowHeight);
+  ctx.fillRect(box.left, box.top, 1, box.height);
   ctx.globalAlpha = 0.2;
-  ctx.fillRect(box.left, box.top, box.width, rowHeight);
+  ctx.fillRect(box.left, box.top, box.width, box.height);
   ctx.restore();
 }
 
 function drawHatching(ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale): void {
   const left = Math.max(box.left, 0);
   const width = Math.min(box.left + box.width, scale.width) - left;
-  drawGap(ctx, { left, top: box.top + sliceInset, width, height: rowHeight - sliceInset * 2 }, theme);
+  drawGap(ctx, { left, top: box.top, width, height: box.height }, theme);
 }
 
 const hatchStep = 8;
 
 /** `box` must be clipped to the canvas, because every line of the hatching is drawn separately. */
-export function drawGap(
-  ctx: CanvasRenderingContext2D,
-  { left, top, width, height }: Box & { readonly height: number },
-  theme: Theme,
-): void {
+export function drawGap(ctx: CanvasRenderingContext2D, { left, top, width, height }: Box, theme: Theme): void {
   ctx.save();
   ctx.beginPath();
   ctx.rect(left, top, Math.max(width, 1), height);
@@ -128,7 +132,7 @@ export function drawGap(
 
 function drawBracket(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
   ctx.fillStyle = theme.foreground;
-  ctx.fillRect(box.left, box.top + 2, box.width, 1);
-  ctx.fillRect(box.left, box.top + 2, 1, 4);
-  ctx.fillRect(box.left + box.width - 1, box.top + 2, 1, 4);
+  ctx.fillRect(box.left, box.top - 3, box.width, 1);
+  ctx.fillRect(box.left, box.top - 3, 1, 4);
+  ctx.fillRect(box.left + box.width - 1, box.top - 3, 1, 4);
 }

@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
-import { rowHeight, type Scale, sliceHeight, sliceInset, yOf } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 
 /** In CSS pixels, so that short activity stays visible. */
 const minHeight = 5;
@@ -15,13 +15,13 @@ export function drawStrips(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
   for (let i = 0; i < from.length; i++) {
     const left = origin + from[i] * perNs;
     const right = origin + to[i] * perNs;
-    const top = yOf(scale, row[i]);
-    if (right < 0 || left > scale.width || top > scale.height || top < -rowHeight) continue;
+    const top = barTopOf(scale, row[i]);
+    if (right < 0 || left > scale.width || !isRowVisible(scale, row[i])) continue;
     if (hue[i] !== color) {
       color = hue[i];
       ctx.fillStyle = theme.hues[color].fill;
     }
-    const height = Math.max(minHeight, (busy[i] / 255) * sliceHeight);
-    ctx.fillRect(left, top + sliceInset + sliceHeight - height, Math.max(right - left, 1), height);
+    const height = Math.max(minHeight, (busy[i] / 255) * barHeightOf(scale, row[i]));
+    ctx.fillRect(left, top + barHeightOf(scale, row[i]) - height, Math.max(right - left, 1), height);
   }
 }

@@ -1,13 +1,13 @@
 // Converts trace time and rows to CSS pixels in the lanes, and back.
 //
-//   time:  fromNs ──────────── fromNs + width × nsPerPixel      rows:  row r is at r × rowHeight − scrollTop
+//   time:  fromNs ──────────── fromNs + width × nsPerPixel      rows:  row r is at rows[r].y − scrollTop
 //   x:     0 ───────────────── width
 
+import type { Row } from '../../src/layout/geometry.ts';
+import { countBefore } from '../../src/model/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 
-export const rowHeight = 28;
-export const sliceHeight = 18;
-export const sliceInset: number = (rowHeight - sliceHeight) / 2;
+type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'>;
 
 export interface Scale {
   readonly fromNs: Nanoseconds;
@@ -15,6 +15,7 @@ export interface Scale {
   readonly width: CssPixels;
   readonly height: CssPixels;
   readonly scrollTop: CssPixels;
+  readonly rows: readonly RowBox[];
 }
 
 export function xOf(scale: Scale, timeNs: Nanoseconds): CssPixels {
@@ -25,16 +26,44 @@ export function timeAt(scale: Scale, x: CssPixels): Nanoseconds {
   return scale.fromNs + x * scale.nsPerPixel;
 }
 
-/** Upper edge of a row. */
+export function totalHeight(rows: readonly RowBox[]): CssPixels {
+  const last = rows.at(-1);
+  return last === undefined ? 0 : last.y + last.height;
+}
+
+/** Upper edge of a row; for a row that doesn't exist, the end of the list. */
 export function yOf(scale: Scale, row: number): CssPixels {
-  return row * rowHeight - scale.scrollTop;
+  return (scale.rows[row]?.y ?? totalHeight(scale.rows)) - scale.scrollTop;
 }
 
-export function rowAt(scale: Scale, y: CssPixels): number {
-  return Math.floor((y + scale.scrollTop) / rowHeight);
+export function heightOf(scale: Scale, row: number): CssPixels {
+  return scale.rows[row]?.height ?? 0;
 }
 
-/** The rows on screen, from `first` to before `end`, not limited to the number of rows. */
+/** Upper edge of the part of a row that slices fill, such as the strip of a thread. */
+export function barTopOf(scale: Scale, row: number): CssPixels {
+  return yOf(scale, row) + (scale.rows[row]?.barTop ?? 0);
+}
+
+export function barHeightOf(scale: Scale, row: number): CssPixels {
+  return scale.rows[row]?.barHeight ?? 0;
+}
+
+export function middleOf(scale: Scale, row: number): CssPixels {
+  return barTopOf(scale, row) + barHeightOf(scale, row) / 2;
+}
+
+export function isRowVisible(scale: Scale, row: number): boolean {
+  const top = yOf(scale, row);
+  return top < scale.height && top + heightOf(scale, row) > 0;
+}
+
+/** Below the last row, the number of rows. */
+export function rowAt({ rows, scrollTop }: Pick<Scale, 'rows' | 'scrollTop'>, y: CssPixels): number {
+  return countBefore(rows.length, (row) => rows[row].y + rows[row].height <= y + scrollTop);
+}
+
+/** The rows on screen, from `first` to before `end`. */
 export function visibleRowRange(scale: Scale): { readonly first: number; readonly end: number } {
-  return { first: Math.max(0, Math.floor(scale.scrollTop / rowHeight)), end: Math.ceil((scale.scrollTop + scale.height) / rowHeight) };
+  return { first: rowAt(scale, 0), end: Math.min(scale.rows.length, rowAt(scale, scale.height) + 1) };
 }

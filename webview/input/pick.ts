@@ -5,7 +5,7 @@ import { hitTest } from '../../src/layout/hitTest.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { type ArrowEnds, arrowEnds, bendOf, maxBend } from '../draw/arrowEnds.ts';
 import { type Pill, pillAt, placePills } from '../draw/pills.ts';
-import { rowAt, rowHeight, type Scale, sliceInset, timeAt, yOf } from '../draw/scale.ts';
+import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
 
 export type HitTarget = { readonly kind: 'selection'; readonly selection: Selection } | { readonly kind: 'pill'; readonly pill: Pill };
 
@@ -17,7 +17,7 @@ export function pickAt(tile: Tile, scale: Scale, x: number, y: number): HitTarge
   if (pill !== null) return { kind: 'pill', pill };
   const row = rowAt(scale, y);
   const hit = hitTest(tile, { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel });
-  const isAtSliceHeight = Math.abs(y - yOf(scale, row) - rowHeight / 2) <= rowHeight / 2 - sliceInset + 1;
+  const isAtSliceHeight = Math.abs(y - middleOf(scale, row)) <= barHeightOf(scale, row) / 2 + 1;
   // Only marks and slices win over arrows: a wait can fill most of a row, and arrows that cross it must stay selectable.
   const winsOverArrows = isAtSliceHeight && (hit?.kind === 'event' || hit?.kind === 'slice');
   const selection = winsOverArrows ? hit : (pickArrow(tile, scale, x, y) ?? hit);

@@ -5,7 +5,6 @@ import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
-import { rowHeight } from '../draw/scale.ts';
 import type { Theme } from '../theme/theme.ts';
 
 export interface LabelActions {
@@ -43,7 +42,7 @@ export function createLabels(actions: LabelActions): Labels {
         ? document.activeElement?.closest<HTMLElement>('.row')?.dataset.key
         : undefined;
       // If the first row of a group is scrolled out of view, the top visible row repeats the name.
-      const top = Math.ceil(scrollTop / rowHeight);
+      const top = first;
       let changed = false;
       for (const [index, { row, item, theme: painted, repeatsName }] of shown) {
         if (
@@ -70,7 +69,7 @@ export function createLabels(actions: LabelActions): Labels {
           shown.set(index, entry);
           changed = true;
         }
-        entry.item.style.transform = `translateY(${index * rowHeight - scrollTop}px)`;
+        entry.item.style.transform = `translateY(${row.y - scrollTop}px)`;
         const selected = row.lane === selectedLane && (row.task < 0 || index === selectedRow);
         if (entry.item.role === 'treeitem') entry.item.setAttribute('aria-selected', String(selected));
         else entry.item.classList.toggle('selected', selected);
@@ -94,15 +93,17 @@ function treeItems(column: HTMLElement): HTMLElement[] {
 }
 
 function makeItem(row: Row, index: number, theme: Theme, actions: LabelActions): HTMLElement {
-  const band = row.kind === 'process' || row.kind === 'machine';
-  const named = row.rowInGroup === 0 || row.task >= 0;
+  const band = row.kind === 'heading';
+  const named = (row.rowInGroup === 0 && !band) || row.task >= 0;
   const item = element('div', {
     class: band ? 'row band' : 'row',
     role: named ? 'treeitem' : 'presentation',
-    'data-key': `${row.lane}:${row.rowInGroup}`,
+    'data-key': `${row.key}:${row.rowInGroup}`,
     'data-row': index,
     title: [row.label, row.facts].filter((part) => part !== '').join(' · '),
   });
+  item.style.height = `${named ? Math.max(28, row.height) : row.height}px`;
+  if (!named && !band) item.style.display = 'none';
   item.style.setProperty('--level', String(row.level));
   if (row.rowInGroup > 0) replaceChildren(item, ...continuationRow(row));
   else replaceChildren(item, twist(row, actions), swatch(row, theme), element('span', { class: 'name' }, row.label), facts(row));
@@ -132,12 +133,12 @@ function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void 
   });
   item.addEventListener('dblclick', () => {
     if (row.kind === 'tasks') actions.toggleOneTaskPerRow(row.lane);
-    else if (isCollapsible) actions.toggleCollapsed(row.lane);
+    else if (isCollapsible) actions.toggleCollapsed(row.key);
   });
   item.addEventListener('keydown', (event) => {
     const togglesCollapsed =
       (event.key === 'ArrowRight' && row.collapsed) || (event.key === 'ArrowLeft' && !row.collapsed) || event.key === ' ';
-    if (togglesCollapsed && isCollapsible) actions.toggleCollapsed(row.lane);
+    if (togglesCollapsed && isCollapsible) actions.toggleCollapsed(row.key);
     else if (event.key === 'Enter') actions.select(selection);
     else return;
     event.preventDefault();
@@ -150,7 +151,7 @@ function twist(row: Row, actions: LabelActions): HTMLElement {
   const name = row.collapsed ? t('Expand {0}', row.label) : t('Collapse {0}', row.label);
   return button(
     { class: 'twist', 'aria-label': name, tabindex: -1 },
-    () => actions.toggleCollapsed(row.lane),
+    () => actions.toggleCollapsed(row.key),
     icon(row.collapsed ? 'expand' : 'collapse'),
   );
 }

@@ -142,7 +142,14 @@ export function createLegend(): { readonly dialog: HTMLDialogElement; paint(them
 }
 
 function paintEntry(canvas: HTMLCanvasElement, entry: LegendEntry, theme: Theme): void {
-  const scale: Scale = { fromNs: 0, nsPerPixel: 1, width, height, scrollTop: -1 };
+  const scale: Scale = {
+    fromNs: 0,
+    nsPerPixel: 1,
+    width,
+    height,
+    scrollTop: -1,
+    rows: [0, 28].map((y) => ({ y, height: 28, barTop: 5, barHeight: 18 })),
+  };
   const above = document.createElement('canvas');
   const renderer = createCanvasRenderer(canvas, above);
   renderer.resize(width, height, devicePixelRatio);

@@ -2,7 +2,6 @@
 
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
-import { rowHeight } from '../draw/scale.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
 import { createHistory } from './history.ts';
 import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
@@ -96,8 +95,9 @@ export function createNavigation(
 }
 
 function scrollToRow(store: Store<ViewState>, row: number, height: number): void {
-  const { scrollTop } = store.get();
-  const top = row * rowHeight;
+  const { scrollTop, rows } = store.get();
+  if (row >= rows.length) return;
+  const { y: top, height: rowHeight } = rows[row];
   if (top >= scrollTop && top + rowHeight <= scrollTop + height) return;
   store.update({ scrollTop: Math.max(0, top - height / 2 + rowHeight) });
 }

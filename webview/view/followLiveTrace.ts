@@ -3,7 +3,7 @@
 import type { Row } from '../../src/layout/geometry.ts';
 import type { LiveSource, TraceChange } from '../../src/protocol/liveSource.ts';
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
-import { rowHeight } from '../draw/scale.ts';
+import { rowAt } from '../draw/scale.ts';
 import type { Following } from '../state/following.ts';
 import type { Navigation } from '../state/navigation.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
@@ -104,7 +104,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   store.update({
     ...list,
     ...selected,
-    scrollTop: store.get().scrollTop + countInsertedRows(rows, list.rows, scrollTop) * rowHeight,
+    scrollTop: store.get().scrollTop + insertedHeight(rows, list.rows, scrollTop),
     detail: keepIfEqual(store.get().detail, selected.detail),
   });
   dependencies.onUpdate(overview, minimap);
@@ -122,12 +122,14 @@ async function reloadSelection(live: LiveSource, { selection, position: before }
   return isSame ? { selection, detail, position } : none;
 }
 
-/** The number of new rows above the top visible lane, which should stay in place. */
-function countInsertedRows(before: readonly Row[], after: readonly Row[], scrollTop: number): number {
-  const topRow = Math.min(before.length - 1, Math.floor(scrollTop / rowHeight));
+/** The height of the new rows above the top visible lane, which should stay in place. */
+function insertedHeight(before: readonly Row[], after: readonly Row[], scrollTop: number): number {
+  const topRow = Math.min(before.length - 1, rowAt({ rows: before, scrollTop }, 0));
   if (topRow <= 0) return 0;
-  const [from, to] = [before, after].map((rows) => rows.findIndex(({ lane }) => lane === before[topRow].lane));
-  return to < 0 ? 0 : to - from;
+  const [from, to] = [before, after].map((rows) =>
+    rows.find(({ key, label }) => key === before[topRow].key && (key >= 0 || label === before[topRow].label)),
+  );
+  return from && to ? to.y - from.y : 0;
 }
 
 /** Returns the same object if the content is the same, so that the panel is not rebuilt while the user reads it or selects its text. */

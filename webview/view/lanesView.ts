@@ -4,7 +4,7 @@ import type { Tile } from '../../src/layout/geometry.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { createCanvasRenderer } from '../draw/renderer.ts';
-import { rowHeight, type Scale, visibleRowRange } from '../draw/scale.ts';
+import { type Scale, totalHeight, visibleRowRange } from '../draw/scale.ts';
 import { createLabels, type LabelActions } from '../panels/labels.ts';
 import type { Viewport } from '../state/tileStore.ts';
 import { spanOf } from '../state/timeWindow.ts';
@@ -41,8 +41,8 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
   let height = 1;
 
   const scale = (): Scale => {
-    const { window, scrollTop } = store.get();
-    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop };
+    const { window, scrollTop, rows } = store.get();
+    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop, rows };
   };
 
   return {
@@ -111,7 +111,7 @@ function createScroller(
 ): Pick<LanesView, 'element' | 'scrollBy' | 'syncScroll'> {
   const spacer = element('div', { class: 'spacer' });
   const scroller = element('div', { class: 'lanes' }, spacer, pane);
-  const maxScrollTop = (): number => Math.max(0, store.get().rows.length * rowHeight - height());
+  const maxScrollTop = (): number => Math.max(0, totalHeight(store.get().rows) - height());
   scroller.addEventListener('scroll', () => {
     if (scroller.scrollTop !== Math.round(store.get().scrollTop)) store.update({ scrollTop: scroller.scrollTop });
   });
@@ -123,7 +123,7 @@ function createScroller(
     },
     syncScroll() {
       const { rows, scrollTop } = store.get();
-      spacer.style.height = `${rows.length * rowHeight}px`;
+      spacer.style.height = `${totalHeight(rows)}px`;
       if (scrollTop > maxScrollTop()) store.update({ scrollTop: maxScrollTop() });
       const wanted = Math.round(Math.min(scrollTop, maxScrollTop()));
       if (scroller.scrollTop !== wanted) scroller.scrollTop = wanted;

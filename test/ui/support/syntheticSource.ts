@@ -34,7 +34,7 @@ function random(seed: number): () => number {
   };
 }
 
-const lanes: readonly Omit<Row, 'rowInGroup' | 'collapsed' | 'task'>[] = [
+const lanes: readonly Pick<Row, 'kind' | 'lane' | 'level' | 'label' | 'facts' | 'collapsible' | 'hue'>[] = [
   { kind: 'process', lane: 0, level: 0, label: 'crawler', facts: 'process · pid 4711', collapsible: true, hue: 0 },
   { kind: 'thread', lane: 1, level: 1, label: 'main', facts: 'thread', collapsible: true, hue: 0 },
   { kind: 'tasks', lane: 2, level: 2, label: 'fetchPage', facts: '×24', collapsible: false, hue: 0 },
@@ -94,12 +94,14 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
     let hiddenBelow = Number.POSITIVE_INFINITY;
     return settings.empty
       ? []
-      : lanes.flatMap((lane) => {
-          if (lane.level > hiddenBelow) return [];
-          hiddenBelow = isCollapsed(lane.lane) ? lane.level : Number.POSITIVE_INFINITY;
-          if (rowOptions.hideIdle && lane.lane === 11) return [];
-          return [{ ...lane, rowInGroup: 0, task: -1, collapsed: isCollapsed(lane.lane) }];
-        });
+      : lanes
+          .flatMap((lane) => {
+            if (lane.level > hiddenBelow) return [];
+            hiddenBelow = isCollapsed(lane.lane) ? lane.level : Number.POSITIVE_INFINITY;
+            if (rowOptions.hideIdle && lane.lane === 11) return [];
+            return [{ ...lane, rowInGroup: 0, task: -1, collapsed: isCollapsed(lane.lane) }];
+          })
+          .map((row, at) => ({ ...row, key: row.lane, y: at * 28, height: 28, barTop: 5, barHeight: 18 }));
   };
   const rowOf = (lane: number): number => rows.findIndex((row) => row.lane === lane);
   const sliceAt = (selection: Selection): SyntheticSlice =>

@@ -8,7 +8,14 @@ import { extentOf, pillAt, pillHeight, placePills } from '../../../../webview/dr
 import type { Scale } from '../../../../webview/draw/scale.ts';
 import type { Theme } from '../../../../webview/theme/theme.ts';
 
-const scale: Scale = { fromNs: 0, nsPerPixel: 1, width: 1000, height: 600, scrollTop: 0 };
+const scale: Scale = {
+  fromNs: 0,
+  nsPerPixel: 1,
+  width: 1000,
+  height: 600,
+  scrollTop: 0,
+  rows: Array.from({ length: 40 }, (_, row) => ({ y: row * 28, height: 28, barTop: 5, barHeight: 18 })),
+};
 
 interface Bundle {
   readonly from: number;

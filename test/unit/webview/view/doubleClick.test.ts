@@ -27,7 +27,14 @@ class Surface extends EventTarget {
 }
 
 const source = sourceOfTrace(traceFromText('A: enter(f)                     await(f) enter(g)                     exit(g) exit'));
-const scale: Scale = { fromNs: 0, nsPerPixel: 1000, width: 100, height: 200, scrollTop: 0 };
+const scale: Scale = {
+  fromNs: 0,
+  nsPerPixel: 1000,
+  width: 100,
+  height: 200,
+  scrollTop: 0,
+  rows: Array.from({ length: 40 }, (_, row) => ({ y: row * 28, height: 28, barTop: 5, barHeight: 18 })),
+};
 
 it('a double click opens the line of the item that its clicks selected, even if a new tile shows another item there', async () => {
   const { rows, generation } = await source.rows(defaultRowOptions);
