@@ -4,24 +4,24 @@ import type { ClockIndex } from '../analysis/clocks.ts';
 import { indexClocks } from '../analysis/clocks.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
 import type { Trace } from '../model/trace.ts';
-import type { SearchResult, Statistics } from '../protocol/timelineSource.ts';
+import type { Statistics } from '../protocol/timelineSource.ts';
 import type { Findings } from './findings.ts';
 import { createFindings } from './findings.ts';
 import type { TraceOrigin } from './overview.ts';
-import { createSearch } from './search/createSearch.ts';
+import { Search } from './search/search.ts';
 import { statisticsOf } from './statistics/statisticsOf.ts';
 
 interface Analyses {
   findings?: Findings;
   clocks?: ClockIndex;
   statistics?: Statistics;
+  search?: Search;
 }
 
 export class OpenTrace {
   readonly index: TraceIndex;
   readonly origin: TraceOrigin;
   readonly #analyses: Analyses;
-  #search: ReturnType<typeof createSearch> | undefined;
 
   /** @param earlier - an earlier snapshot of the same trace, which can't be used afterwards */
   constructor(trace: Trace, origin: TraceOrigin, earlier?: OpenTrace) {
@@ -46,8 +46,9 @@ export class OpenTrace {
     return this.#analyses.statistics;
   }
 
-  search(query: string, limit: number): SearchResult {
-    this.#search ??= createSearch(this.index);
-    return this.#search(query, limit);
+  /** Keeps the result of the last query. */
+  search(query: string): Search {
+    if (this.#analyses.search?.text !== query) this.#analyses.search = new Search(this.index, query);
+    return this.#analyses.search;
   }
 }

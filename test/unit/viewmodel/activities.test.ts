@@ -8,7 +8,7 @@ import { type ActivityOutcome, activityOutcomes, codeOf, gapReasons, spanKinds }
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { locateSelection } from '../../../src/viewmodel/locate.ts';
-import { createSearch } from '../../../src/viewmodel/search/createSearch.ts';
+import { Search } from '../../../src/viewmodel/search/search.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 
 const testKind = codeOf(spanKinds, 'test');
@@ -41,7 +41,9 @@ describe('activities', () => {
   it('are found once by name, at their time and row', () => {
     const index = indexOf('1 adds', '1 adds succeeded', '2 removes', '2 removes failed');
     const layout = layoutRows(index, defaultRowOptions);
-    const positions = createSearch(index)('removes', 10).matches.map(({ selection }) => locateSelection(index, layout, selection));
+    const positions = new Search(index, 'removes')
+      .list(index, 10)
+      .matches.map(({ selection }) => locateSelection(index, layout, selection));
     expect(positions.map(({ fromNs, toNs, row }) => [fromNs / stepNs, toNs / stepNs, layout.rows[row].label])).toEqual([[2, 3, 'removes']]);
   });
 });
