@@ -138,7 +138,7 @@ export interface Overview {
   readonly ended: string | null;
   /** True if the program ended by an uncaught error, an exit code other than 0, or a signal that users do not stop programs with. */
   readonly failed: boolean;
-  /** Whether a signal such as SIGTERM ended the program, which is how users stop it. */
+  /** Whether a signal such as SIGTERM ended the program, which is how users stop it, or the tracer was detached. */
   readonly stopped: boolean;
   /** Descriptions of missing data, one sentence each. */
   readonly gaps: readonly string[];

@@ -1,7 +1,7 @@
 // Formats numbers, times and sizes for the timeline. The examples are in English; numberFormat.ts adapts them to the display language.
 
 import type { Nanoseconds } from '../model/units.ts';
-import { fixed, grouped, joinDecimals } from './numberFormat.ts';
+import { fixed, grouped } from './numberFormat.ts';
 
 const microsecond = 1_000;
 const millisecond = 1_000_000;
@@ -69,11 +69,41 @@ export function formatPercent(part: number): string {
   return part > 0 && percent === 0 ? '<1%' : `${percent}%`;
 }
 
-/** Formats a point in time in seconds with microsecond precision, so that neighboring cursor positions differ: `1.284 302 s`. */
-export function formatInstant(ns: Nanoseconds): string {
-  if (Number.isNaN(ns)) return '–';
-  const micros = Math.round(Math.abs(ns) / microsecond);
-  const fraction = String(micros % 1e6).padStart(6, '0');
-  const seconds = joinDecimals(formatCount(Math.floor(micros / 1e6)), `${fraction.slice(0, 3)} ${fraction.slice(3)}`);
-  return `${ns < 0 && micros > 0 ? '−' : ''}${seconds} s`;
+const shortUnits = [
+  ['s', second],
+  ['ms', millisecond],
+  ['µs', microsecond],
+  ['ns', 1],
+] as const;
+const longUnits = [
+  ['d', day],
+  ['h', hour],
+  ['min', minute],
+] as const;
+
+/**
+ * Formats a point in time in the units of a duration, with at least three significant digits: `38.4 ms`, `1.284 s`, `3 h 20 min 5.120 s`.
+ * @param resolutionNs - times that are this far apart get different texts
+ */
+export function formatInstant(ns: Nanoseconds, resolutionNs: Nanoseconds = millisecond): string {
+  if (!Number.isFinite(ns)) return '–';
+  const stepNs = 10 ** Math.floor(Math.log10(Math.max(1, Math.min(resolutionNs, Math.abs(ns) / 100, second))));
+  const roundedNs = Math.round(ns / stepNs) * stepNs;
+  return formatTick(roundedNs, stepNs, Math.abs(roundedNs));
+}
+
+/** Formats a multiple of `stepNs` with the decimals that the step needs. Times with the same `largestNs` get the same unit. */
+export function formatTick(ns: Nanoseconds, stepNs: Nanoseconds, largestNs: Nanoseconds): string {
+  if (ns === 0) return '0 s';
+  if (ns < 0) return `−${formatTick(-ns, stepNs, largestNs)}`;
+  const parts: string[] = [];
+  let rest = ns;
+  for (const [name, size] of longUnits) {
+    if (rest >= size) parts.push(`${formatCount(Math.floor(rest / size))} ${name}`);
+    rest %= size;
+  }
+  const [name, size] = shortUnits.find((unit) => unit[1] <= largestNs) ?? shortUnits[3];
+  const decimals = Math.max(0, Math.ceil(Math.log10(size / stepNs) - 1e-9));
+  if (rest > 0 || decimals > 0) parts.push(`${fixed(rest / size, decimals)} ${name}`);
+  return parts.join(' ');
 }

@@ -40,13 +40,7 @@ export function fixed(value: number, decimals: number): string {
 
 /** Formats a number with at most `maxDecimals` decimals, without trailing zeros: `0.5`. */
 export function rounded(value: number, maxDecimals: number): string {
-  const [whole, decimals = null] = String(Number(value.toFixed(maxDecimals))).split('.');
-  return joinDecimals(whole!, decimals);
-}
-
-/** Joins an integer part and its decimals: `4,200.123`. `decimals` is null if there are none. */
-export function joinDecimals(whole: string, decimals: string | null): string {
-  return decimals === null ? whole : whole + separators().decimal + decimals;
+  return String(Number(value.toFixed(maxDecimals))).replace('.', separators().decimal);
 }
 
 /** Inserts grouping separators: `1,318`. */

@@ -39,7 +39,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),
     failed: hasFailed(header.ended),
-    stopped: stopSignals.has(header.ended?.signal ?? ''),
+    stopped: isDetached(header.ended) || stopSignals.has(header.ended?.signal ?? ''),
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
   };
 }

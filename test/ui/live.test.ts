@@ -169,7 +169,7 @@ describe('live timeline', () => {
     expect(await page.locator('[data-command=follow]').getAttribute('aria-pressed')).toBe('false');
     await grow(0.7);
     expect(await windowText(page)).toBe(selectedWindow);
-    await page.keyboard.press('n');
+    await page.keyboard.press('g');
     await waitForPaint(page);
     const latestWindow = await windowText(page);
     await grow(0.9);
@@ -180,7 +180,7 @@ describe('live timeline', () => {
 
   it('P pauses live updates while the program runs and ends, and then shows the rest', async () => {
     const { page, push, end } = await openPartialRun(0.3);
-    await page.keyboard.press('p');
+    await page.keyboard.press('u');
     await waitForPaint(page);
     const pausedWindow = await windowText(page);
     const recordingStatus = () => page.locator('.status .recording').textContent();
@@ -200,7 +200,7 @@ describe('live timeline', () => {
     await page.waitForFunction(
       () => document.querySelector('.status .recording')?.textContent === 'updates paused · the program has ended',
     );
-    await page.keyboard.press('p');
+    await page.keyboard.press('u');
     await page.locator('.status .recording').waitFor({ state: 'hidden' });
     await waitForPaint(page);
     expect(await windowText(page)).not.toBe(pausedWindow);

@@ -87,16 +87,16 @@ describe('error messages', () => {
   it('shows the error of a program that fails immediately', async () => {
     await workbench.open('wrong words.ts');
     await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline('.banner');
-    await timeline.locator('.banner', { hasText: 'The program failed: exit code 1' }).waitFor();
+    const timeline = await workbench.timeline('.notice');
+    await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
     await workbench.takeScreenshot('failed-program');
     await workbench.command('View: Close All Editors');
   });
 
   it('opens the first part of a truncated trace and reports what is missing', async () => {
     await workbench.open('half.ctrace');
-    const timeline = await workbench.timeline('.banner');
-    expect(await timeline.locator('.banner').innerText()).toMatch(/damaged|missing|cut/);
+    const timeline = await workbench.timeline('.notice');
+    expect(await timeline.locator('.notice').innerText()).toMatch(/damaged|missing|cut/);
     await timeline.locator('.labels .row').first().waitFor();
     await workbench.takeScreenshot('half');
     await workbench.command('View: Close All Editors');

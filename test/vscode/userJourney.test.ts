@@ -158,7 +158,7 @@ describe('packaged extension', () => {
     const timeline = await runSlow();
     await timeline.locator('.timeline').focus();
     await workbench.page.keyboard.press('ArrowDown');
-    await workbench.page.keyboard.press('p');
+    await workbench.page.keyboard.press('u');
     await timeline.locator('.status .recording', { hasText: /^updates paused · recording/ }).waitFor();
     const counts = (): Promise<string | null> => timeline.locator('.status .counts').textContent();
     // Updates that were already on their way still arrive.
@@ -167,7 +167,7 @@ describe('packaged extension', () => {
     expect(await counts()).toBe(pausedCounts);
     await workbench.takeScreenshot('paused');
     await timeline.locator('.timeline').focus();
-    await workbench.page.keyboard.press('p');
+    await workbench.page.keyboard.press('u');
     await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
   });
 
@@ -195,7 +195,7 @@ describe('packaged extension', () => {
   it('a click in the status bar stops the program and shows its trace', async () => {
     const timeline = await runSlow();
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
-    await timeline.locator('.banner', { hasText: 'killed by SIGTERM' }).waitFor();
+    await timeline.locator('.status .outcome', { hasText: 'killed by SIGTERM' }).waitFor();
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
   });
 

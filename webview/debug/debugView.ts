@@ -21,7 +21,7 @@ export type ShowDebugState = (state: DebugState | null) => void;
 const resumeFollowingMs = 1000;
 
 export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
-  const { context, area, trace, frame } = parts;
+  const { context, area, panels, frame } = parts;
   let state: DebugState | null = null;
   let resumeTimer: ReturnType<typeof setTimeout> | undefined;
   const addBreakpoint = (): void => {
@@ -31,7 +31,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   const controls = new ThreadControls(context, post);
   const now = element('div', { class: 'now', hidden: true }, element('span', {}, t('now')));
   const setFocus = followFocus(parts, bar.showStack);
-  trace.banner.before(bar.element);
+  panels.toolbar.element.after(bar.element);
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
   context.store.subscribe(({ window }) => placeNow(now, state, window));

@@ -1,7 +1,7 @@
 // Creates dialogs, including the list of keyboard shortcuts.
 
 import { t, translatable } from '../../src/text/translate.ts';
-import { button, element } from '../dom/element.ts';
+import { button, type Child, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { type Command, keyLabel } from '../input/commands.ts';
 
@@ -13,6 +13,15 @@ export function createDialog(title: string, body: HTMLElement): HTMLDialogElemen
   dialog.addEventListener('click', (event) => {
     if (event.target === dialog) dialog.close();
   });
+  return dialog;
+}
+
+/** Opens a modal dialog, which is removed when it closes. */
+export function showDialog(title: string, ...content: readonly Child[]): HTMLDialogElement {
+  const dialog = createDialog(title, element('div', { class: 'prose' }, ...content));
+  dialog.addEventListener('close', () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
   return dialog;
 }
 
@@ -33,7 +42,7 @@ export function createHelp(commands: readonly Command[], doubleClick: keyof type
   const body = element('div', { class: 'keys' });
   for (const group of [translatable('Move'), translatable('Select'), translatable('View'), translatable('Search')]) {
     const list = element('dl');
-    for (const command of commands.filter((each) => each.group === group)) {
+    for (const command of commands.filter((each) => each.group === group && each.keys.length > 0)) {
       list.append(element('dt', {}, t(command.title)), element('dd', {}, ...command.keys.map((key) => element('kbd', {}, keyLabel(key)))));
     }
     body.append(element('section', {}, element('h2', {}, t(group)), list));

@@ -1,11 +1,8 @@
-// Messages in place of the timeline, such as progress, an empty trace or a read error, and the banners above it.
+// Messages in place of the timeline, such as progress, an empty trace or a read error.
 
-import type { RunExcerpt } from '../../src/model/launch.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
-import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
-import { button, element, replaceChildren } from '../dom/element.ts';
-import { icon } from '../dom/icons.ts';
+import { element } from '../dom/element.ts';
 
 /** The progress of opening a trace. A `fraction` of null means that the progress is unknown. */
 export function progressState(): { readonly element: HTMLElement; show(text: string, fraction: number | null): void } {
@@ -53,15 +50,6 @@ export function emptyState(overview: Overview): HTMLElement {
   );
 }
 
-/** The banner while only the first part of the trace has been read. */
-export function partialBanner(): HTMLElement {
-  return element(
-    'div',
-    { class: 'banner mild', role: 'status', 'data-state': 'part' },
-    element('p', { class: 'what' }, t('Loading the rest of the trace…')),
-  );
-}
-
 /** For a live trace without any tasks yet. */
 export function waitingState(): HTMLElement {
   return element(
@@ -74,47 +62,4 @@ export function waitingState(): HTMLElement {
       element('p', {}, t('The timeline appears with the first event of the program.')),
     ),
   );
-}
-
-function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): string {
-  const [from, to] = [formatDuration(fromNs), formatDuration(toNs)];
-  // While the program runs, earlier parts can't be loaded.
-  if (!hasEnded && toNs === runNs) return t('Only the part after {0} of this long run is loaded.', from);
-  return t(
-    'Only the part from {0} to {1} of this long run is loaded. Other parts are loaded when you go to their time, if the file contains them.',
-    from,
-    to,
-  );
-}
-
-/** The banner with the program's error and the gaps of the trace. Null if there are neither. */
-export function createBanner(overview: Overview, onResize: () => void): HTMLElement | null {
-  const lines = [
-    ...(overview.failed && overview.ended !== null ? [t('The program failed: {0}.', overview.ended)] : []),
-    ...(overview.stopped && overview.ended !== null ? [t('The program has ended: {0}.', overview.ended)] : []),
-    ...(overview.excerpt === null ? [] : [excerptText(overview.excerpt, overview.ended !== null)]),
-    ...overview.gaps,
-  ];
-  if (lines.length === 0) return null;
-  const what = element('div', { class: 'what' });
-  replaceChildren(
-    what,
-    ...lines.slice(0, 6).map((line) => element('p', {}, line)),
-    lines.length > 6 ? element('p', { class: 'dim' }, t('and {0} more', String(lines.length - 6))) : null,
-  );
-  const banner = element('div', { class: overview.failed ? 'banner' : 'banner mild', role: 'alert' });
-  replaceChildren(
-    banner,
-    icon('alarm'),
-    what,
-    button(
-      { 'aria-label': t('Close notification'), title: t('Close') },
-      () => {
-        banner.remove();
-        onResize();
-      },
-      icon('close'),
-    ),
-  );
-  return banner;
 }

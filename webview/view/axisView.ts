@@ -6,7 +6,7 @@ import { element } from '../dom/element.ts';
 import { drawAxis } from '../draw/drawAxis.ts';
 import { context2d, resizeCanvas } from '../draw/renderer.ts';
 import type { Scale } from '../draw/scale.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
+import { spanOf, type TimeWindow } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { Theme } from '../theme/theme.ts';
 
@@ -17,10 +17,14 @@ interface AxisView {
   paint(state: ViewState, scale: Scale, theme: Theme): void;
 }
 
-/** Minimum distance of ticks, in CSS pixels, so that their labels don't overlap. */
-const tickWidth = 110;
+/** CSS pixels for each character of a label, and between two labels. */
+const characterWidth = 7;
+const labelGap = 36;
 
 export function ticksOf(window: TimeWindow, width: number): ReturnType<typeof timeAxis>['ticks'] {
+  const digits = Math.max(2, Math.log10(Math.max(1, window.toNs) / spanOf(window)) + 2);
+  const units = window.toNs < 60e9 ? '. ms' : ' h  min . s';
+  const tickWidth = (digits + units.length) * characterWidth + labelGap;
   return timeAxis(Math.max(window.fromNs, 0), window.toNs, Math.max(1, Math.floor(width / tickWidth))).ticks;
 }
 
@@ -33,7 +37,7 @@ export function createAxisView(): AxisView {
     measure: () => resizeCanvas(canvas, context, axis.clientWidth, axis.clientHeight, devicePixelRatio),
     paint({ window, cursorNs }, scale, theme) {
       const ticks = ticksOf(window, scale.width).map(({ at, label }) => ({ timeNs: at, label }));
-      const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs) };
+      const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs, scale.nsPerPixel) };
       drawAxis(context, { ticks, cursor }, { ...scale, height: axis.clientHeight }, theme);
     },
   };

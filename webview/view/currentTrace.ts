@@ -1,9 +1,7 @@
-// The overview of the trace that the page shows, with the counts and the banner that depend on it.
+// The overview of the trace that the page shows, and the status that depends on it.
 
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
-import { element, replaceChildren } from '../dom/element.ts';
-import { createBanner, partialBanner } from '../panels/states.ts';
-import type { StatusBar } from '../panels/status.ts';
+import type { RunStatus } from '../panels/header/status.ts';
 import { emptyView } from './openedView.ts';
 
 export interface CurrentTrace {
@@ -11,17 +9,13 @@ export interface CurrentTrace {
   readonly isOpen: boolean;
   readonly overview: Overview;
   readonly minimap: Minimap;
-  readonly banner: HTMLElement;
   show(overview: Overview, minimap: Minimap): void;
 }
 
-/** @param onResize - called when the user has closed the banner */
-export function createCurrentTrace(status: StatusBar, onResize: () => void): CurrentTrace {
-  const banner = element('div', {});
+export function createCurrentTrace(status: RunStatus): CurrentTrace {
   let isOpen = false;
   let { overview, minimap } = emptyView;
   return {
-    banner,
     get isOpen() {
       return isOpen;
     },
@@ -35,8 +29,7 @@ export function createCurrentTrace(status: StatusBar, onResize: () => void): Cur
       isOpen = true;
       overview = newOverview;
       minimap = newMinimap;
-      status.showCounts(overview);
-      replaceChildren(banner, overview.isPartial ? partialBanner() : createBanner(overview, onResize));
+      status.show(overview);
     },
   };
 }

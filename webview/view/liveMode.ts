@@ -14,7 +14,7 @@ export interface LiveMode {
   readonly following: Following;
   /** Null if the trace is not live. */
   readonly updates: LiveUpdates | null;
-  /** The state for toolbar and status bar; null if they should not show any. */
+  /** The state for the header; null if it should not show any. */
   readonly shownState: LiveState | null;
   stopFollowing(): void;
   /** @param window - the visible time range, whose length is kept */

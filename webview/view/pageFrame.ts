@@ -10,12 +10,11 @@ import { emptyState, progressState, waitingState } from '../panels/states.ts';
 
 interface FrameParts {
   readonly toolbar: HTMLElement;
-  readonly banner: HTMLElement;
   readonly minimap: HTMLElement;
   readonly axis: HTMLElement;
   readonly lanes: HTMLElement;
   readonly panel: HTMLElement;
-  readonly status: HTMLElement;
+  readonly footer: HTMLElement;
   /** Elements outside the top-to-bottom layout, such as dialogs and live regions. */
   readonly floating: readonly HTMLElement[];
 }
@@ -39,9 +38,9 @@ export function createFrame(parts: FrameParts): PageFrame {
   let placeholder: HTMLElement | null = progress.element;
   const overviewRow = element('div', { class: 'overview' }, caption, parts.minimap);
   const axisRow = element('div', { class: 'axis-row' }, element('div', { class: 'corner' }), parts.axis);
-  const stage = element('main', { class: 'stage' }, overviewRow, axisRow, lanes, parts.status);
+  const stage = element('main', { class: 'stage' }, overviewRow, axisRow, lanes, parts.footer);
   const workspace = element('div', { class: 'workspace' }, stage, ...panelSplitters(view, parts.panel), parts.panel);
-  view.append(parts.toolbar, parts.banner, workspace, ...parts.floating);
+  view.append(parts.toolbar, workspace, ...parts.floating);
   // Everything but the progress message, which screen readers have to reach.
   const inertParts = [view, workspace, stage, lanes]
     .flatMap((parent) => [...parent.children] as HTMLElement[])

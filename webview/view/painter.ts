@@ -31,7 +31,7 @@ interface PainterDependencies {
 export function createPainter({ context, area, panels, trace, live, theme, timings }: PainterDependencies): Painter {
   const { store, frames, navigation, rowControl } = context;
   const { lanes, tiles, hovering } = area;
-  const { toolbar, status, minimap } = panels;
+  const { toolbar, minimap } = panels;
 
   const paintScene = (): void => {
     lanes.syncScroll();
@@ -50,14 +50,12 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
       canRedo: navigation.canRedo,
       canFitSelection: selection !== null || range !== null,
     });
-    status.show(store.get());
   };
   const paintMinimap = (): void => minimap.paint(trace.minimap, theme.colors);
   return {
     paintScene,
     paintPointerLayer() {
       lanes.paintFocus(theme.colors);
-      status.show(store.get());
     },
     paintMinimap,
     paintAll() {

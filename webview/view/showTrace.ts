@@ -41,7 +41,6 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   const { bounds } = navigation;
   live.restore(opened, host.live !== null, bounds);
   panels.minimap.setBounds(bounds, overview);
-  panels.toolbar.setTitle(overview.title);
   frame.show(overview, host.live !== null);
   trace.show(overview, minimap);
   store.update(initialState(opened, bounds));

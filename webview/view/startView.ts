@@ -1,6 +1,7 @@
 // Starts the view of a trace: creates its parts and connects them.
 
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { createFooter } from '../panels/footer.ts';
 import { followTheme } from '../theme/currentTheme.ts';
 import { createCurrentTrace } from './currentTrace.ts';
 import type { ViewHost } from './host.ts';
@@ -43,7 +44,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
     toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace.overview.durationNs),
     togglePause: () => live.updates?.togglePause(),
   });
-  const trace = createCurrentTrace(panels.status, () => painter.paintAll());
+  const trace = createCurrentTrace(panels.status);
   const painter = createPainter({ context, area, panels, trace, live, theme, timings });
 
   store.subscribe((now, before) => {
@@ -55,12 +56,11 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
   const selectionText = showSelectionDetails(context, panels.side.pages, live);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
-    banner: trace.banner,
     minimap: panels.minimap.element,
     axis: area.lanes.axis,
     lanes: area.lanes.element,
     panel: panels.side.element,
-    status: panels.status.element,
+    footer: createFooter(panels.commands, panels.status.notice),
     floating: [context.announcer.region, context.announcer.toast, selectionText, ...panels.dialogs],
   });
   root.replaceChildren(frame.element);
@@ -71,7 +71,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
   return parts;
 }
 
-/** Shows in toolbar and status bar whether the view follows a live trace and receives updates. */
+/** Shows in the header whether the view follows a live trace and receives updates. */
 function showLiveState({ context, panels, live, painter }: ViewParts): void {
   const { shownState } = live;
   panels.status.showRecordingState(shownState);

@@ -2,11 +2,11 @@
 
 import { type Command, type CommandId, withBindings } from '../input/commands.ts';
 import { createHelp } from '../panels/dialogs.ts';
+import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
+import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
 import { createLegend } from '../panels/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimapPanel.ts';
 import { createSearchBox, type SearchBox } from '../panels/search.ts';
-import { createStatusBar, type StatusBar } from '../panels/status.ts';
-import { createToolbar, type Toolbar } from '../panels/toolbar.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { createRunCommand } from './runCommand.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
@@ -18,7 +18,7 @@ export interface ViewPanels {
   readonly runCommand: (id: CommandId) => void;
   readonly search: SearchBox;
   readonly toolbar: Toolbar;
-  readonly status: StatusBar;
+  readonly status: RunStatus;
   readonly minimap: MinimapPanel;
   readonly side: SidePanel;
   readonly dialogs: readonly HTMLDialogElement[];
@@ -36,6 +36,7 @@ export function createViewPanels(
   const { source, host, navigation, announcer, links } = context;
   const commands = withBindings(host.keys);
   const legend = createLegend();
+  const status = createRunStatus();
   const help = createHelp(commands, host.doubleClick);
   const side = createSidePanel(context);
   const runCommand = createRunCommand({
@@ -63,8 +64,8 @@ export function createViewPanels(
     commands,
     runCommand,
     search,
-    toolbar: createToolbar(search.element, commands, runCommand),
-    status: createStatusBar(() => runCommand('help')),
+    toolbar: createToolbar(status.element, search.element, commands, runCommand),
+    status,
     minimap: createMinimapPanel((window) => navigation.show(window)),
     side,
     dialogs: [help, legend.dialog],

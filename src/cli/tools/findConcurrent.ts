@@ -88,7 +88,7 @@ function listEvents(index: TraceIndex, events: readonly EventIndex[]): string {
   const { trace } = index;
   return fitList(events, maxEventsTokens, (event) => {
     const text = phraseText(index, eventPhrases(index, event)) + markdownPlace(sourceOfEvent(trace, event));
-    return `- ${evidenceId(trace, { kind: 'event', index: event })} at ${formatInstant(trace.events.timeNs.at(event))}: ${text}`;
+    return `- ${evidenceId(trace, { kind: 'event', index: event })} at ${formatInstant(trace.events.timeNs.at(event), 1_000)}: ${text}`;
   });
 }
 

@@ -7,17 +7,17 @@ import { timeAxis } from '../../../src/layout/timeAxis.ts';
 const labels = (fromNs: number, toNs: number, most: number): string[] => timeAxis(fromNs, toNs, most).ticks.map(({ label }) => label);
 
 describe('timeAxis', () => {
-  it('labels ticks in the unit of their step', () => {
-    expect(labels(1.24e9, 1.28e9, 4)).toEqual(['1,240 ms', '1,250 ms', '1,260 ms', '1,270 ms', '1,280 ms']);
+  it('labels ticks with the decimals of their step', () => {
+    expect(labels(1.24e9, 1.28e9, 4)).toEqual(['1.24 s', '1.25 s', '1.26 s', '1.27 s', '1.28 s']);
   });
   it('labels ticks in nanoseconds when a larger unit would not distinguish them', () => {
-    expect(labels(0, 3, 10)).toEqual(['0 ns', '1 ns', '2 ns', '3 ns']);
+    expect(labels(0, 3, 10)).toEqual(['0 s', '1 ns', '2 ns', '3 ns']);
   });
-  it('uses a larger unit with decimals for long numbers', () => {
-    expect(labels(4_200_123_000, 4_200_125_000, 2)).toEqual(['4,200.123 ms', '4,200.124 ms', '4,200.125 ms']);
+  it('uses one unit for all ticks', () => {
+    expect(labels(0.8e9, 1.2e9, 2)).toEqual(['0.8 s', '1.0 s', '1.2 s']);
   });
   it('labels ticks in hours and minutes', () => {
-    expect(labels(3_600e9, 3_720e9, 2)).toEqual(['1 h 00 min', '1 h 01 min', '1 h 02 min']);
+    expect(labels(3_600e9, 3_720e9, 2)).toEqual(['1 h', '1 h 1 min', '1 h 2 min']);
   });
   it('property: ticks are evenly spaced, inside the time range and distinct, and their number is limited', () => {
     const window = fc.record({

@@ -42,7 +42,17 @@ describe('formatting of counts, sizes, percentages and instants', () => {
   it('formatPercent does not round a small part down to 0%', () => {
     expect([formatPercent(0), formatPercent(0.001), formatPercent(0.61)]).toEqual(['0%', '<1%', '61%']);
   });
-  it('formatInstant shows microseconds', () => {
-    expect([formatInstant(1_284_302_400), formatInstant(0), formatInstant(-1_000)]).toEqual(['1.284 302 s', '0.000 000 s', '−0.000 001 s']);
+  it.each([
+    [0, undefined, '0 s'],
+    [-1_000, undefined, '−1.00 µs'],
+    [38_412_000, undefined, '38.4 ms'],
+    [999_900_000, undefined, '1.000 s'],
+    [1_284_302_400, undefined, '1.284 s'],
+    [1_284_302_400, 5e9, '1.28 s'],
+    [1_284_302_400, 40_000, '1.28430 s'],
+    [119_999_900_000, undefined, '2 min 0.000 s'],
+    [86_399_123_456_000, 1_000, '23 h 59 min 59.123456 s'],
+  ])('formatInstant shows %d ns at a resolution of %s as %s', (ns, resolutionNs, text) => {
+    expect(formatInstant(ns, resolutionNs)).toBe(text);
   });
 });

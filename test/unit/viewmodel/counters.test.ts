@@ -51,7 +51,7 @@ describe('createTimelineSource, for a counter', () => {
       'on CPU: 25%',
       'waiting for CPU: 50%',
       'idle: 25%',
-      'duration: 1.00 ms, starting at 0.000 000 s',
+      'duration: 1.00 ms, starting at 0 s',
       'average: 44% on CPU, 13% waiting for CPU',
       'maximum: 75% on CPU, 50% waiting for CPU',
     ]);
@@ -64,7 +64,7 @@ describe('createTimelineSource, for a counter', () => {
   });
 
   it('shows “no data” when there are no samples', async () => {
-    expect(await factsAt('main thread · CPU', 9 * ms)).toEqual(['time: 0.009 000 s: no data']);
+    expect(await factsAt('main thread · CPU', 9 * ms)).toEqual(['time: 9.00 ms: no data']);
   });
 
   it('returns its position, the steps before and after it, and its lane as the cause', async () => {

@@ -1,0 +1,48 @@
+// What the header and the footer say about a run: its recording state, its counts, and what the timeline lacks.
+
+import type { RunExcerpt } from '../../../src/model/launch.ts';
+import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { formatCount, formatDuration } from '../../../src/text/format.ts';
+import { t, translateCount } from '../../../src/text/translate.ts';
+import type { LiveState } from '../../view/followLiveTrace.ts';
+
+/** For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused. */
+export function recordingText({ live, paused, change }: LiveState): string {
+  const state =
+    live || !paused
+      ? t('recording {0} · {1}', formatDuration(change.durationNs), translateCount(change.events, 'event', 'events'))
+      : t('the program has ended');
+  return paused ? t('updates paused · {0}', state) : state;
+}
+
+export function mainCounts({ counts }: Overview): string[] {
+  return [
+    ...(counts.machines > 1 ? [translateCount(counts.machines, 'machine', 'machines')] : []),
+    ...(counts.processes > 1 ? [translateCount(counts.processes, 'process', 'processes')] : []),
+    translateCount(counts.threads, 'thread', 'threads'),
+    translateCount(counts.tasks, 'task', 'tasks'),
+  ];
+}
+
+export function otherCounts({ counts }: Overview): string[] {
+  const texts = [translateCount(counts.messages, 'message', 'messages'), translateCount(counts.events, 'event', 'events')];
+  if (counts.lostAtMost > counts.lost) return [...texts, t('up to {0} records lost', formatCount(counts.lostAtMost))];
+  return counts.lost > 0 ? [...texts, t('{0} records lost', formatCount(counts.lost))] : texts;
+}
+
+/** Why the timeline does not show the whole run, one sentence for each reason. */
+export function missingDataTexts({ isPartial, excerpt, ended, gaps }: Overview): readonly string[] {
+  if (isPartial) return [t('Loading the rest of the trace…')];
+  return excerpt === null ? gaps : [excerptText(excerpt, ended !== null)].concat(gaps);
+}
+
+function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): string {
+  const [from, to] = [formatDuration(fromNs), formatDuration(toNs)];
+  // While the program runs, earlier parts can't be loaded.
+  if (!hasEnded && toNs === runNs) return t('Only the part after {0} of this long run is loaded.', from);
+  return t(
+    'Only the part from {0} to {1} of this long run is loaded. Other parts are loaded when you go to their time, if the file contains them.',
+    from,
+    to,
+  );
+}

@@ -1,0 +1,92 @@
+// The status of the run: one line for the header, a notice about missing data for the footer, and a dialog with both in full.
+
+import { runDuration } from '../../../src/model/excerpt.ts';
+import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { formatCount, formatDuration } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
+import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
+import { type IconName, icon } from '../../dom/icons.ts';
+import type { LiveState } from '../../view/followLiveTrace.ts';
+import { showDialog } from '../dialogs.ts';
+import { mainCounts, missingDataTexts, otherCounts, recordingText } from './runTexts.ts';
+
+export interface RunStatus {
+  readonly element: HTMLElement;
+  readonly notice: HTMLElement;
+  show(overview: Overview): void;
+  /** @param state - null if the trace is not live */
+  showRecordingState(state: LiveState | null): void;
+}
+
+const maxListedGaps = 100;
+
+export function createRunStatus(): RunStatus {
+  let shown: Overview | null = null;
+  const openDetails = (): void => void (shown !== null && showDialog(t('About this run'), ...details(shown)));
+  const title = element('h1', { class: 'run-title' });
+  const recording = element('span', { class: 'recording', hidden: true });
+  const summary = element('span', { class: 'summary' });
+  const status = button({ class: 'status', title: t('About this run') }, openDetails, recording, summary);
+  const noticeText = element('span', { role: 'status' });
+  const notice = button({ class: 'notice', title: t('About this run'), hidden: true }, openDetails, icon('information'), noticeText);
+  return {
+    element: element('div', { class: 'run-status' }, title, status),
+    notice,
+    show(overview) {
+      shown = overview;
+      title.textContent = overview.title;
+      title.title = overview.title;
+      replaceChildren(summary, ...summaryOf(overview));
+      const missing = missingDataTexts(overview);
+      const text = missing.length > 1 ? `(1/${formatCount(missing.length)}) ${missing[0]}` : (missing[0] ?? '');
+      notice.hidden = text === '';
+      notice.dataset['state'] = overview.isPartial ? 'part' : 'incomplete';
+      if (noticeText.textContent !== text) noticeText.textContent = text;
+    },
+    showRecordingState(state) {
+      recording.hidden = state === null;
+      summary.hidden = state !== null;
+      recording.textContent = state === null ? '' : recordingText(state);
+    },
+  };
+}
+
+function iconOf({ ended, failed, stopped }: Overview): IconName {
+  if (ended === null) return 'information';
+  return failed ? 'error' : stopped ? 'stop' : 'check';
+}
+
+function summaryOf(overview: Overview): Child[] {
+  const [firstLine] = (overview.ended ?? t('end not recorded')).split('\n', 1);
+  const facts = [
+    formatDuration(runDuration(overview)),
+    ...(overview.gaps.length > 0 && !overview.isPartial ? [t('incomplete trace')] : []),
+    ...(overview.level === 'light' ? [t('recording level: light')] : []),
+    // The counts of a part would be mistaken for those of the run.
+    ...(overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview)),
+  ];
+  return [
+    icon(iconOf(overview)),
+    element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine),
+    ' · ',
+    element('span', { class: 'counts' }, facts.join(' · ')),
+  ];
+}
+
+function details(overview: Overview): Child[] {
+  const fact = (name: string, value: string): Child[] => [element('dt', {}, name), element('dd', {}, value)];
+  const missing = missingDataTexts(overview);
+  return [
+    element(
+      'dl',
+      { class: 'run-facts' },
+      ...fact(t('Command'), overview.title),
+      ...fact(t('Started'), new Date(overview.startedAt).toLocaleString()),
+      ...fact(t('Duration'), formatDuration(runDuration(overview))),
+      ...(overview.ended === null ? [] : fact(t('Result'), overview.ended)),
+      ...fact(t('Loaded'), [...mainCounts(overview), ...otherCounts(overview)].join(' · ')),
+    ),
+    ...missing.slice(0, maxListedGaps).map((text) => element('p', {}, text)),
+    missing.length > maxListedGaps ? element('p', {}, t('and {0} more', formatCount(missing.length - maxListedGaps))) : null,
+  ];
+}

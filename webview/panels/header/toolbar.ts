@@ -1,0 +1,58 @@
+// The header: the status of the run, the controls of a live trace, the search field, the main commands and a menu with the rest.
+
+import { t, translatable } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { icon } from '../../dom/icons.ts';
+import { type Command, type CommandId, keyLabel } from '../../input/commands.ts';
+import { createMenu } from './menu.ts';
+
+/** On a narrow page, these are in the menu. */
+const mainCommands: readonly (readonly [CommandId, string])[] = [['help', translatable('Keys')]];
+
+const menuGroups: readonly (readonly CommandId[])[] = [
+  ['fitAll', 'fitSelection', 'undo', 'redo'],
+  ['hideIdle', 'panel', 'legend', 'theme'],
+];
+
+export interface Toolbar {
+  readonly element: HTMLElement;
+  show(state: {
+    readonly hideIdle: boolean;
+    readonly canUndo: boolean;
+    readonly canRedo: boolean;
+    readonly canFitSelection: boolean;
+  }): void;
+  /** @param state - null hides the buttons for live traces */
+  showRecordingState(state: { readonly following: boolean; readonly paused: boolean } | null): void;
+}
+
+type Run = (id: CommandId) => void;
+
+export function createToolbar(status: HTMLElement, search: HTMLElement, commands: readonly Command[], run: Run): Toolbar {
+  const commandOf = (id: CommandId): Command => commands.find((command) => command.id === id)!;
+  const follow = toolButton(commandOf('follow'), run, icon('follow'), element('span', { class: 'label' }, t('Follow')));
+  const pause = toolButton(commandOf('pause'), run, icon('pause'), element('span', { class: 'label' }, t('Pause updates')));
+  const live = element('div', { class: 'live-tools', hidden: true }, follow, pause);
+  const main = element('div', { class: 'tools' }, ...mainCommands.map(([id, label]) => toolButton(commandOf(id), run, t(label))));
+  const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) => ids.map(commandOf));
+  const menu = createMenu(groups, run);
+  return {
+    element: element('header', { class: 'toolbar' }, status, live, search, main, menu.element),
+    showRecordingState(state) {
+      live.hidden = state === null;
+      follow.ariaPressed = String(state?.following ?? false);
+      pause.ariaPressed = String(state?.paused ?? false);
+    },
+    show(state) {
+      menu.item('hideIdle').ariaPressed = String(state.hideIdle);
+      menu.item('undo').disabled = !state.canUndo;
+      menu.item('redo').disabled = !state.canRedo;
+      menu.item('fitSelection').disabled = !state.canFitSelection;
+    },
+  };
+}
+
+function toolButton({ id, title, keys }: Command, run: Run, ...content: readonly Child[]): HTMLButtonElement {
+  const tooltip = keys.length === 0 ? t(title) : `${t(title)} (${keyLabel(keys[0])})`;
+  return button({ class: 'outlined', title: tooltip, 'data-command': id }, () => run(id), ...content);
+}
