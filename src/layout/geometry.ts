@@ -2,6 +2,7 @@
 
 import type { LaneIndex, TaskIndex } from '../model/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
+import type { MessageLines, ThreadStrip } from './threads/threadGeometry.ts';
 
 /** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
@@ -23,6 +24,8 @@ export interface Row {
   readonly level: number;
   /** Text on the left, such as `fetchPage`. */
   readonly label: string;
+  /** The second line of a thread's label, such as `main thread`. */
+  readonly subtitle?: string;
   /** Dimmed text on the right, such as `×24` or `process · pid 4711`. */
   readonly facts: string;
   readonly collapsible: boolean;
@@ -107,19 +110,8 @@ export interface Tile {
     readonly span: Uint32Array;
     readonly name: Uint32Array;
   };
-  /**
-   * Messages that were sent or received in the window, at most 1,000 arrows. `count` > 1: a bundle, drawn as a pill. `fromRow` or `toRow`
-   * −1: that endpoint was not traced, and its time is that of the other endpoint.
-   */
-  readonly arrows: {
-    readonly from: Float32Array;
-    readonly fromRow: Int32Array;
-    readonly to: Float32Array;
-    readonly toRow: Int32Array;
-    readonly count: Uint32Array;
-    /** Index into the trace's messages; for a bundle, the first message. */
-    readonly message: Uint32Array;
-  };
+  readonly threads: readonly ThreadStrip[];
+  readonly messages: MessageLines;
   readonly marks: {
     readonly at: Float32Array;
     readonly row: Uint32Array;

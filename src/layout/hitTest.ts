@@ -21,14 +21,15 @@ type ItemKind = 'event' | 'slice' | 'span' | 'wait';
 
 /**
  * Returns the nearest item within reach. Items drawn on top come first: mark, slice or strip, span, wait, counter. Among items
- * of one kind, the nearest in time wins, then the shortest. Ignores arrows, whose curves only the view knows. O(items of the tile).
+ * of one kind, the nearest in time wins, then the shortest. Ignores messages, whose lines only the view knows. O(items of the tile).
  */
 export function hitTest(tile: Tile, point: TilePoint): Hit | null {
-  const { marks, spans, waits } = tile;
+  const { marks, waits } = tile;
   return (
     hitOf('event', marks.event, nearest({ from: marks.at, to: marks.at, row: marks.row }, tile, point)) ??
+    hitThread(tile, point) ??
     hitSlice(tile, point) ??
-    hitOf('span', spans.span, nearest(spans, tile, point)) ??
+    hitSpan(tile, point) ??
     hitOf('wait', waits.wait, nearest(waits, tile, point)) ??
     hitCounter(tile, point)
   );
@@ -37,7 +38,8 @@ export function hitTest(tile: Tile, point: TilePoint): Hit | null {
 interface Intervals {
   readonly from: Float32Array;
   readonly to: Float32Array;
-  readonly row: Uint32Array;
+  /** Absent if all are on the point's row. */
+  readonly row?: Uint32Array;
 }
 
 interface Nearest {
@@ -49,8 +51,8 @@ interface Nearest {
 function nearest(intervals: Intervals, tile: Tile, point: TilePoint): Nearest | null {
   const at = point.atNs - tile.originNs;
   let best: Nearest | null = null;
-  for (let i = 0; i < intervals.row.length; i++) {
-    if (intervals.row[i] !== point.row) continue;
+  for (let i = 0; i < intervals.from.length; i++) {
+    if (intervals.row !== undefined && intervals.row[i] !== point.row) continue;
     const distance = Math.max(0, intervals.from[i] - at, at - intervals.to[i]);
     if (distance > point.reachNs) continue;
     const width = intervals.to[i] - intervals.from[i];
@@ -62,6 +64,19 @@ function nearest(intervals: Intervals, tile: Tile, point: TilePoint): Nearest | 
 
 function hitOf(kind: ItemKind, indexes: Uint32Array, found: Nearest | null): Hit | null {
   return found === null ? null : { kind, index: indexes[found.position] };
+}
+
+/** The nearest slice on the strip of a thread. User code wins over the code that called it. */
+export function hitThread(tile: Tile, point: TilePoint): Hit | null {
+  const strip = tile.threads.find(({ row }) => row === point.row);
+  if (strip === undefined) return null;
+  const [user, busy] = [nearest(strip.user, tile, point), nearest(strip.busy, tile, point)];
+  const isUserNearer = user !== null && (busy === null || user.distance <= busy.distance);
+  return isUserNearer ? hitOf('slice', strip.user.slice, user) : hitOf('slice', strip.busy.slice, busy);
+}
+
+export function hitSpan(tile: Tile, point: TilePoint): Hit | null {
+  return hitOf('span', tile.spans.span, nearest(tile.spans, tile, point));
 }
 
 function hitSlice(tile: Tile, point: TilePoint): Hit | null {

@@ -70,6 +70,11 @@ export class MessageLookup {
     return Number.isNaN(sent) ? this.receivedNs.at(message) : sent;
   }
 
+  /** 0 if an end is unknown, or if the clocks of the threads differ by more. */
+  latencyOf(message: MessageIndex): Nanoseconds {
+    return Math.max(0, this.receivedNs.at(message) - this.sentNs.at(message)) || 0;
+  }
+
   endOf(message: MessageIndex): Nanoseconds {
     const received = this.receivedNs.at(message);
     return Number.isNaN(received) ? this.sentNs.at(message) : received;

@@ -17,6 +17,12 @@ export function familyName(trace: Trace, thread: ThreadIndex): string {
   return name.replace(/[ #:_-]{0,2}\d{1,10}$/, '') || 'worker';
 }
 
+/** Null if the program gave the thread another name. */
+export function threadFile(trace: Trace, thread: ThreadIndex): string | null {
+  const name = recordedName(trace, thread);
+  return extension.test(name) ? name : null;
+}
+
 /** Equal for the workers of one file, and for the child processes of one file. Doesn't change while the trace grows. */
 export function familyKey(trace: Trace, thread: ThreadIndex): string {
   if (thread === 0) return 'program';

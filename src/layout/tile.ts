@@ -1,7 +1,6 @@
 // Builds a tile: everything to draw in a window of rows and time, at the level of detail of its resolution.
 
 import type { Nanoseconds } from '../model/units.ts';
-import { gatherArrows } from './arrows.ts';
 import { gatherCounters } from './gatherCounters.ts';
 import { gatherMarks } from './gatherMarks.ts';
 import { gatherRow } from './gatherRow.ts';
@@ -9,6 +8,8 @@ import { gatherSpans } from './gatherSpans.ts';
 import type { Tile, TileRequest } from './geometry.ts';
 import { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { RowLayout } from './rows.ts';
+import { gatherMessages } from './threads/gatherMessages.ts';
+import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
 import { TileNames } from './tileNames.ts';
 import type { TileWindow } from './tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
@@ -38,7 +39,8 @@ export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRe
     strips: strips.take(),
     waits: waits.take(),
     spans: gatherSpans(index, layout, window, names),
-    arrows: gatherArrows(index, layout, window),
+    threads: gatherThreadStrips(index, layout, window),
+    messages: gatherMessages(index, layout, window),
     marks: gatherMarks(index, layout, window, names),
     counters: gatherCounters(index, layout, window),
     names: names.list,

@@ -12,12 +12,14 @@ import type { TaskIntervals } from './taskGroup.ts';
 import { TaskGroup } from './taskGroup.ts';
 import { isPointEvent, ThreadMarks } from './threadMarks.ts';
 import { spansByThread, type ThreadSpans } from './threadSpans.ts';
+import { findUserLanes, UserSlices } from './threads/userSlices.ts';
 import type { Intervals, Track } from './track.ts';
 import { resizeColumn } from './trackBuilder.ts';
 
 interface ThreadItems {
   /** The slices at depth 0. */
   readonly outermost: GrowingTrack;
+  readonly user: UserSlices;
   readonly marks: ThreadMarks;
 }
 
@@ -57,7 +59,12 @@ export class TraceIndex implements TaskIntervals {
     const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
     this.positionInGroup = positions.length < tasks.count ? resizeColumn(positions, 2 * tasks.count) : positions;
     this.threads = trace.threads.map(
-      ({ lane }) => base?.threads[base.trace.lanes[lane]?.thread] ?? { outermost: new GrowingTrack(), marks: new ThreadMarks() },
+      ({ lane }) =>
+        base?.threads[base.trace.lanes[lane]?.thread] ?? {
+          outermost: new GrowingTrack(),
+          user: new UserSlices(),
+          marks: new ThreadMarks(),
+        },
     );
     this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
     this.activities = base?.trace.spans === trace.spans ? base.activities : arrangeActivities(trace, this.spans);
@@ -74,6 +81,11 @@ export class TraceIndex implements TaskIntervals {
     return this.threads[thread].outermost.build(this.slices);
   }
 
+  /** The outermost slices of user code. */
+  userTrackOfThread(thread: ThreadIndex): Track {
+    return this.threads[thread].user.track.build(this.slices);
+  }
+
   #addTasks(first: number): void {
     const { tasks } = this.trace;
     for (let task = first; task < tasks.count; task++) {
@@ -85,8 +97,13 @@ export class TraceIndex implements TaskIntervals {
 
   #addOutermost(first: number): void {
     const { tasks, slices } = this.trace;
-    for (let slice = first; slice < slices.count; slice++)
-      if (slices.depth[slice] === 0) this.threads[tasks.thread[slices.task[slice]]].outermost.add(slice);
+    const userLanes = findUserLanes(this.trace);
+    for (let slice = first; slice < slices.count; slice++) {
+      const task = slices.task[slice];
+      const { outermost, user } = this.threads[tasks.thread[task]];
+      if (slices.depth[slice] === 0) outermost.add(slice);
+      user.add(slice, slices.depth[slice], userLanes[tasks.lane[task]] === 1);
+    }
   }
 
   #addMarks(first: number): void {

@@ -56,7 +56,7 @@ export class ThreadControls {
   #place(): void {
     const { rows, scrollTop } = this.#context.store.get();
     for (const { thread, group } of this.#groups) {
-      const row = rows.findIndex(({ kind, lane }) => kind === 'thread' && this.#threadOf(lane) === thread);
+      const row = rows.findIndex(({ kind, key, lane }) => kind === 'thread' && key === lane && this.#threadOf(lane) === thread);
       group.hidden = row < 0;
       if (row < 0) continue;
       group.style.top = `${rows[row].y + rows[row].barTop - scrollTop}px`;

@@ -1,10 +1,11 @@
-// Draws the names of measures and marks along the upper edge of their row, where they don't overlap.
+// Draws the names of measures and marks above their strip, where they don't overlap.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
 import { spanShape } from './drawSpans.ts';
 import { barTopOf, isRowVisible, type Scale } from './scale.ts';
+import { drawTag, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from './threads/tags.ts';
 
 /** A text that may use the pixels from `left` to `right`. */
 export interface Label {
@@ -22,20 +23,17 @@ const padding = 2;
 /** Before a moved label, so that two texts don't read as one. */
 const gap = 16;
 
-export function drawLabels(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
-  ctx.font = `10px ${theme.font}`;
-  ctx.textBaseline = 'top';
+/** Returns what it has drawn. */
+export function drawLabels(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): readonly Tag[] {
+  ctx.font = tagFont(theme);
   function shorten(label: Label): Label {
-    const text = fitText(ctx, label.text, label.right - label.left - 2 * padding);
-    return { ...label, text, right: label.left + ctx.measureText(text).width + 2 * padding };
+    const text = fitText(ctx, label.text, label.right - label.left - 2 * tagPadding);
+    return { ...label, text, right: label.left + tagWidth(ctx, text) };
   }
-  for (const { text, row, left, right } of placeLabels(visibleLabels(tile, scale), shorten)) {
-    const top = barTopOf(scale, row) - 5;
-    ctx.fillStyle = theme.background;
-    ctx.fillRect(left, top, right - left, 9);
-    ctx.fillStyle = theme.foreground;
-    ctx.fillText(text, left + padding, top - 1);
-  }
+  const labels = placeLabels(visibleLabels(tile, scale), shorten);
+  const tags = labels.map(({ text, row, left, right }) => ({ text, left, width: right - left, top: barTopOf(scale, row) - tagHeight - 3 }));
+  for (const tag of tags) drawTag(ctx, tag, theme.dim, theme);
+  return tags;
 }
 
 /** Moves or drops each label that starts within an earlier one. `shorten` reduces a label to the size of its text. */

@@ -1,41 +1,56 @@
-// Draws marks as diamonds. Alarms are red, with an exclamation mark.
+// Draws marks as small triangles on the upper edge of their strip. Alarms are red diamonds with an exclamation mark.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { isAlarm } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
-import { middleOf, type Scale } from './scale.ts';
+import { barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
-const radius = 5;
+const markRadius = 3.5;
+const alarmRadius = 7;
 
 export function drawMarks(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
-  const { at, row, kind, count } = tile.marks;
-  const perNs = 1 / scale.nsPerPixel;
-  const origin = (tile.originNs - scale.fromNs) * perNs;
   ctx.lineWidth = 1.5;
   ctx.strokeStyle = theme.background;
+  ctx.fillStyle = theme.dim;
+  forVisibleMarks(tile, scale, false, (x, top) => drawTriangle(ctx, x, top));
+  forVisibleMarks(tile, scale, true, (x, top) => drawAlarm(ctx, x, top + alarmRadius, theme));
+}
+
+/** Skips marks that would mostly cover another one. */
+function forVisibleMarks({ marks, originNs }: Tile, scale: Scale, alarms: boolean, visit: (x: number, top: number) => void): void {
+  const { at, row, kind } = marks;
+  const taken = new Set<number>();
+  const cellNs = scale.nsPerPixel * (alarms ? alarmRadius : markRadius) * 1.5;
+  const firstCell = Math.floor(scale.fromNs / cellNs);
   for (let i = 0; i < at.length; i++) {
-    const x = origin + at[i] * perNs;
-    const y = middleOf(scale, row[i]);
-    if (x < -radius || x > scale.width + radius || y < -radius || y > scale.height + radius) continue;
-    const isRedMark = isAlarm(kind[i]);
-    ctx.fillStyle = isRedMark ? theme.alarm : theme.foreground;
-    const size = count[i] > 1 ? radius + 1.5 : radius;
-    drawDiamond(ctx, x, y, isRedMark ? size + 1 : size);
-    if (isRedMark) {
-      ctx.fillStyle = theme.background;
-      ctx.fillRect(x - 0.75, y - 3, 1.5, 4);
-      ctx.fillRect(x - 0.75, y + 2, 1.5, 1.5);
-    }
+    const x = xOf(scale, originNs + at[i]);
+    if (x < -alarmRadius || x > scale.width + alarmRadius || isAlarm(kind[i]) !== alarms || !isRowVisible(scale, row[i])) continue;
+    const cell = row[i] * scale.width + Math.floor((originNs + at[i]) / cellNs) - firstCell;
+    if (!taken.has(cell)) visit(x, barTopOf(scale, row[i]));
+    taken.add(cell);
   }
 }
 
-function drawDiamond(ctx: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+function drawTriangle(ctx: CanvasRenderingContext2D, x: number, top: number): void {
   ctx.beginPath();
-  ctx.moveTo(x, y - size);
-  ctx.lineTo(x + size, y);
-  ctx.lineTo(x, y + size);
-  ctx.lineTo(x - size, y);
+  ctx.moveTo(x - markRadius, top - 1);
+  ctx.lineTo(x, top + 5);
+  ctx.lineTo(x + markRadius, top - 1);
+  ctx.stroke();
+  ctx.fill();
+}
+
+function drawAlarm(ctx: CanvasRenderingContext2D, x: number, y: number, theme: Theme): void {
+  ctx.fillStyle = theme.alarm;
+  ctx.beginPath();
+  ctx.moveTo(x, y - alarmRadius);
+  ctx.lineTo(x + alarmRadius, y);
+  ctx.lineTo(x, y + alarmRadius);
+  ctx.lineTo(x - alarmRadius, y);
   ctx.closePath();
   ctx.stroke();
   ctx.fill();
+  ctx.fillStyle = theme.background;
+  ctx.fillRect(x - 0.75, y - 3.5, 1.5, 4.5);
+  ctx.fillRect(x - 0.75, y + 2, 1.5, 1.5);
 }

@@ -3,9 +3,11 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
+import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
+import { drawTag, tagFont, tagHeight, tagWidth } from './threads/tags.ts';
 
 export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   const { from, to, row, kind, name, outcome } = tile.spans;
@@ -36,8 +38,8 @@ export function spanShape(code: number): SpanShape {
 
 const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: SpanBox, theme: Theme, scale: Scale) => void>> = {
   bracket: drawBracket,
-  bar: drawBar,
-  frame: drawFrame,
+  underline: drawUnderline,
+  overline: drawOverline,
   hatching: drawHatching,
   shade: drawShade,
   box: drawActivity,
@@ -84,15 +86,23 @@ function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height,
   ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + height / 2);
 }
 
-function drawFrame(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
-  ctx.strokeStyle = theme.alarm;
-  ctx.lineWidth = 2;
-  ctx.strokeRect(box.left, box.top - 2, box.width, box.height + 4);
+function drawOverline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+  ctx.fillStyle = theme.foreground;
+  ctx.fillRect(box.left, box.top - 3, box.width, 2);
 }
 
-function drawBar(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
-  ctx.fillStyle = theme.foreground;
-  ctx.fillRect(box.left, box.top + box.height, box.width, 3);
+function drawUnderline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
+  ctx.fillStyle = theme.dim;
+  ctx.fillRect(box.left, box.top + box.height + 1, box.width, 2);
+}
+
+/** Explains a part of a strip that is wide enough. */
+function drawCaption(ctx: CanvasRenderingContext2D, text: string, box: Box, theme: Theme): void {
+  if (box.width < minNamedWidth) return;
+  ctx.font = tagFont(theme);
+  const width = tagWidth(ctx, text);
+  const tag = { text, width, left: box.left + (box.width - width) / 2, top: Math.round(box.top + (box.height - tagHeight) / 2) };
+  if (width + 2 * textPadding <= box.width) drawTag(ctx, tag, theme.dim, theme);
 }
 
 function drawShade(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
@@ -102,12 +112,14 @@ function drawShade(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void 
   ctx.globalAlpha = 0.2;
   ctx.fillRect(box.left, box.top, box.width, box.height);
   ctx.restore();
+  drawCaption(ctx, t(spanTraits.paused.label), box, theme);
 }
 
 function drawHatching(ctx: CanvasRenderingContext2D, box: Box, theme: Theme, scale: Scale): void {
   const left = Math.max(box.left, 0);
   const width = Math.min(box.left + box.width, scale.width) - left;
   drawGap(ctx, { left, top: box.top, width, height: box.height }, theme);
+  drawCaption(ctx, t(spanTraits.gap.label), box, theme);
 }
 
 const hatchStep = 8;
@@ -131,7 +143,7 @@ export function drawGap(ctx: CanvasRenderingContext2D, { left, top, width, heigh
 }
 
 function drawBracket(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
-  ctx.fillStyle = theme.foreground;
+  ctx.fillStyle = theme.dim;
   ctx.fillRect(box.left, box.top - 3, box.width, 1);
   ctx.fillRect(box.left, box.top - 3, 1, 4);
   ctx.fillRect(box.left + box.width - 1, box.top - 3, 1, 4);

@@ -2,7 +2,6 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
-import { type ArrowChoice, drawArrows } from './drawArrows.ts';
 import { drawCounterScales, drawCounters } from './drawCounters.ts';
 import { drawFocus, type Focus } from './drawFocus.ts';
 import { drawLabels } from './drawLabels.ts';
@@ -13,14 +12,16 @@ import { drawSpans } from './drawSpans.ts';
 import { drawStrips } from './drawStrips.ts';
 import { drawWaits } from './drawWaits.ts';
 import type { Scale } from './scale.ts';
+import { drawMessageLabels } from './threads/drawMessageLabels.ts';
+import { drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
+import { drawThreadStrips } from './threads/drawThreadStrips.ts';
+import { messagePaths } from './threads/messagePaths.ts';
 
 interface Scene {
   readonly background: RowBackground;
   /** Null until the first tile has been fetched. */
   readonly tile: Tile | null;
-  /** The separate messages of a bundle, while the pointer is on its pill. */
-  readonly fan: Tile | null;
-  readonly arrows: ArrowChoice;
+  readonly selectedMessages: ReadonlySet<number>;
 }
 
 export interface Renderer {
@@ -39,18 +40,20 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       resizeCanvas(scene, sceneContext, width, height, devicePixelRatio);
       resizeCanvas(focus, focusContext, width, height, devicePixelRatio);
     },
-    drawScene({ background, tile, fan, arrows }, scale, theme) {
+    drawScene({ background, tile, selectedMessages }, scale, theme) {
       drawRows(sceneContext, background, scale, theme);
       if (tile === null) return;
+      const messages = { lines: tile.messages, paths: messagePaths(tile, scale) };
+      drawMessages(sceneContext, messages, scale, theme);
+      drawThreadStrips(sceneContext, tile, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);
       drawCounterScales(sceneContext, background.rows, scale, theme);
       drawWaits(sceneContext, tile, scale, theme);
       drawStrips(sceneContext, tile, scale, theme);
       drawSlices(sceneContext, tile, scale, theme);
       drawSpans(sceneContext, tile, scale, theme);
-      drawArrows(sceneContext, tile, scale, theme, arrows);
-      if (fan !== null) drawArrows(sceneContext, fan, scale, { ...theme, arrow: theme.accent }, arrows);
-      drawLabels(sceneContext, tile, scale, theme);
+      drawSelectedMessages(sceneContext, messages, selectedMessages, theme);
+      drawMessageLabels(sceneContext, messages, drawLabels(sceneContext, tile, scale, theme), scale, theme);
       drawMarks(sceneContext, tile, scale, theme);
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme),

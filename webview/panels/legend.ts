@@ -30,7 +30,18 @@ const empty: Tile = {
   strips: { from: f32(), to: f32(), row: u32(), hue: u8(), busy: u8(), slice: u32(), count: u32() },
   waits: { from: f32(), to: f32(), row: u32(), hue: u8(), ready: u8(), wait: u32() },
   spans: { from: f32(), to: f32(), row: u32(), kind: u8(), outcome: u8(), span: u32(), name: u32() },
-  arrows: { from: f32(), fromRow: new Int32Array(), to: f32(), toRow: new Int32Array(), count: u32(), message: u32() },
+  threads: [],
+  messages: {
+    from: new Float64Array(),
+    to: new Float64Array(),
+    fromRow: new Int32Array(),
+    toRow: new Int32Array(),
+    hue: u8(),
+    count: u32(),
+    message: u32(),
+    labels: [],
+    omitted: 0,
+  },
   marks: { at: f32(), row: u32(), kind: u8(), count: u32(), event: u32(), name: u32() },
   counters: { from: f32(), to: f32(), row: u32(), lane: u32(), layer: u8(), base: f32(), mean: f32(), high: f32() },
   names: ['', 'fetchPage', 'measure'],
@@ -53,20 +64,6 @@ function span(kind: (typeof spanKinds)[number]): Tile {
     ...empty,
     slices: slice(10, 110),
     spans: { from: f32(24), to: f32(96), row: u32(0), kind: u8(spanKinds.indexOf(kind)), outcome: u8(0), span: u32(0), name: u32(2) },
-  };
-}
-
-function arrow(count: number, toRow: number): Tile {
-  return {
-    ...empty,
-    arrows: {
-      from: f32(16),
-      fromRow: new Int32Array([0]),
-      to: f32(100),
-      toRow: new Int32Array([toRow]),
-      count: u32(count),
-      message: u32(0),
-    },
   };
 }
 
@@ -113,9 +110,6 @@ const entries: readonly LegendEntry[] = [
   { meaning: translatable('Selected item.'), tile: { ...empty, slices: slice(10, 110) }, ring: true },
   { meaning: translatable('Console line, output, signal or performance.mark.'), tile: mark('console') },
   { meaning: translatable('Uncaught error or unhandled rejection.'), tile: mark('uncaughtException') },
-  { meaning: translatable('Message, from send to receive.'), tile: arrow(1, 0) },
-  { meaning: translatable('Unmatched message: only its sender or its receiver is known.'), tile: arrow(1, -1) },
-  { meaning: translatable('Several messages, with their count. Hover to separate them, click to zoom in.'), tile: arrow(214, 0) },
   { meaning: translatable('Interval marked with performance.measure.'), tile: span('performance.measure') },
   { meaning: translatable('Garbage collection.'), tile: span('gc') },
   { meaning: translatable('Event loop blocked: nothing else could run on this thread.'), tile: span('stall') },
@@ -153,7 +147,7 @@ function paintEntry(canvas: HTMLCanvasElement, entry: LegendEntry, theme: Theme)
   const above = document.createElement('canvas');
   const renderer = createCanvasRenderer(canvas, above);
   renderer.resize(width, height, devicePixelRatio);
-  renderer.drawScene({ background: { rows: [], grid: [] }, tile: entry.tile, fan: null, arrows: { accented: new Set() } }, scale, theme);
+  renderer.drawScene({ background: { rows: [], grid: [] }, tile: entry.tile, selectedMessages: new Set() }, scale, theme);
   if (entry.ring !== true) return;
   resizeCanvas(above, context2d(above, {}), width, height, devicePixelRatio);
   drawFocus(context2d(above, {}), { selected: { interval: { fromNs: 10, toNs: 110 }, row: 0 }, range: null, cursorNs: null }, scale, theme);

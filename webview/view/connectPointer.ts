@@ -1,6 +1,5 @@
 // Connects pointer gestures on the timeline to their actions: hover, select, select a range, pan and zoom.
 
-import { extentOf, type Pill } from '../draw/pills.ts';
 import { rowAt, timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
 import { listenToPointer } from '../input/pointer.ts';
@@ -31,17 +30,13 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     const tile = currentTile();
     return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
   };
-  const zoomToPill = (pill: Pill): void => {
-    const tile = currentTile();
-    if (tile !== null) navigation.fit(extentOf(pill, tile));
-  };
 
   listenToPointer(lanes.timeline, {
     hover(x, y) {
       const pick = pickNow(x, y);
       lanes.timeline.classList.toggle('over', pick !== null);
       store.update({ cursorNs: timeAt(lanes.scale(), x) });
-      hovering.over(pick, x, y, currentTile());
+      hovering.over(pick, x, y);
     },
     leave() {
       hovering.leave();
@@ -52,11 +47,10 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
       const pick = pickNow(x, y);
       selected = null;
       if (pick === null) selecting.clear();
-      else if (pick.kind === 'pill') zoomToPill(pick.pill);
       else {
         // An arrow spans several rows; everything else belongs to the row that was clicked.
-        const row = pick.selection.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
-        selected = selecting.select(pick.selection, { reveal: 'no', ...row });
+        const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
+        selected = selecting.select(pick, { reveal: 'no', ...row });
         selected.catch(onError);
       }
     },

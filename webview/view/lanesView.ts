@@ -22,7 +22,7 @@ export interface LanesView {
   viewport(): Viewport;
   /** Adapts the canvases to the current size of the page. */
   measure(): void;
-  paintScene(tile: Tile | null, fan: Tile | null, theme: Theme): void;
+  paintScene(tile: Tile | null, theme: Theme): void;
   paintFocus(theme: Theme): void;
   scrollBy(pixels: number): void;
   /** Updates the scroll bar from the state. */
@@ -57,7 +57,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       renderer.resize(width, height, devicePixelRatio);
       axis.measure();
     },
-    paintScene(tile, fan, theme) {
+    paintScene(tile, theme) {
       const { rows, detail, position, window } = store.get();
       const now = scale();
       const { first, end } = visibleRowRange(now);
@@ -65,8 +65,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
         {
           background: { rows, grid: ticksOf(window, width).map(({ at }) => at) },
           tile,
-          fan,
-          arrows: { accented: new Set(detail?.messages) },
+          selectedMessages: new Set(detail?.messages),
         },
         now,
         theme,

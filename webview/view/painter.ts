@@ -30,7 +30,7 @@ interface PainterDependencies {
 
 export function createPainter({ context, area, panels, trace, live, theme, timings }: PainterDependencies): Painter {
   const { store, frames, navigation, rowControl } = context;
-  const { lanes, tiles, hovering } = area;
+  const { lanes, tiles } = area;
   const { toolbar, minimap } = panels;
 
   const paintScene = (): void => {
@@ -39,7 +39,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     // While rows change, the row indexes of the source and the view may differ.
     if (trace.isOpen && !rowControl.pending && !live.updates?.isUpdating) tiles.setViewport(viewport);
     const tile = tiles.tileFor(viewport.generation);
-    lanes.paintScene(tile, hovering.fan, theme.colors);
+    lanes.paintScene(tile, theme.colors);
     timings.painted(tile !== null && viewport.rowCount > 0 && isSharp(tile.request, viewport));
     lanes.paintFocus(theme.colors);
     const { window, rowOptions, selection, range } = store.get();

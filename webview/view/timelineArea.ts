@@ -24,7 +24,7 @@ export function createTimelineArea(context: ViewContext, onChange: () => void): 
   });
   const tiles = createTileStore((request) => source.tile(request), onChange, onError);
   const card = createHoverCard();
-  const hovering = createHovering(source, card, onChange);
+  const hovering = createHovering(source, card);
   lanes.timeline.append(card.element);
   connectPointer({ store, navigation, selecting, lanes, tiles, hovering, onError, doubleClick: createDoubleClick(context) });
   return { lanes, tiles, hovering };

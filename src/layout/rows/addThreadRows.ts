@@ -1,15 +1,74 @@
-// The section "Threads": one strip for each thread of each process.
+// The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
-import { t } from '../../text/translate.ts';
+import type { ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { formatPercent } from '../../text/format.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import { familyName, shortThreadName, threadFile } from '../threadNames.ts';
+import { foldThreads } from '../threads/foldThreads.ts';
+import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { RowBuilder } from './rowBuilder.ts';
+import { weightUntil } from '../track.ts';
+import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
+import { rowKey } from './rowKey.ts';
 
-/** The space above and below the strip is for messages. */
-const size = { height: 66, barTop: 14, barHeight: 38 };
+/** The space above and below a strip is for messages. There are few sizes, so that rows rarely move while a program starts threads. */
+const sizes = {
+  large: { height: 68, barTop: 15, barHeight: 38 },
+  medium: { height: 48, barTop: 12, barHeight: 26 },
+  small: { height: 34, barTop: 10, barHeight: 18 },
+} as const satisfies Record<string, RowSize>;
 
-export function addThreadRows(builder: RowBuilder, { trace }: TraceIndex): void {
+export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
   builder.startSection(t('Threads'));
-  for (const { lane } of trace.threads) {
-    builder.add({ kind: 'thread', lane, facts: trace.lanes[trace.lanes[lane].parent]?.name ?? '', ...size }, 'thread');
+  const bands = foldThreads(index.trace);
+  const size = bands.length <= 4 ? sizes.large : bands.length <= 8 ? sizes.medium : sizes.small;
+  for (const threads of bands) {
+    if (threads.length === 1) builder.add({ ...threadRow(index, threads[0]), ...size }, 'nothing');
+    else addBand(builder, index, threads, size);
   }
+}
+
+function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly ThreadIndex[], size: RowSize): void {
+  const { trace } = index;
+  const { lane, threadId } = trace.threads[threads[0]];
+  const key = rowKey('band', lane);
+  const names = [...new Set(threads.map((thread) => familyName(trace, thread)))];
+  const texts = {
+    label: threadId === 0 ? translateCount(threads.length, 'process', 'processes') : translateCount(threads.length, 'worker', 'workers'),
+    subtitle: names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', '),
+    facts: busyShare(index, threads),
+  };
+  const ownSize = builder.isCollapsed(key, true) ? size : sizes.small;
+  builder.add({ kind: 'thread', lane, key, collapsible: true, collapsed: true, ...texts, ...ownSize }, 'nothing');
+  for (const thread of threads) builder.add({ ...threadRow(index, thread), level: 1, ...sizes.small }, 'nothing');
+}
+
+function threadRow(index: TraceIndex, thread: ThreadIndex): NewRow {
+  const { trace } = index;
+  const label = shortThreadName(trace, thread);
+  return { kind: 'thread', lane: trace.threads[thread].lane, label, subtitle: roleOf(trace, thread), facts: busyShare(index, [thread]) };
+}
+
+function roleOf(trace: Trace, thread: ThreadIndex): string {
+  const { threadId, pid, creator } = trace.threads[thread];
+  if (threadId === 0) return thread === 0 ? t('main thread') : `${t('process')} · pid ${pid}`;
+  if (creator > 0) return t('worker of {0}', shortThreadName(trace, creator));
+  const file = threadFile(trace, thread);
+  return file === null || file === shortThreadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
+}
+
+/** The share of their lives in which the threads ran. It is a lower bound if not everything was recorded. */
+function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
+  const { trace } = index;
+  let ranNs = 0;
+  let livedNs = 0;
+  for (const thread of threads) {
+    const { from, to } = lifeOf(trace, thread);
+    ranNs += weightUntil(index.trackOfThread(thread), to) - weightUntil(index.trackOfThread(thread), from);
+    livedNs += to - from;
+  }
+  const share = ranNs / (livedNs || 1);
+  const isExact = trace.header.level === 'full' && threads.every((thread) => trace.threads[thread].complete);
+  return isExact ? formatPercent(share) : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
 }

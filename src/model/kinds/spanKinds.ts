@@ -1,7 +1,7 @@
 // The kinds of spans, and what differs between them.
 // The position of a row is its code in tables and files, so only append.
 
-export type SpanShape = 'bracket' | 'bar' | 'frame' | 'hatching' | 'shade' | 'box';
+export type SpanShape = 'bracket' | 'underline' | 'overline' | 'hatching' | 'shade' | 'box';
 
 interface SpanKindTraits {
   /** The name that users see, in English. It is the key of the translations. */
@@ -16,8 +16,8 @@ interface SpanKindTraits {
 
 const rows = {
   'performance.measure': { label: 'performance.measure', shape: 'bracket' },
-  gc: { label: 'garbage collection', shape: 'bar' },
-  stall: { label: 'event loop stall', shape: 'frame' },
+  gc: { label: 'garbage collection', shape: 'underline' },
+  stall: { label: 'event loop stall', shape: 'overline' },
   /** The thread has no records for this time. */
   gap: { label: 'gap in the recording', shape: 'hatching' },
   /** A debugger holds the thread. */

@@ -254,10 +254,14 @@ function makeTile(
       span: new Uint32Array([0]),
       name: new Uint32Array([names.length - 1]),
     },
-    arrows: {
-      from: Float32Array.from(arrows, ({ from }) => offset(from.toNs)),
+    threads: [],
+    messages: {
+      hue: new Uint8Array(arrows.length),
+      labels: [],
+      omitted: 0,
+      from: Float64Array.from(arrows, ({ from }) => offset(from.toNs)),
       fromRow: Int32Array.from(arrows, () => rowOf.get(2)!),
-      to: Float32Array.from(arrows, ({ to }) => offset(to!.fromNs)),
+      to: Float64Array.from(arrows, ({ to }) => offset(to!.fromNs)),
       toRow: Int32Array.from(arrows, (_, i) => (i === 2 ? -1 : rowOf.get(6)!)),
       count: Uint32Array.from(arrows, (_, i) => (i === 4 ? 214 : 1)),
       message: Uint32Array.from(arrows, (message) => messages.indexOf(message)),

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maxArrows } from '../../../src/layout/arrows.ts';
 import type { Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
 import { layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
@@ -48,21 +47,6 @@ describe('layoutTile', () => {
     );
   });
 
-  it('draws strips whose busy share matches the slices in them, to 1/255', () => {
-    const tile = layoutTile(index, expandedLayout, requestOf(0, duration));
-    const thread = 2;
-    const row = expandedLayout.rowOfLane[trace.threads[thread].lane];
-    let drawn = 0;
-    for (let i = 0; i < tile.strips.row.length; i++)
-      if (tile.strips.row[i] === row) drawn += ((tile.strips.to[i] - tile.strips.from[i]) * tile.strips.busy[i]) / 255;
-    for (let i = 0; i < tile.slices.row.length; i++) if (tile.slices.row[i] === row) drawn += tile.slices.to[i] - tile.slices.from[i];
-    let ran = 0;
-    for (let slice = 0; slice < trace.slices.count; slice++) {
-      if (trace.tasks.thread[trace.slices.task[slice]] === thread) ran += trace.slices.endNs.at(slice) - trace.slices.startNs.at(slice);
-    }
-    expect(Math.abs(drawn - ran) / ran).toBeLessThan(1 / 255);
-  });
-
   it('orders rectangles by hue, then by row', () => {
     const { slices, strips } = layoutTile(index, expandedLayout, requestOf(0, duration / 20));
     for (const { hue, row } of [slices, strips]) {
@@ -104,48 +88,6 @@ describe('layoutTile', () => {
       expect(drawn.from.some((from, i) => from <= at && drawn.to[i] >= at)).toBe(true);
   });
 
-  it('draws every message of a short time range, from the row of its sender', () => {
-    const request = requestOf(duration / 3, duration / 200);
-    const { arrows } = layoutTile(index, expandedLayout, request);
-    const { send, receive } = trace.messages;
-    const inside = (event: number): boolean =>
-      event >= 0 && trace.events.timeNs.at(event) >= request.fromNs && trace.events.timeNs.at(event) < request.toNs;
-    const expected = Array.from({ length: trace.messages.count }, (_, m) => m).filter((m) => inside(send[m]) || inside(receive[m]));
-    expect(arrows.count.reduce((sum, count) => sum + count, 0)).toBe(expected.length);
-    expect(expected.length).toBeGreaterThan(3);
-    for (const [i, message] of arrows.message.entries())
-      expect(arrows.fromRow[i]).toBe(rowOfTask(index, expandedLayout, trace.events.task[send[message]]));
-  });
-
-  it('bundles arrows when there are too many, and preserves the number of messages', () => {
-    const large = syntheticTrace({ events: 150_000 });
-    const largeIndex = new TraceIndex(large);
-    const rows = layoutRows(largeIndex, { toggled: [], oneTaskPerRow: [], hideIdle: false });
-    const end = large.header.durationNs + 1;
-    const { arrows } = layoutTile(largeIndex, rows, {
-      fromNs: 0,
-      toNs: end,
-      firstRow: 0,
-      endRow: rows.rows.length,
-      nsPerPixel: end / 1_600,
-    });
-    const known = Array.from({ length: large.messages.count }, (_, m) => m).length;
-    expect(arrows.count.length).toBeLessThanOrEqual(maxArrows);
-    expect(arrows.count.reduce((sum, count) => sum + count, 0)).toBe(known);
-  });
-
-  it('preserves the number of messages when bundles are merged again', () => {
-    const large = syntheticTrace({ events: 150_000 });
-    const largeIndex = new TraceIndex(large);
-    const rows = layoutRows(largeIndex, { toggled: [], oneTaskPerRow: [], hideIdle: false });
-    const toNs = large.header.durationNs * 0.6;
-    const { arrows } = layoutTile(largeIndex, rows, { fromNs: 0, toNs, firstRow: 0, endRow: rows.rows.length, nsPerPixel: toNs / 1e5 });
-    const sent = largeIndex.messages.sentNs.toArray().filter((at) => at < toNs).length;
-    expect(sent).toBeGreaterThan(2 * maxArrows);
-    expect(arrows.count.length).toBeLessThanOrEqual(maxArrows);
-    expect(arrows.count.reduce((sum, count) => sum + count, 0)).toBe(sent);
-  });
-
   it('draws a garbage collection on the row of its thread and on the system row of its process', () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     const system = { ...trace.lanes[process], kind: 'system' as const, parent: process, name: 'garbage collection' };
@@ -184,20 +126,6 @@ describe('layoutTile', () => {
     expect(lastShown).toBeGreaterThan(duration * 0.9);
   });
 
-  it('draws a collapsed process with the busy share of its threads', () => {
-    const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
-    const collapsed = layoutRows(index, { toggled: [process], oneTaskPerRow: [], hideIdle: false });
-    const tile = layoutTile(index, collapsed, { ...requestOf(0, duration), firstRow: 0, endRow: 1 });
-    expect(collapsed.rows[0]).toMatchObject({ kind: 'process', collapsed: true });
-    const own = threadLanes.filter((lane) => trace.lanes[lane].parent === process).map((lane) => trace.lanes[lane].thread);
-    let ran = 0;
-    for (let slice = 0; slice < trace.slices.count; slice++)
-      if (own.includes(trace.tasks.thread[trace.slices.task[slice]])) ran += trace.slices.endNs.at(slice) - trace.slices.startNs.at(slice);
-    const drawn = tile.strips.row.reduce((sum, _, i) => sum + ((tile.strips.to[i] - tile.strips.from[i]) * tile.strips.busy[i]) / 255, 0);
-    expect(drawn * own.length).toBeGreaterThan(ran * 0.99);
-    expect(drawn * own.length).toBeLessThan(ran * 1.01);
-  });
-
   it('names the marks of performance.mark that have room for a label', () => {
     const marked = new TraceIndex({ ...trace, events: { ...trace.events, count: 0 } });
     const own = marked.threads[0].marks;
@@ -232,7 +160,7 @@ describe('layoutTile', () => {
       endRow: 6_000,
       nsPerPixel: 1,
     });
-    expect([tile.slices.row.length, tile.strips.row.length, tile.waits.row.length, tile.arrows.count.length]).toEqual([0, 0, 0, 0]);
+    expect([tile.slices.row.length, tile.strips.row.length, tile.waits.row.length, tile.messages.count.length]).toEqual([0, 0, 0, 0]);
   });
 });
 

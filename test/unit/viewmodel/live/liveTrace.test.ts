@@ -61,9 +61,9 @@ describe('LiveTrace', () => {
         const { rows } = await paused.rows(nothing);
         for (const [thread, own] of rest.entries()) live.push(String(thread), own);
         live.end(testManifest, new Map());
-        const { arrows, marks, spans } = await paused.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 1000, nsPerPixel: 1 });
+        const { messages, marks, spans } = await paused.tile({ fromNs: 0, toNs: 1e6, firstRow: 0, endRow: 1000, nsPerPixel: 1 });
         const located = await Promise.all((await paused.search('f', 100)).matches.map(({ selection }) => paused.locate(selection)));
-        const used = [...arrows.fromRow, ...arrows.toRow, ...marks.row, ...spans.row, ...located.map(({ row }) => row)];
+        const used = [...messages.fromRow, ...messages.toRow, ...marks.row, ...spans.row, ...located.map(({ row }) => row)];
         expect(used.filter((row) => !(row < rows.length))).toEqual([]);
       }),
     );

@@ -1,0 +1,28 @@
+// Folds similar threads into bands if there are too many for a strip each.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { familyKey } from '../threadNames.ts';
+
+type Band = readonly ThreadIndex[];
+
+const maxStrips = 12;
+const minBandSize = 3;
+
+/**
+ * Returns every thread once, alone or in a band, in the order of their first threads. Folds threads that run the same file; if that
+ * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
+ */
+export function foldThreads(trace: Trace): readonly Band[] {
+  const { threads } = trace;
+  const byFamily = (thread: ThreadIndex): string => (threads[thread] === undefined ? '' : familyKey(trace, thread));
+  const byKind = (thread: ThreadIndex): string => (thread === 0 ? '' : String(threads[thread].threadId === 0));
+  const byCreator = (thread: ThreadIndex): string => `${byKind(thread)} ${byFamily(threads[thread].creator)}`;
+  let bands: readonly Band[] = threads.map((_, thread) => [thread]);
+  for (const keyOf of [byFamily, byCreator, byKind]) {
+    if (bands.length <= maxStrips) break;
+    const groups = Map.groupBy(bands, ([first]) => keyOf(first));
+    bands = [...groups.values()].flatMap((group) => (group.length < minBandSize ? group : [group.flat()]));
+  }
+  return bands.toSorted(([a], [b]) => a - b);
+}

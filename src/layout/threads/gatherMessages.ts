@@ -1,0 +1,74 @@
+// Collects the lines of messages between the strips of a tile, and labels the slowest.
+
+import type { MessageIndex, ThreadIndex } from '../../model/indexes.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import { formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import { grayHue } from '../hue.ts';
+import { type RowLayout, rowOfThread } from '../rows.ts';
+import { shortThreadName } from '../threadNames.ts';
+import type { TileWindow } from '../tileWindow.ts';
+import type { TraceIndex } from '../traceIndex.ts';
+import { weightUntil } from '../track.ts';
+import { binMessages, maxLines, type Traffic } from './binMessages.ts';
+import { routeOf } from './messageRoute.ts';
+import type { MessageLines } from './threadGeometry.ts';
+
+const maxLabels = 60;
+const maxNameLength = 40;
+/** The label names the receiver as busy if it ran for this share of the message's time. */
+const minBusyShare = 0.8;
+
+/** Includes lines that only cross the window's rows or time. */
+export function gatherMessages(index: TraceIndex, layout: RowLayout, window: TileWindow): MessageLines {
+  const { messages, trace } = index;
+  // No bins are spent on the time before and after the run.
+  const inRun = { ...window, fromNs: Math.max(0, window.fromNs), toNs: Math.min(window.toNs, trace.header.durationNs + 1) };
+  const lines = binMessages(messages, findTraffic(index, layout, window), inRun)
+    .map((line) => ({ ...line, from: messages.startOf(line.message) - window.originNs, latencyNs: messages.latencyOf(line.message) }))
+    .sort((a, b) => b.latencyNs - a.latencyNs);
+  const omitted = lines.splice(maxLines).reduce((sum, { count }) => sum + count, 0);
+  const slowest = lines.slice(0, maxLabels).filter(({ latencyNs }) => latencyNs > 0);
+  return {
+    from: Float64Array.from(lines, ({ from }) => from),
+    to: Float64Array.from(lines, ({ from, latencyNs }) => from + latencyNs),
+    fromRow: Int32Array.from(lines, ({ fromRow }) => fromRow),
+    toRow: Int32Array.from(lines, ({ toRow }) => toRow),
+    hue: Uint8Array.from(lines, ({ fromRow }) => layout.rows[fromRow]?.hue ?? grayHue),
+    count: Uint32Array.from(lines, ({ count }) => count),
+    message: Uint32Array.from(lines, ({ message }) => message),
+    labels: slowest.map(({ message }) => labelOf(index, message)),
+    omitted,
+  };
+}
+
+function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): Traffic[] {
+  const rowOf = (thread: ThreadIndex): number => (thread < 0 ? -1 : rowOfThread(index, layout, thread));
+  return index.messages.pairs.flatMap((pair) => {
+    const [fromRow, toRow] = [rowOf(pair.from), rowOf(pair.to)];
+    const rows = [fromRow, toRow].filter((row) => row >= 0);
+    if (Math.min(...rows) >= window.endRow || Math.max(...rows) < window.firstRow) return [];
+    const route = routeOf(index.messages, pair);
+    const [first, end] = [route.positionAt(window.fromNs), route.positionAt(window.toNs)];
+    return [{ route, fromRow, toRow, first, end, earlier: route.inFlightAt(window.fromNs) }];
+  });
+}
+
+function labelOf(index: TraceIndex, message: MessageIndex): string {
+  const { trace, messages } = index;
+  const [sentNs, receivedNs] = [messages.startOf(message), messages.endOf(message)];
+  const receiver = threadOfEvent(trace, trace.messages.receive[message]);
+  const name = nameOf(trace.strings[trace.messages.name[message]]);
+  const [duration, thread] = [formatDuration(receivedNs - sentNs), shortThreadName(trace, receiver)];
+  if (index.threads[receiver].user.loadedNs(trace) > (sentNs + receivedNs) / 2)
+    return t('{0} took {1}: {2} was starting', name, duration, thread);
+  const track = index.trackOfThread(receiver);
+  const wasBusy = weightUntil(track, receivedNs) - weightUntil(track, sentNs) >= minBusyShare * (receivedNs - sentNs);
+  return wasBusy ? t('{0} took {1}: {2} was busy', name, duration, thread) : t('{0} took {1} to reach {2}', name, duration, thread);
+}
+
+/** HTTP responses are named after their status code. */
+function nameOf(recorded: string): string {
+  if (/^\d{3}$/.test(recorded)) return t('response {0}', recorded);
+  return recorded.length > maxNameLength ? `${recorded.slice(0, maxNameLength)}…` : recorded || t('message');
+}

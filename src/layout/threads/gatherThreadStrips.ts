@@ -1,0 +1,59 @@
+// Collects the strips of threads and bands for a tile.
+
+import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { PixelGrid } from '../pixelGrid.ts';
+import { type RowLayout, rowOfThread } from '../rows.ts';
+import { offsetIn, type TileWindow } from '../tileWindow.ts';
+import type { TraceIndex } from '../traceIndex.ts';
+import type { Track } from '../track.ts';
+import { walkTrack } from '../walkTrack.ts';
+import { labelSlices } from './labelSlices.ts';
+import type { BusyColumns, Interval, ThreadStrip } from './threadGeometry.ts';
+import { lifeOf, maxAlive, mergeLives } from './threadLives.ts';
+
+/** O(threads in the window's rows × pixels). */
+export function gatherThreadStrips(index: TraceIndex, layout: RowLayout, window: TileWindow): readonly ThreadStrip[] {
+  return [...Map.groupBy(index.trace.threads.keys(), (thread) => rowOfThread(index, layout, thread))]
+    .filter(([row]) => row >= window.firstRow && row < window.endRow)
+    .map(([row, threads]) => ({ row, hue: layout.rows[row].hue, ...gatherStrip(index, threads, window) }));
+}
+
+function gatherStrip(index: TraceIndex, threads: readonly ThreadIndex[], window: TileWindow): Omit<ThreadStrip, 'row' | 'hue'> {
+  const inTile = <Item extends Interval>(items: readonly Item[]): Item[] =>
+    items
+      .filter(({ from, to }) => to >= window.fromNs && from <= window.toNs)
+      .map((item) => ({ ...item, from: offsetIn(window, item.from), to: offsetIn(window, item.to) }));
+  const lives = threads.map((thread) => lifeOf(index.trace, thread));
+  const capacity = maxAlive(lives);
+  const busyTracks = threads.map((thread) => index.trackOfThread(thread));
+  const userTracks = threads.map((thread) => index.userTrackOfThread(thread));
+  return {
+    lives: inTile(mergeLives(lives, window.stepNs)),
+    busy: gatherColumns(busyTracks, capacity, window),
+    user: gatherColumns(userTracks, capacity, window),
+    labels: capacity === 1 ? inTile(threads.flatMap((thread) => labelSlices(index, thread, window))) : [],
+  };
+}
+
+function gatherColumns(tracks: readonly Track[], capacity: number, window: TileWindow): BusyColumns {
+  const [from, to, share, slice] = [new FloatColumn(), new FloatColumn(), new FloatColumn(), new IntegerColumn()];
+  function add(fromNs: Nanoseconds, toNs: Nanoseconds, ranNs: Nanoseconds, longest: SliceIndex): void {
+    from.push(offsetIn(window, fromNs));
+    to.push(offsetIn(window, toNs));
+    share.push(Math.min(1, ranNs / (toNs - fromNs || 1) / capacity));
+    slice.push(longest);
+  }
+  if (tracks.length === 1) {
+    walkTrack(tracks[0], window.fromNs, window.toNs, window.stepNs, {
+      single: (item, fromNs, toNs) => add(fromNs, toNs, toNs - fromNs, item),
+      merged: add,
+    });
+  } else {
+    const grid = new PixelGrid(window);
+    for (const track of tracks) grid.addTrack(track);
+    grid.visitStrips(add);
+  }
+  return { from: from.take(), to: to.take(), share: share.take(), slice: slice.take() };
+}

@@ -1,0 +1,55 @@
+// The parts of a tile for the section "Threads". Times are offsets from the origin of the tile.
+
+export interface Interval {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Intervals in order of time that don't overlap. */
+export interface BusyColumns {
+  readonly from: Float32Array;
+  readonly to: Float32Array;
+  /** The fraction of the interval in which code ran. */
+  readonly share: Float32Array;
+  /** The longest slice in the interval, which a click selects. */
+  readonly slice: Uint32Array;
+}
+
+export interface SliceLabel extends Interval {
+  readonly name: string;
+  readonly duration: string;
+  readonly isUserCode: boolean;
+}
+
+/** The strip of a thread, or of a band. The full height of a band is the largest number of its threads that existed at once. */
+export interface ThreadStrip {
+  readonly row: number;
+  readonly hue: number;
+  /** The times in which a thread of the row existed. */
+  readonly lives: readonly Interval[];
+  readonly busy: BusyColumns;
+  /** The part of `busy` in which user code was on the stack. */
+  readonly user: BusyColumns;
+  readonly labels: readonly SliceLabel[];
+}
+
+/**
+ * The messages that are in flight at some time of the window, slowest first. If there are too many, a line is the slowest of `count`
+ * messages between the same rows at about the same time. Times are not clamped, because that would change the slope.
+ */
+export interface MessageLines {
+  readonly from: Float64Array;
+  /** Never less than `from`. */
+  readonly to: Float64Array;
+  /** −1 if that end is unknown. It then has the time of the other end. */
+  readonly fromRow: Int32Array;
+  readonly toRow: Int32Array;
+  /** The sender's hue. */
+  readonly hue: Uint8Array;
+  readonly count: Uint32Array;
+  readonly message: Uint32Array;
+  /** Of the first lines. */
+  readonly labels: readonly string[];
+  /** Number of messages without a line, because there are more pairs of rows than lines. */
+  readonly omitted: number;
+}

@@ -1,0 +1,35 @@
+// The times in which threads existed.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Interval } from './threadGeometry.ts';
+
+/** Limited to the part of the run that is loaded. */
+export function lifeOf({ threads, header }: Trace, thread: ThreadIndex): Interval {
+  const { startNs, endNs } = threads[thread];
+  const from = Math.max(startNs, header.excerpt?.fromNs ?? 0);
+  return { from, to: Math.max(from, endNs < header.durationNs ? endNs : header.durationNs) };
+}
+
+/** The union of the intervals, in order. Closes gaps of up to `toleranceNs`. */
+export function mergeLives(lives: readonly Interval[], toleranceNs: number): readonly Interval[] {
+  const merged: { from: number; to: number }[] = [];
+  for (const { from, to } of lives.toSorted((a, b) => a.from - b.from)) {
+    const last = merged.at(-1);
+    if (last !== undefined && from <= last.to + toleranceNs) last.to = Math.max(last.to, to);
+    else merged.push({ from, to });
+  }
+  return merged;
+}
+
+/** The largest number of intervals that overlap; at least 1. */
+export function maxAlive(lives: readonly Interval[]): number {
+  const starts = Float64Array.from(lives, ({ from }) => from).sort();
+  const ends = Float64Array.from(lives, ({ to }) => to).sort();
+  let peak = 1;
+  for (let started = 0, ended = 0; started < starts.length; started++) {
+    while (ends[ended] <= starts[started]) ended++;
+    peak = Math.max(peak, started + 1 - ended);
+  }
+  return peak;
+}

@@ -1,0 +1,81 @@
+// Draws messages as straight lines in the color of their sender: faint if there are many, strong if they are slow or selected.
+
+import type { MessageLines } from '../../../src/layout/threads/threadGeometry.ts';
+import type { Theme } from '../../theme/theme.ts';
+import type { Scale } from '../scale.ts';
+import type { MessagePath, Segment } from './messagePaths.ts';
+
+export interface VisibleMessages {
+  readonly lines: MessageLines;
+  readonly paths: readonly MessagePath[];
+}
+
+/** With this much width for each line, all are strong and have arrowheads. */
+const sparsePixels = 20;
+const minSlowWidth = 20;
+const maxSlowLines = 6;
+const headLength = 6;
+
+/** The few slowest of the lines that are visibly slanted. */
+export function slowPaths(paths: readonly MessagePath[]): readonly MessagePath[] {
+  return paths.slice(0, maxSlowLines).filter(({ width }) => width >= minSlowWidth);
+}
+
+export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, scale: Scale, theme: Theme): void {
+  const room = scale.width / sparsePixels / paths.length;
+  const opacity = Math.max(theme.outlined ? 0.6 : 0.22, room >= 1 ? 0.8 : 0.55 * room);
+  const maxCount = paths.reduce((max, { line }) => Math.max(max, lines.count[line]), 2);
+  ctx.lineWidth = 1;
+  for (const [hue, ofHue] of Map.groupBy(paths, ({ line }) => lines.hue[line])) {
+    setColor(ctx, theme.hues[hue].fill);
+    for (const path of ofHue) {
+      // A line is stronger the more messages it stands for.
+      ctx.globalAlpha = Math.min(1, opacity + (path.isStub ? 0.2 : 0) + (0.3 * (lines.count[path.line] - 1)) / maxCount);
+      drawPath(ctx, path, room >= 1);
+    }
+  }
+  ctx.globalAlpha = 1;
+  ctx.lineWidth = 1.5;
+  for (const path of slowPaths(paths)) {
+    setColor(ctx, theme.hues[lines.hue[path.line]].fill);
+    drawPath(ctx, path, true);
+  }
+}
+
+export function drawSelectedMessages(
+  ctx: CanvasRenderingContext2D,
+  { lines, paths }: VisibleMessages,
+  selected: ReadonlySet<number>,
+  theme: Theme,
+): void {
+  ctx.lineWidth = 2;
+  setColor(ctx, theme.foreground);
+  for (const path of paths) if (selected.has(lines.message[path.line])) drawPath(ctx, path, true);
+}
+
+function setColor(ctx: CanvasRenderingContext2D, color: string): void {
+  ctx.strokeStyle = color;
+  ctx.fillStyle = color;
+}
+
+function drawPath(ctx: CanvasRenderingContext2D, { segments, width }: MessagePath, hasHead: boolean): void {
+  const [first] = segments;
+  if (width < 1 && !hasHead) {
+    // Sharper and faster than a stroke.
+    ctx.fillRect(Math.floor(first.x0), first.y0, 1, first.y1 - first.y0);
+    return;
+  }
+  ctx.beginPath();
+  ctx.moveTo(first.x0, first.y0);
+  for (const { x1, y1 } of segments) ctx.lineTo(x1, y1);
+  ctx.stroke();
+  if (hasHead) drawHead(ctx, segments.at(-1)!);
+}
+
+function drawHead(ctx: CanvasRenderingContext2D, { x0, y0, x1, y1 }: Segment): void {
+  const angle = Math.atan2(y1 - y0, x1 - x0);
+  ctx.beginPath();
+  ctx.moveTo(x1, y1);
+  for (const side of [angle - 0.45, angle + 0.45]) ctx.lineTo(x1 - headLength * Math.cos(side), y1 - headLength * Math.sin(side));
+  ctx.fill();
+}

@@ -1,0 +1,85 @@
+// Draws the strips of threads: a tint while the thread exists, and in each pixel a column as high as the share of time it was busy.
+
+import type { Tile } from '../../../src/layout/geometry.ts';
+import { grayHue } from '../../../src/layout/hue.ts';
+import type { BusyColumns, Interval, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { fitText } from '../drawSlices.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
+
+/** So that the shortest slice is still visible. */
+const minColumnHeight = 2;
+const textPadding = 6;
+
+export function drawThreadStrips(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
+  const scale = { ...screen, fromNs: screen.fromNs - tile.originNs, scrollTop: Math.round(screen.scrollTop) };
+  for (const strip of tile.threads) {
+    if (!isRowVisible(scale, strip.row)) continue;
+    drawLives(ctx, strip, scale, theme);
+    ctx.fillStyle = theme.hues[grayHue].fill;
+    drawColumns(ctx, sharesByPixel(strip.busy, scale), strip.row, scale);
+    ctx.fillStyle = theme.hues[strip.hue].fill;
+    drawColumns(ctx, sharesByPixel(strip.user, scale), strip.row, scale);
+    drawNames(ctx, strip, scale, theme);
+  }
+}
+
+/** Ends just outside of the canvas, so that no edge appears where an interval continues. */
+function pixelsOf({ from, to }: Interval, scale: Scale): readonly [left: number, width: number] {
+  const left = Math.max(-1, Math.floor(xOf(scale, from)));
+  return [left, Math.min(scale.width + 1, Math.ceil(xOf(scale, to))) - left];
+}
+
+function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStrip, scale: Scale, theme: Theme): void {
+  const [top, height] = [barTopOf(scale, row), barHeightOf(scale, row)];
+  ctx.fillStyle = theme.hues[hue].idle;
+  ctx.strokeStyle = theme.hues[hue].fill;
+  ctx.lineWidth = 1;
+  for (const life of lives) {
+    const [left, width] = pixelsOf(life, scale);
+    if (width <= 0) continue;
+    ctx.fillRect(left, top, width, height);
+    if (theme.outlined) ctx.strokeRect(left + 0.5, top - 0.5, width - 1, height + 1);
+  }
+}
+
+/** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
+function sharesByPixel({ from, to, share }: BusyColumns, scale: Scale): Float32Array {
+  const shares = new Float32Array(Math.ceil(scale.width));
+  for (let i = 0; i < from.length; i++) {
+    const left = Math.max(0, xOf(scale, from[i]));
+    const right = Math.min(shares.length, xOf(scale, to[i]));
+    for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
+  }
+  return shares;
+}
+
+function drawColumns(ctx: CanvasRenderingContext2D, shares: Float32Array, row: number, scale: Scale): void {
+  const fullHeight = barHeightOf(scale, row);
+  const bottom = barTopOf(scale, row) + fullHeight;
+  for (let x = 0, left = 0, height = 0; x <= shares.length; x++) {
+    const next = x < shares.length && shares[x] > 0 ? Math.max(minColumnHeight, Math.round(Math.min(1, shares[x]) * fullHeight)) : 0;
+    if (next === height) continue;
+    if (height > 0) ctx.fillRect(left, bottom - height, x - left, height);
+    left = x;
+    height = next;
+  }
+}
+
+function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
+  const [top, height] = [barTopOf(scale, strip.row), barHeightOf(scale, strip.row)];
+  ctx.font = `600 12px ${theme.font}`;
+  ctx.textBaseline = 'middle';
+  for (const label of strip.labels) {
+    const [left, width] = pixelsOf(label, scale);
+    const room = width - 2 * textPadding;
+    if (room <= 0) continue;
+    const colors = theme.hues[label.isUserCode ? strip.hue : grayHue];
+    // Separates the slice from the next one.
+    ctx.fillStyle = colors.calling;
+    ctx.fillRect(left + width - 1, top, 1, height);
+    const full = `${label.name}  ${label.duration}`;
+    ctx.fillStyle = colors.text;
+    ctx.fillText(fitText(ctx, full, room) === full ? full : fitText(ctx, label.name, room), left + textPadding + 1, top + height / 2 + 0.5);
+  }
+}
