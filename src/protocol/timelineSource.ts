@@ -8,6 +8,7 @@ import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
+import type { TimeRange } from '../model/excerpt.ts';
 import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
@@ -27,6 +28,7 @@ import {
   text,
 } from './checks.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
+import type { RangeStory, RunStory } from './runStory.ts';
 import type { SiteTiming } from './siteTiming.ts';
 
 export interface TimelineSource {
@@ -64,6 +66,8 @@ export interface TimelineSource {
   siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
+  runStory(): Promise<RunStory>;
+  rangeStory(range: TimeRange): Promise<RangeStory>;
   /** The tasks and waits at a source location: the first `limit` in order of time. */
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
 }
@@ -98,6 +102,8 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   statistics: [],
   siteTimings: [],
   findings: [],
+  runStory: [],
+  rangeStory: [shape({ fromNs: isNumber, toNs: isNumber })],
   findBySource: [
     shape({ files: listOf(text(), 10), line: isIndex, body: nullOr(shape({ firstLine: isIndex, lastLine: isIndex })) }),
     isLimit,
@@ -152,8 +158,8 @@ interface RowList {
 export interface Minimap {
   /** One series per process, with `columns` values: the average number of threads that ran in each part of the run. */
   readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
-  /** Times of unhandled rejections, uncaught errors and stalls. */
-  readonly alarms: readonly Nanoseconds[];
+  /** Where the window of a new view begins: after loading if that takes most of the run, otherwise at 0. */
+  readonly workStartNs: Nanoseconds;
 }
 
 /** A text, optionally with a link to a source location or to an item of the timeline. */

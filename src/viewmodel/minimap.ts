@@ -1,18 +1,14 @@
-// Data of the minimap: the load of each process over the whole run, and the times of errors and stalls.
+// The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { totalWeight, weightUntil } from '../layout/track.ts';
 import { runDuration } from '../model/excerpt.ts';
-import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
-
-/** Maximum number of alarms. More would merge into one red line. */
-const maxAlarms = 1_000;
+import { workStartOf } from './run/workStart.ts';
 
 /** O(columns × threads × log slices). */
 export function minimapOf(index: TraceIndex, columns: number): Minimap {
-  return { series: busyByProcess(index, columns), alarms: alarmsOf(index) };
+  return { series: busyByProcess(index, columns), workStartNs: workStartOf(index.trace) };
 }
 
 /** The average number of running threads of each process, in each of `columns` equal parts of the run; 0 in parts that are not loaded. */
@@ -36,12 +32,4 @@ export function busyByProcess(index: TraceIndex, columns: number): Minimap['seri
   return laneOrder
     .filter((lane) => lanes[lane].kind === 'process')
     .map((lane) => ({ name: lanes[lane].name, hue: index.hueOfLane[lane], values: busy.get(lane) ?? idle }));
-}
-
-function alarmsOf(index: TraceIndex): Nanoseconds[] {
-  const { spans } = index.trace;
-  const stall = codeOf(spanKinds, 'stall');
-  const times = index.threads.flatMap(({ marks }) => marks.alarms.timeNs);
-  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === stall) times.push(spans.startNs.at(span));
-  return times.sort((a, b) => a - b).slice(0, maxAlarms);
 }

@@ -8,11 +8,13 @@ import type { Statistics } from '../protocol/timelineSource.ts';
 import type { Findings } from './findings.ts';
 import { createFindings } from './findings.ts';
 import type { TraceOrigin } from './overview.ts';
+import { createStory, type Story } from './run/createStory.ts';
 import { Search } from './search/search.ts';
 import { statisticsOf } from './statistics/statisticsOf.ts';
 
 interface Analyses {
   findings?: Findings;
+  story?: Story;
   clocks?: ClockIndex;
   statistics?: Statistics;
   search?: Search;
@@ -34,6 +36,11 @@ export class OpenTrace {
   get findings(): Findings {
     this.#analyses.findings ??= createFindings(this.index.trace);
     return this.#analyses.findings;
+  }
+
+  get story(): Story {
+    this.#analyses.story ??= createStory(this.index, this.findings.list());
+    return this.#analyses.story;
   }
 
   get clocks(): ClockIndex {

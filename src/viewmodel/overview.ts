@@ -39,17 +39,21 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),
     failed: hasFailed(header.ended),
-    stopped: isDetached(header.ended) || stopSignals.has(header.ended?.signal ?? ''),
+    stopped: isDetached(header.ended) || wasStopped(header.ended),
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
   };
 }
 
-function hasFailed(ended: TraceHeader['ended']): boolean {
+export function wasStopped(ended: TraceHeader['ended']): boolean {
+  return stopSignals.has(ended?.signal ?? '');
+}
+
+export function hasFailed(ended: TraceHeader['ended']): boolean {
   if (ended === null || isDetached(ended)) return false;
   return ended.signal === null ? ended.code !== 0 : !stopSignals.has(ended.signal);
 }
 
-function describeEnd(trace: Trace): string {
+export function describeEnd(trace: Trace): string {
   const { ended } = trace.header;
   if (isDetached(ended)) return t('detached');
   if (ended?.signal === unknownSignal) return t('stopped by a signal');
@@ -61,7 +65,7 @@ function describeEnd(trace: Trace): string {
 }
 
 /** The last uncaught error in the trace; null if there is none. */
-function uncaughtError(trace: Trace): string | null {
+export function uncaughtError(trace: Trace): string | null {
   const { events, strings } = trace;
   const mark = codeOf(eventKinds, 'mark');
   const uncaught = codeOf(markKinds, 'uncaughtException');

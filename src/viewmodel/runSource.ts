@@ -54,6 +54,14 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       await shown.complete;
       return source.findEvidence(address);
     },
+    async runStory() {
+      await shown.complete;
+      return source.runStory();
+    },
+    async rangeStory(range) {
+      await shown.complete;
+      return source.rangeStory(range);
+    },
     async findings() {
       // Tasks that never settled are known only when the whole trace is loaded.
       await shown.complete;

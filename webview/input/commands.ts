@@ -30,6 +30,8 @@ export type CommandId =
   | 'below'
   | 'cause'
   | 'effect'
+  | 'nextFinding'
+  | 'previousFinding'
   | 'reveal'
   | 'copy'
   | 'clear'
@@ -61,6 +63,8 @@ export const commands: readonly Command[] = [
   { id: 'below', title: translatable('Nearest item in the row below'), group: 'Select', keys: ['ArrowDown'], scope: 'timeline' },
   { id: 'cause', title: translatable('Go to cause'), group: 'Select', keys: ['['], scope: 'page' },
   { id: 'effect', title: translatable('Go to effect'), group: 'Select', keys: [']'], scope: 'page' },
+  { id: 'nextFinding', title: translatable('Next finding'), group: 'Select', keys: ['n'], scope: 'page' },
+  { id: 'previousFinding', title: translatable('Previous finding'), group: 'Select', keys: ['Shift+n'], scope: 'page' },
   { id: 'reveal', title: translatable('Go to source'), group: 'Select', keys: ['Enter'], scope: 'timeline' },
   { id: 'copy', title: translatable('Copy details'), group: 'Select', keys: ['c'], scope: 'page' },
   { id: 'clear', title: translatable('Clear selection'), group: 'Select', keys: ['Escape'], scope: 'page' },

@@ -9,32 +9,44 @@ export interface WindowControl {
   moveTo(window: TimeWindow): void;
 }
 
-type Drag =
-  | { readonly kind: 'move' | 'from' | 'to'; readonly startNs: number; readonly window: TimeWindow }
-  | { readonly kind: 'new'; readonly startNs: number };
+interface Drag {
+  readonly kind: 'move' | 'from' | 'to' | 'new';
+  readonly startNs: number;
+  readonly window: TimeWindow;
+}
 
-export function listenToDrags(panel: HTMLElement, box: HTMLElement, { bounds, shown, moveTo }: WindowControl): void {
+/** A shorter drag is a click. In CSS pixels. */
+const minDrag = 4;
+
+export function timeAtPointer(panel: HTMLElement, event: PointerEvent, bounds: TimeWindow): number {
+  const { left, width } = panel.getBoundingClientRect();
+  return bounds.fromNs + ((event.clientX - left) / Math.max(width, 1)) * spanOf(bounds);
+}
+
+/** A click outside of the window moves it there, and one inside calls `onClick`. */
+export function listenToDrags(panel: HTMLElement, box: HTMLElement, control: WindowControl, onClick: (event: PointerEvent) => void): void {
+  const { bounds, shown, moveTo } = control;
   let drag: Drag | null = null;
-  const timeOf = (event: PointerEvent): number => {
-    const { left, width } = panel.getBoundingClientRect();
-    return bounds().fromNs + ((event.clientX - left) / Math.max(width, 1)) * spanOf(bounds());
-  };
+  let clickX: number | null = null;
   panel.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
     panel.setPointerCapture(event.pointerId);
-    const startNs = timeOf(event);
-    const target = event.target as HTMLElement;
-    const kind = target.classList.contains('from') ? 'from' : target.classList.contains('to') ? 'to' : 'move';
-    drag = box.contains(target) ? { kind, startNs, window: shown() } : { kind: 'new', startNs };
+    drag = { kind: dragKindOf(event.target as HTMLElement), startNs: timeAtPointer(panel, event, bounds()), window: shown() };
+    clickX = event.clientX;
     event.preventDefault();
     box.focus();
   });
   panel.addEventListener('pointermove', (event) => {
-    if (drag !== null) moveTo(windowAfterDrag(drag, timeOf(event), spanOf(bounds()) / 500, bounds()));
+    if (drag === null || (clickX !== null && Math.abs(event.clientX - clickX) < minDrag)) return;
+    clickX = null;
+    moveTo(windowAfterDrag(drag, timeAtPointer(panel, event, bounds()), spanOf(bounds()) / 500, bounds()));
   });
   panel.addEventListener('pointerup', (event) => {
-    if (drag?.kind === 'new' && Math.abs(timeOf(event) - drag.startNs) < spanOf(bounds()) / 200)
-      moveTo(panBy(shown(), drag.startNs - (shown().fromNs + shown().toNs) / 2, bounds()));
+    if (drag !== null && clickX !== null) {
+      const { fromNs, toNs } = shown();
+      if (drag.startNs >= fromNs && drag.startNs <= toNs) onClick(event);
+      else moveTo(panBy(shown(), drag.startNs - (fromNs + toNs) / 2, bounds()));
+    }
     drag = null;
   });
   panel.addEventListener('pointercancel', () => {
@@ -53,6 +65,12 @@ export function listenToArrowKeys(box: HTMLElement, { bounds, shown, moveTo }: W
     event.preventDefault();
     event.stopPropagation();
   });
+}
+
+/** A window of the whole run can't move, so dragging on it draws a new one. */
+function dragKindOf(target: HTMLElement): Drag['kind'] {
+  if (target.matches('.edge')) return target.matches('.from') ? 'from' : 'to';
+  return target.matches('.window:not(.whole)') ? 'move' : 'new';
 }
 
 function windowAfterDrag(drag: Drag, nowNs: number, minSpanNs: number, bounds: TimeWindow): TimeWindow {

@@ -20,6 +20,11 @@ export function wholeRun(durationNs: Nanoseconds): TimeWindow {
   return { fromNs: -length * 0.01, toNs: length * 1.01 };
 }
 
+/** The rest of `bounds` from shortly before `startNs`. */
+export function windowFrom(startNs: Nanoseconds, bounds: TimeWindow): TimeWindow {
+  return { fromNs: Math.max(bounds.fromNs, startNs - (bounds.toNs - startNs) * 0.08), toNs: bounds.toNs };
+}
+
 /** Moves and, if necessary, shortens `window` so that it lies within `bounds`. */
 export function clampWindow(window: TimeWindow, bounds: TimeWindow): TimeWindow {
   const span = Math.min(Math.max(spanOf(window), minSpanNs), spanOf(bounds));

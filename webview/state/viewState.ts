@@ -1,9 +1,9 @@
 // The state of a view, and an observable store for it.
 
-import type { Finding } from '../../src/analysis/finding.ts';
 import type { Row } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
+import type { RunStory } from '../../src/protocol/runStory.ts';
 import type { Detail, Selection, TimelinePosition } from '../../src/protocol/timelineSource.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
@@ -19,8 +19,12 @@ export interface ViewState {
   /** Position of the selection; null until it has been fetched. */
   readonly position: TimelinePosition | null;
   readonly detail: Detail | null;
-  /** Null until they have been loaded. */
-  readonly findings: readonly Finding[] | null;
+  /** Null until the trace has been analyzed. */
+  readonly story: RunStory | null;
+  /** The id of the finding that the user went to last. */
+  readonly visitedFinding: string | null;
+  /** The id of the action that is emphasized on the critical path. */
+  readonly highlightedAction: string | null;
   /** The time range selected by dragging. */
   readonly range: TimeWindow | null;
   /** Time under the pointer. */

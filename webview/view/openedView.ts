@@ -3,7 +3,7 @@
 import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
-import { fitInterval } from '../state/timeWindow.ts';
+import { fitInterval, windowFrom } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
@@ -37,7 +37,7 @@ export const emptyView: OpenedView = {
     stopped: false,
     gaps: [],
   },
-  minimap: { series: [], alarms: [] },
+  minimap: { series: [], workStartNs: 0 },
   list: { rows: [], generation: 0 },
   rowOptions: defaultRowOptions,
   savedView: null,
@@ -72,9 +72,12 @@ export async function fetchInitialData(
 }
 
 /** @param all - the time range of the whole run */
-export function initialState({ overview: { excerpt }, list, savedView, rowOptions }: OpenedView, all: ViewState['window']): ViewState {
+export function initialState(
+  { overview: { excerpt }, minimap, list, savedView, rowOptions }: OpenedView,
+  all: ViewState['window'],
+): ViewState {
   return {
-    window: savedView?.window ?? (excerpt === null ? all : fitInterval(excerpt, all)),
+    window: savedView?.window ?? (excerpt === null ? windowFrom(minimap.workStartNs, all) : fitInterval(excerpt, all)),
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
     rows: list.rows,
@@ -82,7 +85,9 @@ export function initialState({ overview: { excerpt }, list, savedView, rowOption
     selection: null,
     position: null,
     detail: null,
-    findings: null,
+    story: null,
+    visitedFinding: null,
+    highlightedAction: null,
     range: null,
     cursorNs: null,
   };
@@ -94,6 +99,7 @@ export function onlyPointerMoved(now: ViewState, before: ViewState): boolean {
     now.window === before.window &&
     now.scrollTop === before.scrollTop &&
     now.rows === before.rows &&
+    now.story === before.story &&
     now.detail === before.detail &&
     now.selection === before.selection &&
     now.position === before.position &&

@@ -1,8 +1,6 @@
 // The layout of a view: arranges its parts and adds the splitters between them.
 
-import { runDuration } from '../../src/model/excerpt.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
-import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { createSplitter } from '../panels/splitter.ts';
@@ -11,6 +9,8 @@ import { emptyState, progressState, waitingState } from '../panels/states.ts';
 interface FrameParts {
   readonly toolbar: HTMLElement;
   readonly minimap: HTMLElement;
+  /** At the left of the minimap. */
+  readonly caption: HTMLElement;
   readonly axis: HTMLElement;
   readonly lanes: HTMLElement;
   readonly panel: HTMLElement;
@@ -28,8 +28,7 @@ export interface PageFrame {
 /** Until {@link PageFrame.show} is called, the view is inert and shows that the trace is being opened. */
 export function createFrame(parts: FrameParts): PageFrame {
   const view = element('div', { class: 'view', 'aria-busy': 'true' });
-  const duration = element('span');
-  const caption = element('div', { class: 'caption' }, t('tasks running'), element('br'), duration);
+  const { caption } = parts;
   const lanes = element('div', { class: 'lanes-frame' }, parts.lanes, columnSplitter(view, caption));
   const placeholderFor = (overview: Overview, live: boolean): HTMLElement | null =>
     overview.counts.tasks > 0 ? null : live ? waitingState() : emptyState(overview);
@@ -52,7 +51,6 @@ export function createFrame(parts: FrameParts): PageFrame {
     show(overview, live) {
       for (const part of inertParts) part.inert = false;
       view.removeAttribute('aria-busy');
-      duration.textContent = `0 – ${formatDuration(runDuration(overview))}`;
       placeholder?.remove();
       placeholder = placeholderFor(overview, live);
       if (placeholder !== null) lanes.append(placeholder);

@@ -43,6 +43,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     timings.painted(tile !== null && viewport.rowCount > 0 && isSharp(tile.request, viewport));
     lanes.paintFocus(theme.colors);
     const { window, rowOptions, selection, range } = store.get();
+    area.flags.show(store.get(), lanes.scale());
     minimap.show(window);
     toolbar.show({
       hideIdle: rowOptions.hideIdle,
@@ -51,7 +52,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
       canFitSelection: selection !== null || range !== null,
     });
   };
-  const paintMinimap = (): void => minimap.paint(trace.minimap, theme.colors);
+  const paintMinimap = (): void => minimap.paint({ ...store.get(), map: trace.minimap }, theme.colors);
   return {
     paintScene,
     paintPointerLayer() {

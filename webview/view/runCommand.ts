@@ -5,6 +5,8 @@ import { t, translatable } from '../../src/text/translate.ts';
 import { visibleRowRange } from '../draw/scale.ts';
 import type { CommandId } from '../input/commands.ts';
 import { nearestInRow } from '../input/pick.ts';
+import { createStoryActions } from '../panels/run/storyActions.ts';
+import { adjacentFinding } from '../state/currentFinding.ts';
 import type { Navigation } from '../state/navigation.ts';
 import type { TileStore } from '../state/tileStore.ts';
 import { selectedLaneOf, type ViewState } from '../state/viewState.ts';
@@ -50,6 +52,8 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     next: () => step(dependencies, 'next'),
     cause: () => step(dependencies, 'cause'),
     effect: () => step(dependencies, 'effect'),
+    nextFinding: () => stepToFinding(dependencies, 1),
+    previousFinding: () => stepToFinding(dependencies, -1),
     above: () => selectInAdjacentRow(dependencies, -1),
     below: () => selectInAdjacentRow(dependencies, 1),
     reveal: () => revealSelection(dependencies),
@@ -70,6 +74,13 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     search: dependencies.openSearch,
   };
   return (id) => actions[id]();
+}
+
+function stepToFinding(context: ViewContext, by: 1 | -1): void {
+  const state = context.store.get();
+  const finding = adjacentFinding(state, by);
+  if (finding === null) context.announcer.showToast(state.story?.noFindings ?? t('Analyzing the trace'));
+  else createStoryActions(context).showFinding(finding);
 }
 
 function copyDetails({ store, announcer, copy }: CommandDependencies): void {

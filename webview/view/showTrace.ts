@@ -6,7 +6,6 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import type { CurrentTrace } from './currentTrace.ts';
-import { createFindingsLoader } from './findingsLoader.ts';
 import type { LiveMode } from './liveMode.ts';
 import { fetchInitialData, initialState, type OpenedView } from './openedView.ts';
 import type { PageFrame } from './pageFrame.ts';
@@ -30,12 +29,7 @@ export interface ViewParts {
 /** Call it once. */
 export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   const { context, area, panels, trace, live, painter, frame, timings } = parts;
-  const { source, host, store, navigation, selecting, onError } = context;
-  const loadFindings = createFindingsLoader(
-    () => source.findings(),
-    (findings) => store.update({ findings }),
-    onError,
-  );
+  const { host, store, navigation, selecting, onError } = context;
   const { overview, minimap, savedView } = opened;
   navigation.setDuration(runDuration(overview), null);
   const { bounds } = navigation;
@@ -50,10 +44,10 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   area.tiles.setViewport(area.lanes.viewport());
   showFullTrace(parts).then(() => {
     timings.indexed();
-    loadFindings(host.live !== null);
+    context.loadStory(host.live !== null);
   }, onError);
   if (savedView?.selection) void selecting.select(savedView.selection, { reveal: 'no' }).catch(onError);
-  if (host.live !== null) startLiveUpdates(parts, host.live, loadFindings);
+  if (host.live !== null) startLiveUpdates(parts, host.live);
 }
 
 /** When the whole trace has been read, replaces what was shown for its first part. */
@@ -70,8 +64,9 @@ export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<voi
   const rowOptions = await parts.context.source.load(atNs);
   if (rowOptions === null) return;
   parts.context.selecting.clear();
+  parts.context.store.update({ story: null });
   await showNewLanes(parts, rowOptions);
-  showFullTrace(parts).catch(parts.context.onError);
+  showFullTrace(parts).then(() => parts.context.loadStory(false), parts.context.onError);
 }
 
 /** Replaces everything on the page. */
@@ -87,11 +82,7 @@ async function showNewLanes({ context, area, panels, trace, painter }: ViewParts
   painter.paintAll();
 }
 
-function startLiveUpdates(
-  { context, area, panels, trace, live, painter, frame }: ViewParts,
-  source: LiveSource,
-  loadFindings: (live: boolean) => void,
-): void {
+function startLiveUpdates({ context, area, panels, trace, live, painter, frame }: ViewParts, source: LiveSource): void {
   const { store, frames, navigation, onError } = context;
   const { tiles, lanes, hovering } = area;
   live.start(source, trace.overview, {
@@ -107,7 +98,7 @@ function startLiveUpdates(
       trace.show(overview, minimap);
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
-      loadFindings(isLive);
+      context.loadStory(isLive);
       // Not `paintAll`: resizing the canvases would leave the lanes blank until the next frame.
       painter.paintMinimap();
       frames.request(painter.paintScene);

@@ -12,6 +12,7 @@ import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
 import { showSelectionDetails } from './selectionDetails.ts';
+import { showStory } from './showStory.ts';
 import { showOpenedTrace, type ViewParts } from './showTrace.ts';
 import { createTimelineArea } from './timelineArea.ts';
 import { createTimings } from './timings.ts';
@@ -51,12 +52,15 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
     host.saveView(captureView(now, trace.overview, live.following));
     if (now.window !== before.window || now.rows !== before.rows) timings.moved();
     if (now.window !== before.window) loadVisiblePart();
+    if (now.story !== before.story || now.highlightedAction !== before.highlightedAction) painter.paintMinimap();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
   const selectionText = showSelectionDetails(context, panels.side.pages, live);
+  showStory(context, panels);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
     minimap: panels.minimap.element,
+    caption: panels.minimap.caption,
     axis: area.lanes.axis,
     lanes: area.lanes.element,
     panel: panels.side.element,

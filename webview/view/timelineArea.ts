@@ -1,5 +1,7 @@
 // The timeline area: the lanes with their tiles, the hover card and the pointer gestures.
 
+import { createFlags, type Flags } from '../panels/run/flags.ts';
+import { createStoryActions } from '../panels/run/storyActions.ts';
 import { createTileStore, type TileStore } from '../state/tileStore.ts';
 import { connectPointer } from './connectPointer.ts';
 import { createDoubleClick } from './doubleClick.ts';
@@ -11,6 +13,7 @@ import type { ViewContext } from './viewContext.ts';
 export interface TimelineArea {
   readonly lanes: LanesView;
   readonly tiles: TileStore;
+  readonly flags: Flags;
   readonly hovering: Hovering;
 }
 
@@ -25,7 +28,8 @@ export function createTimelineArea(context: ViewContext, onChange: () => void): 
   const tiles = createTileStore((request) => source.tile(request), onChange, onError);
   const card = createHoverCard();
   const hovering = createHovering(source, card);
-  lanes.timeline.append(card.element);
+  const flags = createFlags(createStoryActions(context).showFinding);
+  lanes.timeline.append(flags.element, card.element);
   connectPointer({ store, navigation, selecting, lanes, tiles, hovering, onError, doubleClick: createDoubleClick(context) });
-  return { lanes, tiles, hovering };
+  return { lanes, flags, tiles, hovering };
 }

@@ -15,6 +15,7 @@ import type { LiveMode } from './liveMode.ts';
 import { emptyView, initialState } from './openedView.ts';
 import { queueRowControl, queueSelecting } from './queuedActions.ts';
 import { createShowTargets, type ShowTargets } from './showTargets.ts';
+import { createStoryLoader } from './storyLoader.ts';
 
 export interface ViewContext {
   readonly source: TimelineSource;
@@ -25,6 +26,8 @@ export interface ViewContext {
   readonly rowControl: RowControl;
   readonly selecting: SelectControl;
   readonly showTargets: ShowTargets;
+  /** Call it after each change of the trace. `live`: more changes may follow. */
+  readonly loadStory: (live: boolean) => void;
   readonly announcer: Announcer;
   /** For links to items and source locations. */
   readonly links: LinkActions;
@@ -52,6 +55,11 @@ export function createViewContext(source: TimelineSource, host: ViewHost, live: 
     rowControl: queueRowControl(immediateRowControl, () => live.updates),
     selecting,
     showTargets: createShowTargets(source, immediateSelecting, (work) => live.updates?.enqueue(work) ?? work()),
+    loadStory: createStoryLoader(
+      () => source.runStory(),
+      (story) => store.update({ story }),
+      onError,
+    ),
     announcer,
     links: {
       select: (selection) => void selecting.select(selection, { reveal: 'zoom' }).catch(onError),

@@ -66,7 +66,7 @@ export function createViewPanels(
     search,
     toolbar: createToolbar(status.element, search.element, commands, runCommand),
     status,
-    minimap: createMinimapPanel((window) => navigation.show(window)),
+    minimap: createMinimapPanel((window) => navigation.show(window), links.select),
     side,
     dialogs: [help, legend.dialog],
     applyTheme() {

@@ -45,6 +45,8 @@ async function view(bytes: Uint8Array): Promise<void> {
   await source.minimap(800);
   await source.statistics();
   await source.findings();
+  await source.runStory();
+  await source.rangeStory({ fromNs: durationNs / 3, toNs: durationNs / 2 });
   await source.search('a', 50);
   await source.findBySource({ files: ['/app/app.ts'], line: 1, body: null }, 50);
   for (const [kind, count] of Object.entries({ task: counts.tasks, slice: counts.slices, event: counts.events, message: counts.messages }))

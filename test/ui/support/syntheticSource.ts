@@ -161,7 +161,7 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
           settings.empty ? 0 : 0.6 + 0.4 * Math.sin(i / 60 + hue) + ((i * 7919) % 13) / 30,
         ),
       })),
-      alarms: settings.failed ? [durationNs * 0.4, durationNs * 0.99] : [],
+      workStartNs: 0,
     }),
     detail: async (selection) =>
       detailOf(

@@ -1,15 +1,15 @@
-// When the findings of a trace are loaded again.
+// When the story of a trace is loaded again.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createFindingsLoader } from '../../../../webview/view/findingsLoader.ts';
+import { createStoryLoader } from '../../../../webview/view/storyLoader.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('loads the findings of a live trace at most every two seconds, and immediately when the trace is complete', async () => {
+it('loads the story of a live trace at most every two seconds, and immediately when the trace is complete', async () => {
   const loadedAt: number[] = [];
   const startMs = performance.now();
-  const changed = createFindingsLoader(
+  const changed = createStoryLoader(
     async () => {
       loadedAt.push(performance.now() - startMs);
       return [];
@@ -26,9 +26,9 @@ it('loads the findings of a live trace at most every two seconds, and immediatel
   expect(loadedAt).toEqual([0, 2000, 4000, 5000]);
 });
 
-it('loads them again after the pause if the trace changed while they were loading', async () => {
+it('loads it again after the pause if the trace changed while it was loading', async () => {
   const load = vi.fn(() => new Promise<readonly never[]>((resolve) => setTimeout(() => resolve([]), 100)));
-  const changed = createFindingsLoader(
+  const changed = createStoryLoader(
     load,
     () => undefined,
     () => undefined,

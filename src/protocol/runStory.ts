@@ -1,0 +1,88 @@
+// The story of a run or of a time range: its headline, findings, critical path and messages.
+
+import type { Finding } from '../analysis/finding.ts';
+import type { TimeRange } from '../model/excerpt.ts';
+import type { LaneIndex } from '../model/indexes.ts';
+import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Nanoseconds } from '../model/units.ts';
+
+export interface RangeStory {
+  /** The most important ones that have evidence in the range. */
+  readonly findings: readonly NumberedFinding[];
+  /** Includes those that are not listed. */
+  readonly findingCount: number;
+  readonly timeSpent: TimeSpent;
+  readonly traffic: Traffic;
+}
+
+export interface RunStory extends RangeStory {
+  readonly headline: string;
+  readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
+  /** The sentence to show if there are no findings. */
+  readonly noFindings: string;
+  /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
+  readonly program: readonly BandSegment[];
+  readonly path: readonly BandSegment[];
+}
+
+export interface StoryItem {
+  readonly kind: 'slice' | 'wait' | 'event' | 'lane';
+  readonly index: number;
+}
+
+export interface NumberedFinding extends Finding {
+  /** The position among all findings of the run, from 1. */
+  readonly number: number;
+  /** Where its first evidence is. `lanes`: those that can show it, the most specific first. */
+  readonly flag: TimeRange & { readonly lanes: readonly LaneIndex[] };
+}
+
+/** What some code or thread did, possibly many times. */
+export interface Action {
+  /** Equal for equal actions. */
+  readonly id: string;
+  /** `renderPage waited for a timer` */
+  readonly label: string;
+  /** `renderPage` */
+  readonly shortLabel: string;
+  readonly source: SourceLocation | null;
+  readonly state: 'starting' | 'loading' | 'running' | 'waiting';
+}
+
+/** The steps with the same action. `hue` and `select` are those of the longest one. */
+export interface ActionTotal {
+  readonly action: Action;
+  readonly ns: Nanoseconds;
+  readonly hue: number;
+  readonly select: StoryItem;
+}
+
+/** One step, or consecutive steps that are too short to be drawn. */
+export interface BandSegment extends TimeRange {
+  readonly steps: number;
+  readonly runningNs: Nanoseconds;
+  readonly largest: ActionTotal;
+}
+
+/** The run's critical path within the range. */
+export interface TimeSpent {
+  readonly totalNs: Nanoseconds;
+  /** The largest ones first. They may add up to less than the total. */
+  readonly parts: readonly ActionTotal[];
+}
+
+export interface Traffic {
+  /** The sum of all links. */
+  readonly messages: number;
+  /** A thread, a group of threads, or all unknown peers. */
+  readonly nodes: readonly { readonly name: string; readonly hue: number }[];
+  readonly links: readonly TrafficLink[];
+}
+
+/** The messages between the nodes `a` ≤ `b`. Those within a node count as `forward`. */
+export interface TrafficLink {
+  readonly a: number;
+  readonly b: number;
+  readonly forward: number;
+  readonly back: number;
+}

@@ -1,0 +1,73 @@
+// Computes the story of a run once, and that of any time range from it.
+
+import type { Finding } from '../../analysis/finding.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { runDuration, type TimeRange } from '../../model/excerpt.ts';
+import type { Trace } from '../../model/trace.ts';
+import { markKinds } from '../../model/vocabulary.ts';
+import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import { criticalSteps } from './criticalSteps.ts';
+import { headlineOf } from './headline.ts';
+import { numberFindings } from './numberFindings.ts';
+import { programSteps } from './programSteps.ts';
+import { binSteps, sumOf, totalsByAction } from './steps.ts';
+import { createTraffic } from './traffic.ts';
+
+export interface Story {
+  readonly ofRun: RunStory;
+  ofRange(range: TimeRange): RangeStory;
+}
+
+const allTime: TimeRange = { fromNs: 0, toNs: Infinity };
+/** Each is a few pixels wide, so that the pointer can hit it. */
+const binsPerBand = 400;
+const maxParts = 7;
+const minPartShare = 0.01;
+
+/** O(size of the trace). The result stays usable when `index` has been replaced by that of a later snapshot. */
+export function createStory(index: TraceIndex, findings: readonly Finding[]): Story {
+  const { trace } = index;
+  const path = criticalSteps(trace);
+  const trafficIn = createTraffic(trace);
+  const ofRange = (range: TimeRange): RangeStory => {
+    const totals = totalsByAction(path, range);
+    const totalNs = sumOf(totals);
+    const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
+    return { ...numberFindings(trace, findings, range), timeSpent: { totalNs, parts }, traffic: trafficIn(range) };
+  };
+  const binNs = runDuration(trace.header) / binsPerBand;
+  const ofRun = {
+    ...ofRange(allTime),
+    headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
+    lastOutput: lastOutputOf(index),
+    noFindings: describeNoFindings(trace),
+    program: binSteps(programSteps(trace), binNs),
+    path: binSteps(path, binNs),
+  };
+  return { ofRun, ofRange };
+}
+
+function describeNoFindings({ header, tasks }: Trace): string {
+  if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
+  if (header.ended === null) return t('No problems found so far');
+  return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
+}
+
+const outputKinds: ReadonlySet<string> = new Set(['console', 'stdout', 'stderr']);
+
+/** Skips lines without words, such as a closing brace, and the frames of a stack. */
+function lastOutputOf({ threads }: TraceIndex): RunStory['lastOutput'] {
+  let last: RunStory['lastOutput'] = null;
+  let lastNs = -1;
+  for (const { marks } of threads) {
+    const { name, kind, timeNs, events } = marks.others;
+    const at = name.findLastIndex(
+      (text, mark) => outputKinds.has(markKinds[kind[mark]]) && /[\p{L}\d]/u.test(text) && !/^\s+at /.test(text),
+    );
+    if (at < 0 || timeNs[at] < lastNs) continue;
+    lastNs = timeNs[at];
+    last = { text: name[at].trim(), select: { kind: 'event', index: events[at] } };
+  }
+  return last;
+}

@@ -1,0 +1,47 @@
+// The steps of a run's critical path, with the names and colors of the timeline.
+
+import { criticalPath } from '../../analysis/path/criticalPath.ts';
+import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import { hueOfThread } from '../../layout/hue.ts';
+import { shortThreadName } from '../../layout/threadNames.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
+import type { Action } from '../../protocol/runStory.ts';
+import { type ActionKind, type ActionOf, createActions } from './actions.ts';
+import { actionOfTopLevel } from './programSteps.ts';
+import type { Step } from './steps.ts';
+
+const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
+
+export function criticalSteps(trace: Trace): readonly Step[] {
+  const actionOf = createActions();
+  return criticalPath(trace).map((step) => ({
+    fromNs: step.startNs,
+    toNs: step.endNs,
+    action: actionOfStep(trace, step, actionOf),
+    hue: hueOfThread(trace, step.thread),
+    select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
+  }));
+}
+
+function actionOfStep(trace: Trace, { what, name, location, thread, row }: PathStep, actionOf: ActionOf): Action {
+  const { tasks, slices, waits, events } = trace;
+  const threadName = shortThreadName(trace, thread);
+  const subject = location === null || name === '' ? threadName : name;
+  switch (what) {
+    case 'started':
+      return actionOf('start', threadName, location);
+    case 'message':
+      return actionOf('message', threadName, null);
+    case 'ready':
+      return actionOf('ready', subject, location);
+    case 'ran':
+      if (row !== null && taskKinds[tasks.kind[slices.task[row.index]]] === 'root') return actionOfTopLevel(trace, row.index, actionOf);
+      return actionOf('run', subject, location);
+    case 'waited':
+      if (row === null) return actionOf('wait', subject, location);
+      if (row.kind === 'event') return actionOf('exit', shortThreadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
+      return actionOf(waitKinds[taskKinds[tasks.kind[waits.task[row.index]]]] ?? 'wait', subject, location);
+  }
+}

@@ -1,0 +1,81 @@
+// The headline of a run: its failure, else its tests or requests, else the largest part of its critical path.
+
+import type { Finding } from '../../analysis/finding.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
+import type { ActionTotal } from '../../protocol/runStory.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import { describeEnd, hasFailed, uncaughtError, wasStopped } from '../overview.ts';
+import { sumOf } from './steps.ts';
+
+const maxErrorLength = 140;
+/** A smaller part of the run does not explain its duration. */
+const minShare = 0.1;
+
+/** @param parts - of the critical path, the largest first */
+export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
+  const { durationNs, excerpt, ended } = trace.header;
+  const failure = describeFailure(trace, findings);
+  if (failure !== null) return failure;
+  if (ended === null && excerpt === null) return describeProgress(trace);
+  if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
+  const duration = formatDuration(durationNs);
+  if (wasStopped(ended)) return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
+  const passed = countActivities(trace, 'test', ['succeeded']);
+  if (passed > 0) return t('{0} in {1}', translateCount(passed, 'test passed', 'tests passed'), duration);
+  return explainDuration(duration, durationNs, parts);
+}
+
+function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
+  const { durationNs, ended, excerpt } = trace.header;
+  const failed = countActivities(trace, 'test', ['failed']);
+  if (failed > 0 && ended !== null && excerpt === null) {
+    const total = countActivities(trace, 'test', ['failed', 'succeeded', 'unfinished', 'unknown']);
+    return t('{0} of {1} failed', formatCount(failed), translateCount(total, 'test', 'tests'));
+  }
+  const error = hasFailed(ended) ? uncaughtError(trace)?.split('\n')[0] : undefined;
+  if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
+  if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
+  return hasFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
+}
+
+/** Has no duration, which would be outdated until the next analysis. */
+function describeProgress(trace: Trace): string {
+  const tests = countActivities(trace, 'test', ['succeeded', 'failed']);
+  const work = tests > 0 ? translateCount(tests, 'test', 'tests') : countRequests(trace);
+  return work === null ? t('The run so far') : t('{0} so far', work);
+}
+
+/** The critical path of a server or a hang leads to an arbitrary moment. */
+function describeStop(trace: Trace, findings: readonly Finding[]): string | null {
+  const duration = formatDuration(trace.header.durationNs);
+  if (findings.some(({ rule, severity }) => rule === 'keeps-process-open' && severity === 'warning'))
+    return t('Did not exit, and was stopped after {0}', duration);
+  const waiting = findings.find(({ rule, name }) => rule === 'never-settled' && name !== '');
+  if (waiting !== undefined) return t('Stopped after {0}, while {1} was still waiting', duration, waiting.name);
+  const requests = countRequests(trace);
+  return requests === null ? null : t('Handled {0} until it was stopped after {1}', requests, duration);
+}
+
+function explainDuration(lead: string, durationNs: number, parts: readonly ActionTotal[]): string {
+  const isStartup = ({ action }: ActionTotal): boolean => action.state === 'starting' || action.state === 'loading';
+  const startupNs = sumOf(parts.filter(isStartup));
+  const largest = parts.find((part) => !isStartup(part));
+  if (largest !== undefined && largest.ns >= Math.max(startupNs, durationNs * minShare))
+    return t('{0}, of which {1} for {2}', lead, largest.action.label, formatDuration(largest.ns));
+  if (startupNs > durationNs * minShare) return t('{0}, of which {1} went into starting and loading', lead, formatDuration(startupNs));
+  return largest === undefined ? lead : t('{0}, spent in many short steps', lead);
+}
+
+function countRequests(trace: Trace): string | null {
+  const count = countActivities(trace, 'request', ['succeeded', 'failed']);
+  return count === 0 ? null : translateCount(count, 'request', 'requests');
+}
+
+function countActivities({ spans }: Trace, kind: SpanKind, outcomes: readonly ActivityOutcome[]): number {
+  let count = 0;
+  for (let span = 0; span < spans.count; span++)
+    if (spanKinds[spans.kind[span]] === kind && outcomes.includes(activityOutcomes[spans.outcome[span]])) count++;
+  return count;
+}

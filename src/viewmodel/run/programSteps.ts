@@ -1,0 +1,81 @@
+// What the program ran and awaited at its top level, including a function such as `main` that does all the work.
+
+import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
+import { hueOfThread } from '../../layout/hue.ts';
+import { shortThreadName } from '../../layout/threadNames.ts';
+import type { SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { aggregateOfWait, historyOf, taskEnd } from '../../model/taskHistory.ts';
+import type { Trace } from '../../model/trace.ts';
+import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import type { Action } from '../../protocol/runStory.ts';
+import { type ActionOf, createActions } from './actions.ts';
+import type { Step } from './steps.ts';
+import { firstUserTask } from './workStart.ts';
+
+/** Of the time after loading. */
+const minShareOfMain = 0.8;
+
+/** In order of time. Skips launchers such as npm, which have no user code. O(tasks + steps). */
+export function* programSteps(trace: Trace): Generator<Step> {
+  const { tasks, slices } = trace;
+  const first = blocksOf(trace)[tasks.thread[firstUserTask(trace)] ?? 0]?.[0];
+  if (first === undefined || taskKinds[tasks.kind[slices.task[first]]] !== 'root') return;
+  const root = slices.task[first];
+  const main = findMain(trace, first);
+  if (main < 0) return yield* stepsOf(trace, root, 0, Infinity);
+  const [fromNs, toNs] = [tasks.createdNs.at(main), taskEnd(trace, main)];
+  yield* stepsOf(trace, root, 0, fromNs);
+  yield* stepsOf(trace, main, fromNs, toNs);
+  yield* stepsOf(trace, root, toNs, Infinity);
+}
+
+/** The only long call of the top-level code, which awaits either this call or nothing; −1 if there is none. */
+function findMain(trace: Trace, first: SliceIndex): TaskIndex {
+  const { tasks, slices, threads } = trace;
+  const root = slices.task[first];
+  const minNs = (threads[tasks.thread[root]].endNs - slices.endNs.at(first)) * minShareOfMain;
+  const calls: TaskIndex[] = [];
+  for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
+    if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;
+    const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1;
+    if (isAwaited && taskEnd(trace, task) - tasks.createdNs.at(task) >= minNs) calls.push(task);
+  }
+  return calls.length === 1 ? calls[0] : -1;
+}
+
+function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: number): Generator<Step> {
+  const { tasks, slices, waits, strings, header } = trace;
+  const actionOf = createActions();
+  const hue = hueOfThread(trace, tasks.thread[task]);
+  const run = isUserFunction(trace, task) ? actionOf('run', strings[tasks.name[task]], sourceLocation(trace, tasks.source[task])) : null;
+  let nowNs = Math.max(sinceNs, header.excerpt?.fromNs ?? 0);
+  for (const select of historyOf(trace, task)) {
+    const { kind, index } = select;
+    const [startNs, endNs] =
+      kind === 'slice' ? [slices.startNs.at(index), slices.endNs.at(index)] : [waits.startNs.at(index), waits.endNs.at(index)];
+    const [fromNs, toNs] = [Math.max(nowNs, startNs), Math.min(untilNs, Number.isNaN(endNs) ? header.durationNs : endNs)];
+    if (!(fromNs < toNs)) continue;
+    const action = kind === 'wait' ? actionOfWait(trace, index, actionOf) : (run ?? actionOfTopLevel(trace, index, actionOf));
+    yield { fromNs, toNs, action, hue, select };
+    nowNs = toNs;
+  }
+}
+
+/** Loading a module and running its code can't be told apart until the first top-level `await`. */
+export function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: ActionOf): Action {
+  return actionOf(trace.slices.previous[slice] < 0 ? 'load' : 'run', shortThreadName(trace, threadOfSlice(trace, slice)), null);
+}
+
+function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action {
+  const { tasks, waits, strings, aggregates } = trace;
+  const source = sourceLocation(trace, waits.source[wait]);
+  if (isUserFunction(trace, waits.awaited[wait])) return actionOf('call', `${strings[tasks.name[waits.awaited[wait]]]}()`, source);
+  const mode = aggregateModes[aggregates.mode[aggregateOfWait(trace, wait)]];
+  if (mode !== undefined) return actionOf('call', `Promise.${mode}()`, source);
+  return actionOf('await', `${waitReasons[waits.reason[wait]]}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
+}
+
+function isUserFunction({ tasks }: Trace, task: TaskIndex): boolean {
+  return taskKinds[tasks.kind[task]] === 'async function' && tasks.source[task] !== 0;
+}

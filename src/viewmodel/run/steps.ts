@@ -1,0 +1,53 @@
+// Sums up consecutive steps: by action, and into the segments of a band.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { TimeRange } from '../../model/excerpt.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Action, ActionTotal, BandSegment, StoryItem } from '../../protocol/runStory.ts';
+
+export interface Step extends TimeRange {
+  readonly action: Action;
+  readonly hue: number;
+  readonly select: StoryItem;
+}
+
+/** The largest first. `steps` are in order of time. O(steps in the range). */
+export function totalsByAction(steps: readonly Step[], { fromNs, toNs }: TimeRange): ActionTotal[] {
+  const totals = new Map<string, { ns: Nanoseconds; longestNs: Nanoseconds; longest: Step }>();
+  for (let at = countBefore(steps.length, (each) => steps[each].toNs <= fromNs); at < steps.length && steps[at].fromNs < toNs; at++) {
+    const step = steps[at];
+    const ns = Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs);
+    const total = totals.get(step.action.id) ?? { ns: 0, longestNs: 0, longest: step };
+    if (ns > total.longestNs) totals.set(step.action.id, { ns: total.ns + ns, longestNs: ns, longest: step });
+    else total.ns += ns;
+  }
+  return Array.from(totals.values(), ({ ns, longest: { action, hue, select } }) => ({ action, ns, hue, select })).sort(
+    (a, b) => b.ns - a.ns,
+  );
+}
+
+export function sumOf(totals: readonly ActionTotal[]): Nanoseconds {
+  return totals.reduce((sum, { ns }) => sum + ns, 0);
+}
+
+/** Combines the steps that fit into `binNs` together, so there are at most two segments per `binNs`. Steps must have a length. */
+export function binSteps(steps: Iterable<Step>, binNs: Nanoseconds): BandSegment[] {
+  const segments: BandSegment[] = [];
+  let bin: Step[] = [];
+  for (const step of steps) {
+    if (bin.length > 0 && step.toNs - bin[0].fromNs > binNs) {
+      segments.push(segmentOf(bin));
+      bin = [];
+    }
+    bin.push(step);
+  }
+  if (bin.length > 0) segments.push(segmentOf(bin));
+  return segments;
+}
+
+function segmentOf(steps: readonly Step[]): BandSegment {
+  const range = { fromNs: steps[0].fromNs, toNs: steps.at(-1)!.toNs };
+  const totals = totalsByAction(steps, range);
+  const running = totals.filter(({ action }) => action.state === 'running' || action.state === 'loading');
+  return { ...range, steps: steps.length, runningNs: sumOf(running), largest: totals[0] };
+}

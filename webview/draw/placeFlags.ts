@@ -1,0 +1,48 @@
+// Places the numbered flags of findings on the lanes, so that none covers another.
+
+import type { Row } from '../../src/layout/geometry.ts';
+import type { CssPixels } from '../../src/model/units.ts';
+import type { NumberedFinding } from '../../src/protocol/runStory.ts';
+import { barTopOf, type Scale, visibleRowRange, xOf } from './scale.ts';
+
+export const flagSize = 20;
+/** Farther away, a flag would seem to mark something else. */
+const shifts = [0, 1, 2, 3, -1, 4, -2, 5, -3, -4, -5];
+
+export interface FlagPlace {
+  /** The center of the flag. */
+  readonly x: CssPixels;
+  readonly y: CssPixels;
+  /** The visible part of the evidence. */
+  readonly left: CssPixels;
+  readonly right: CssPixels;
+}
+
+/** For each flag, its place; null if its evidence is out of sight, or if earlier flags have taken the room around it. */
+export function placeFlags(
+  flags: readonly NumberedFinding['flag'][],
+  rows: readonly Pick<Row, 'lane'>[],
+  scale: Scale,
+): (FlagPlace | null)[] {
+  const { first, end } = visibleRowRange(scale);
+  const rowOfLane = new Map<number, number>();
+  for (let row = end - 1; row >= first; row--) rowOfLane.set(rows[row].lane, row);
+  const placed: FlagPlace[] = [];
+  const radius = flagSize / 2;
+  return flags.map(({ fromNs, toNs, lanes }) => {
+    const row = lanes.map((lane) => rowOfLane.get(lane)).find((each) => each !== undefined);
+    const [left, right] = [Math.max(0, xOf(scale, fromNs)), Math.min(scale.width, xOf(scale, toNs))];
+    if (row === undefined || left > right) return null;
+    const y = Math.max(radius, barTopOf(scale, row));
+    const wanted = Math.round(Math.min(Math.max(radius, left), scale.width - radius - 1));
+    const isFree = (x: CssPixels): boolean =>
+      placed.every((other) => Math.abs(other.x - x) >= flagSize || Math.abs(other.y - y) >= flagSize);
+    const x = shifts
+      .map((shift) => wanted + shift * flagSize)
+      .find((each) => each >= radius && each <= scale.width - radius && isFree(each));
+    if (x === undefined) return null;
+    const place = { x, y, left, right };
+    placed.push(place);
+    return place;
+  });
+}

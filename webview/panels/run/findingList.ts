@@ -1,0 +1,69 @@
+// The numbered findings: as a list, and one of them in full.
+
+import { type Severity, withoutRepeatedSuggestions } from '../../../src/analysis/finding.ts';
+import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import type { NumberedFinding, RangeStory } from '../../../src/protocol/runStory.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t, translatable, translateText } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { sourceLink } from '../phrases.ts';
+import { disclosure } from './disclosure.ts';
+import type { StoryActions } from './storyActions.ts';
+
+const severityLabels: Readonly<Record<Severity, string>> = {
+  error: translatable('Error'),
+  warning: translatable('Warning'),
+  information: translatable('Information'),
+};
+
+/** More would push the rest of the page out of sight. */
+const maxUnfolded = 5;
+const maxRelated = 10;
+
+/** `1. Warning: lock never settled` */
+export function findingText({ number, severity, message }: NumberedFinding): string {
+  return `${number}. ${t(severityLabels[severity])}: ${translateText(message)}`;
+}
+
+export function findingList({ findings, findingCount }: RangeStory, actions: StoryActions): Child[] {
+  const items = withoutRepeatedSuggestions(findings).map((finding) => {
+    const attributes = { class: 'link covering', 'data-key': finding.id, 'aria-label': findingText(finding) };
+    const message = button(attributes, () => actions.showFinding(finding), translateText(finding.message));
+    return element('li', { class: 'finding' }, badge(finding), element('div', {}, message, advice(finding, actions)));
+  });
+  const list = (part: readonly HTMLElement[]): HTMLElement => element('ol', { class: 'findings' }, ...part);
+  if (items.length <= maxUnfolded) return [list(items)];
+  const title = t('and {0} more', formatCount(findingCount - maxUnfolded));
+  return [
+    list(items.slice(0, maxUnfolded)),
+    disclosure('findings', title, list(items.slice(maxUnfolded)), omitted(findingCount - items.length)),
+  ];
+}
+
+/** The finding with all its source locations. */
+export function fullFinding(finding: NumberedFinding, actions: StoryActions, footer: Child): HTMLElement {
+  const related = finding.related
+    .slice(0, maxRelated)
+    .map(({ message, location }) =>
+      element('p', {}, `${translateText(message)}: `, sourceLink(location, actions.reveal, shortLocation(location))),
+    );
+  const message = element('strong', {}, translateText(finding.message));
+  const body = element('div', {}, message, advice(finding, actions), ...related, omitted(finding.related.length - maxRelated), footer);
+  return element('div', { class: 'finding' }, badge(finding), body);
+}
+
+function badge({ number, severity }: NumberedFinding): HTMLElement {
+  return element(
+    'span',
+    { class: `finding-number ${severity}`, title: t(severityLabels[severity]), 'aria-hidden': 'true' },
+    String(number),
+  );
+}
+
+function advice({ location, suggestion }: NumberedFinding, { reveal }: StoryActions): HTMLElement {
+  return element('p', {}, location && sourceLink(location, reveal, shortLocation(location)), ' ', suggestion && translateText(suggestion));
+}
+
+function omitted(count: number): Child {
+  return count > 0 ? element('p', { class: 'dim' }, t('and {0} more', formatCount(count))) : null;
+}

@@ -1,0 +1,50 @@
+// The numbered flags of findings, on top of the lanes.
+
+import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
+import { element } from '../../dom/element.ts';
+import { placeFlags } from '../../draw/placeFlags.ts';
+import type { Scale } from '../../draw/scale.ts';
+import type { ViewState } from '../../state/viewState.ts';
+import { findingText } from './findingList.ts';
+
+export interface Flags {
+  readonly element: HTMLElement;
+  show(state: ViewState, scale: Scale): void;
+}
+
+/** They are only for the pointer. The list of findings and its keys do the same. */
+export function createFlags(showFinding: (finding: NumberedFinding) => void): Flags {
+  const layer = element('div', { class: 'flags', 'aria-hidden': 'true' });
+  for (const type of ['pointerdown', 'pointerup', 'dblclick']) layer.addEventListener(type, (event) => event.stopPropagation());
+  let shown: ViewState['story'] = null;
+  let flags: readonly HTMLElement[] = [];
+  return {
+    element: layer,
+    show({ story, rows }, scale) {
+      const findings = story?.findings ?? [];
+      if (story !== shown) {
+        shown = story;
+        flags = findings.map((finding) => createFlag(finding, showFinding));
+        layer.replaceChildren(...flags);
+      }
+      const places = placeFlags(
+        findings.map(({ flag }) => flag),
+        rows,
+        scale,
+      );
+      for (const [at, place] of places.entries()) {
+        flags[at].hidden = place === null;
+        if (place === null) continue;
+        Object.assign(flags[at].style, { left: `${place.left}px`, top: `${place.y}px`, width: `${place.right - place.left}px` });
+        flags[at].style.setProperty('--shift', `${place.x - place.left}px`);
+      }
+    },
+  };
+}
+
+/** A line along the evidence, with the number on it. */
+function createFlag(finding: NumberedFinding, show: (finding: NumberedFinding) => void): HTMLElement {
+  const number = element('span', { class: `finding-number ${finding.severity}`, title: findingText(finding) }, String(finding.number));
+  number.addEventListener('click', () => show(finding));
+  return element('div', { class: 'flag' }, number);
+}

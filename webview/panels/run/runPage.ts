@@ -1,0 +1,25 @@
+// The page "The run", which the panel shows while nothing is selected.
+
+import type { RunStory } from '../../../src/protocol/runStory.ts';
+import { t } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { pageHeading, section } from '../../dom/sections.ts';
+import type { StoryActions } from './storyActions.ts';
+import { storySections } from './storySections.ts';
+
+/** @param story - null while the trace is being analyzed */
+export function runPage(story: RunStory | null, actions: StoryActions, hint: Child): Child[] {
+  if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
+  const check = element('span', { 'aria-hidden': 'true' }, '✓ ');
+  return [
+    pageHeading(story.headline, outputLink(story, actions)),
+    story.findingCount > 0 ? null : section(t('Findings'), null, element('p', {}, check, story.noFindings)),
+    ...storySections(story, actions, hint),
+  ];
+}
+
+function outputLink({ lastOutput }: RunStory, { select }: StoryActions): Child {
+  if (lastOutput === null) return null;
+  const text = element('span', {}, t('Last output: “{0}”', lastOutput.text));
+  return button({ class: 'link last-output', 'data-key': 'output', title: lastOutput.text }, () => select(lastOutput.select), text);
+}

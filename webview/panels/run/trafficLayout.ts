@@ -1,0 +1,62 @@
+// Places the nodes and links of the graph of messages: a hub beside its peers, or else a ring.
+
+import type { Traffic } from '../../../src/protocol/runStory.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export const graphWidth = 320;
+export const nodeSize = { width: 104, height: 24 } as const;
+
+export interface TrafficLayout {
+  readonly isStar: boolean;
+  readonly height: number;
+  /** By node. */
+  readonly centers: readonly Point[];
+  /** Where the link between two nodes starts and ends. */
+  ends(a: number, b: number): readonly [Point, Point];
+}
+
+const left = nodeSize.width / 2 + 1;
+const top = nodeSize.height / 2 + 1;
+const starStep = 34;
+const gap = 3;
+
+export function layoutTraffic({ nodes, links }: Traffic): TrafficLayout {
+  const hub = nodes.findIndex((_, node) => links.every(({ a, b }) => a === node || b === node));
+  return hub < 0 ? layoutRing(nodes.length) : layoutStar(nodes.length, hub);
+}
+
+function layoutStar(count: number, hub: number): TrafficLayout {
+  const height = (count - 2) * starStep + 2 * top;
+  const peers = Array.from({ length: count - 1 }, (_, at) => ({ x: graphWidth - left, y: top + at * starStep }));
+  const centers = peers.toSpliced(hub, 0, { x: left, y: height / 2 });
+  const inset = nodeSize.width + gap;
+  const end = (node: number, other: number): Point =>
+    node === hub ? { x: inset, y: height / 2 + (centers[other].y - height / 2) / 4 } : { x: graphWidth - inset, y: centers[node].y };
+  return { isStar: true, height, centers, ends: (a, b) => [end(a, b), end(b, a)] };
+}
+
+function layoutRing(count: number): TrafficLayout {
+  const height = count * 36;
+  const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
+  const xs = stretch(angles.map(Math.sin), left, graphWidth - left);
+  const ys = stretch(angles.map(Math.cos), height - top, top);
+  const centers = xs.map((x, at) => ({ x, y: ys[at] }));
+  return { isStar: false, height, centers, ends: (a, b) => [borderToward(centers[a], centers[b]), borderToward(centers[b], centers[a])] };
+}
+
+function stretch(values: readonly number[], from: number, to: number): number[] {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return values.map((value) => from + ((value - min) / (max - min)) * (to - from));
+}
+
+function borderToward(center: Point, other: Point): Point {
+  return between(center, other, Math.min((left + gap) / Math.abs(other.x - center.x), (top + gap) / Math.abs(other.y - center.y)));
+}
+
+export function between(from: Point, to: Point, fraction: number): Point {
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
+}

@@ -1,0 +1,71 @@
+// Who talked to whom: a graph of the messages between threads, and the same as a list.
+
+import type { Traffic, TrafficLink } from '../../../src/protocol/runStory.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t, translateCount } from '../../../src/text/translate.ts';
+import { element } from '../../dom/element.ts';
+import { section } from '../../dom/sections.ts';
+import { cssHue } from '../../theme/theme.ts';
+import { disclosure } from './disclosure.ts';
+import { between, graphWidth, layoutTraffic, nodeSize, type Point, type TrafficLayout } from './trafficLayout.ts';
+
+/** More counts would overlap. The other links are faint, and the list has their counts. */
+const maxLabeledLinks = 7;
+
+export function trafficSection(traffic: Traffic): HTMLElement {
+  const { messages, nodes, links } = traffic;
+  const inner = links.filter(({ a, b }) => a === b);
+  const outer = links.filter(({ a, b }) => a !== b).sort((x, y) => y.forward + y.back - x.forward - x.back);
+  const count = (value: number): string => translateCount(value, 'message', 'messages');
+  const line = (from: number, to: number, value: number): HTMLElement | null =>
+    value === 0 ? null : element('li', {}, t('{0} from {1} to {2}', count(value), nodes[from].name, nodes[to].name));
+  const list = element('ul', {}, ...outer.flatMap(({ a, b, forward, back }) => [line(a, b, forward), line(b, a, back)]));
+  return section(
+    t('Who talked to whom'),
+    count(messages),
+    outer.length === 0 ? null : graphOf({ ...traffic, links: outer }),
+    ...inner.map(({ a, forward }) => element('p', { class: 'dim' }, t('{0} within {1}', count(forward), nodes[a].name))),
+    outer.length === 0 ? null : disclosure('traffic', t('Show as a list'), list),
+  );
+}
+
+function graphOf(traffic: Traffic): SVGElement {
+  const layout = layoutTraffic(traffic);
+  return svg(
+    'svg',
+    { class: 'traffic', viewBox: `0 0 ${graphWidth} ${layout.height}`, 'aria-hidden': 'true' },
+    ...traffic.links.map((link, at) => svg('path', { d: arrowPath(link, layout), opacity: at < maxLabeledLinks ? 1 : 0.3 })),
+    ...traffic.links.slice(0, maxLabeledLinks).map((link) => countLabel(link, layout)),
+    ...traffic.nodes.map((node, at) => nodeBox(node, layout.centers[at])),
+  );
+}
+
+function arrowPath({ a, b, forward, back }: TrafficLink, layout: TrafficLayout): string {
+  const [from, to] = layout.ends(a, b);
+  return `M${from.x} ${from.y}L${to.x} ${to.y}${forward > 0 ? arrowHead(from, to) : ''}${back > 0 ? arrowHead(to, from) : ''}`;
+}
+
+function arrowHead(from: Point, tip: Point): string {
+  const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
+  const corner = (turn: number): string => `${tip.x - 5 * Math.cos(angle + turn)} ${tip.y - 5 * Math.sin(angle + turn)}`;
+  return `M${tip.x} ${tip.y}L${corner(0.4)}L${corner(-0.4)}Z`;
+}
+
+/** The sum of both directions. In a ring it is off center, where the diagonals cross. */
+function countLabel({ a, b, forward, back }: TrafficLink, layout: TrafficLayout): SVGElement {
+  const isDiagonal = !layout.isStar && 2 * (b - a) === layout.centers.length;
+  return svg('text', { ...between(...layout.ends(a, b), isDiagonal ? 0.36 : 0.5) }, formatCount(forward + back));
+}
+
+function nodeBox({ name, hue }: Traffic['nodes'][number], { x, y }: Point): SVGElement {
+  const box = element('div', { title: name }, name);
+  Object.assign(box.style, { borderColor: cssHue(hue), background: cssHue(hue, 'idle') });
+  return svg('foreignObject', { x: x - nodeSize.width / 2, y: y - nodeSize.height / 2, ...nodeSize }, box);
+}
+
+function svg(tag: string, attributes: Readonly<Record<string, string | number>>, ...children: readonly (Node | string)[]): SVGElement {
+  const created = document.createElementNS('http://www.w3.org/2000/svg', tag);
+  for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, String(value));
+  created.append(...children);
+  return created;
+}

@@ -1,0 +1,25 @@
+// The finding that the user is looking at, and the ones before and after it.
+
+import type { NumberedFinding } from '../../src/protocol/runStory.ts';
+import type { ViewState } from './viewState.ts';
+
+type FindingState = Pick<ViewState, 'story' | 'selection' | 'visitedFinding'>;
+
+/** The finding whose evidence is selected, with the position of that row. If there are several, the visited one. */
+export function currentFinding(state: FindingState): { readonly finding: NumberedFinding; readonly position: number } | null {
+  const { story, selection, visitedFinding } = state;
+  if (story === null || selection === null) return null;
+  const matches = story.findings.flatMap((finding) => {
+    const position = finding.evidence.findIndex(({ kind, index }) => kind === selection.kind && index === selection.index);
+    return position < 0 ? [] : [{ finding, position }];
+  });
+  return matches.find(({ finding }) => finding.id === visitedFinding) ?? matches[0] ?? null;
+}
+
+/** Continues after the visited finding, and wraps around. Null if there are no findings. */
+export function adjacentFinding(state: FindingState, step: 1 | -1): NumberedFinding | null {
+  const findings = state.story?.findings ?? [];
+  const from = currentFinding(state)?.finding.id ?? state.visitedFinding;
+  const at = findings.findIndex(({ id }) => id === from);
+  return findings.at(at < 0 ? Math.min(0, step) : (at + step) % findings.length) ?? null;
+}

@@ -1,0 +1,56 @@
+// Keeps the page of the run up to date, and shows a finding above the details while its evidence is selected.
+
+import { formatCount } from '../../src/text/format.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
+import { button, type Child, element } from '../dom/element.ts';
+import { keyHint } from '../dom/sections.ts';
+import { keyLabel } from '../input/commands.ts';
+import { updatePage } from '../panels/run/disclosure.ts';
+import { fullFinding } from '../panels/run/findingList.ts';
+import { runPage } from '../panels/run/runPage.ts';
+import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
+import { currentFinding } from '../state/currentFinding.ts';
+import type { ViewState } from '../state/viewState.ts';
+import type { ViewContext } from './viewContext.ts';
+import type { ViewPanels } from './viewPanels.ts';
+
+export function showStory(context: ViewContext, { side: { pages }, commands }: ViewPanels): void {
+  const { store, announcer } = context;
+  const actions = createStoryActions(context);
+  const key = commands.find(({ id }) => id === 'nextFinding')?.keys.at(0);
+  const hint = (): Child => (key === undefined ? null : keyHint(keyLabel(key), t('next finding')));
+  const card = element('div', { class: 'current-finding', 'aria-live': 'polite' });
+  pages.selection.before(card);
+  updatePage(pages.run, ...runPage(null, actions, null));
+  store.subscribe((now, before) => {
+    const { story, detail } = now;
+    if (story !== before.story) updatePage(pages.run, ...runPage(story, actions, hint()));
+    if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
+    if (story === null || detail !== null || story.findingCount === before.story?.findingCount) return;
+    announcer.announce(
+      `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
+    );
+  });
+}
+
+/** Live updates must not replace a card that has not changed, because the user may be about to click on it. */
+function showCard(card: HTMLElement, content: HTMLElement | null): void {
+  if (!content?.isEqualNode(card.firstChild)) updatePage(card, content);
+}
+
+function findingCard(state: ViewState, actions: StoryActions, hint: Child): HTMLElement | null {
+  const current = state.detail === null ? null : currentFinding(state);
+  if (current === null) return null;
+  const { finding, position } = current;
+  const { length } = finding.evidence;
+  const next = button(
+    { class: 'link', 'data-key': 'evidence' },
+    () => actions.showFinding(finding, (position + 1) % length),
+    t('Next evidence ({0} of {1})', formatCount(position + 1), formatCount(length)),
+  );
+  return fullFinding(
+    finding,
+    actions,
+    element('p', { class: 'steps' }, length > 1 ? next : null, state.story?.findingCount === 1 ? null : hint),
+  );
+}
