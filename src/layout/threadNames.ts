@@ -29,6 +29,12 @@ export function familyKey(trace: Trace, thread: ThreadIndex): string {
   return `${trace.threads[thread].threadId === 0 ? 'process' : 'worker'} ${familyName(trace, thread)}`;
 }
 
+/** The program's process comes first. Threads often start in another order than the program has created and numbered them. */
+export function inOrderOfCreation({ threads }: Trace): readonly ThreadIndex[] {
+  const rank = (thread: ThreadIndex): number => (threads[thread].pid === threads[0].pid ? -1 : threads[thread].pid);
+  return [...threads.keys()].sort((a, b) => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId);
+}
+
 /** Without the suffix that makes the names of lanes unique. */
 function recordedName({ lanes, threads }: Trace, thread: ThreadIndex): string {
   const { lane, threadId, pid } = threads[thread];
@@ -41,9 +47,7 @@ const namesOf = oncePerTrace((trace): readonly string[] => {
   const names = trace.threads.map((_, thread) => recordedName(trace, thread));
   const taken = new Set(names);
   const lastOrdinals = new Map<string, number>();
-  // Lanes keep their order while the trace grows, so that threads keep their numbers.
-  const byLane = [...names.keys()].sort((a, b) => trace.threads[a].lane - trace.threads[b].lane);
-  for (const [name, threads] of Map.groupBy(byLane, (thread) => names[thread])) {
+  for (const [name, threads] of Map.groupBy(inOrderOfCreation(trace), (thread) => names[thread])) {
     if (threads.length === 1) continue;
     const stem = name.replace(extension, '');
     const prefix = /\d$/.test(stem) ? `${stem} #` : `${stem} `;

@@ -59,11 +59,13 @@ function visibleLabels({ spans, marks, names, originNs }: Tile, scale: Scale): r
     if (spanShape(spans.kind[i]) !== 'bracket') continue;
     add(names[spans.name[i]], spans.row[i], Math.max(xOf(spans.from[i]), 0) + padding, xOf(spans.to[i]) - padding, true);
   }
-  for (let i = 0; i < marks.at.length; i++) {
-    if (!names[marks.name[i]]) continue;
-    const left = xOf(marks.at[i]);
-    const hasNext = marks.row[i + 1] === marks.row[i] && marks.at[i + 1] > marks.at[i];
-    add(names[marks.name[i]], marks.row[i], left, Math.min(left + maxMarkWidth, hasNext ? xOf(marks.at[i + 1]) : Infinity));
+  const named = [...marks.at.keys()].filter((i) => names[marks.name[i]] && xOf(marks.at[i]) >= 0);
+  // A mark that repeats, such as a heartbeat, is named once.
+  const changes = named.filter((i, at) => marks.name[named[at - 1]] !== marks.name[i] || marks.row[named[at - 1]] !== marks.row[i]);
+  for (const [at, i] of changes.entries()) {
+    const [left, next] = [xOf(marks.at[i]), changes[at + 1]];
+    const hasNext = marks.row[next] === marks.row[i] && marks.at[next] > marks.at[i];
+    add(names[marks.name[i]], marks.row[i], left, Math.min(left + maxMarkWidth, hasNext ? xOf(marks.at[next]) - gap : Infinity));
   }
   return labels;
 }

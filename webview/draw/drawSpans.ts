@@ -1,6 +1,7 @@
 // Draws spans, each in the shape of its kind.
 
 import type { Tile } from '../../src/layout/geometry.ts';
+import { grayHue } from '../../src/layout/hue.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { t } from '../../src/text/translate.ts';
@@ -92,7 +93,7 @@ function drawOverline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): vo
 }
 
 function drawUnderline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {
-  ctx.fillStyle = theme.dim;
+  ctx.fillStyle = box.width > 1 ? theme.dim : theme.hues[grayHue].calling;
   ctx.fillRect(box.left, box.top + box.height + 1, box.width, 2);
 }
 

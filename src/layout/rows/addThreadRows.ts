@@ -69,6 +69,7 @@ function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
     livedNs += to - from;
   }
   const share = ranNs / (livedNs || 1);
-  const isExact = trace.header.level === 'full' && threads.every((thread) => trace.threads[thread].complete);
+  const hasGaps = trace.header.dropped + trace.header.lost > 0 && threads.some((thread) => !trace.threads[thread].complete);
+  const isExact = trace.header.level === 'full' && !hasGaps;
   return isExact ? formatPercent(share) : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
 }

@@ -8,7 +8,8 @@ import type { MessageRoute } from './messageRoute.ts';
 
 export const maxLines = 1_500;
 /** Limits the work for a band, whose routes share their lines. */
-const maxRouteBins = 20_000;
+const maxRouteBins = 10_000;
+const maxRefinement = 8;
 
 /** The messages of a route in a window. */
 export interface Traffic {
@@ -31,9 +32,12 @@ export interface Line extends Pick<Traffic, 'fromRow' | 'toRow'> {
 export function binMessages(lookup: MessageLookup, traffic: readonly Traffic[], window: TileWindow): Line[] {
   if (sizeOf(traffic) <= maxLines) return traffic.flatMap(separateLines);
   const byRows = [...Map.groupBy(traffic, ({ fromRow, toRow }) => `${fromRow} ${toRow}`).values()];
-  const binNs = chooseBin(byRows, window);
-  const bins = binCount(window, binNs);
-  return byRows.flatMap((routes) => (sizeOf(routes) <= bins ? routes.flatMap(separateLines) : binnedLines(lookup, routes, window, binNs)));
+  const linesFor = (binNs: Nanoseconds): Line[] => byRows.flatMap((routes) => binnedLines(lookup, routes, window, binNs));
+  const safeNs = chooseBin(byRows, window);
+  const lines = linesFor(safeNs);
+  // Bursts leave most bins empty. Each halving of the bins at most doubles the lines.
+  const factor = Math.min(2 ** Math.floor(Math.log2(maxLines / lines.length)), maxRefinement, safeNs / window.stepNs);
+  return factor > 1 ? linesFor(safeNs / factor) : lines;
 }
 
 function sizeOf(traffic: readonly Traffic[]): number {

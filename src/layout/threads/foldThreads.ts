@@ -2,7 +2,7 @@
 
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
-import { familyKey } from '../threadNames.ts';
+import { familyKey, inOrderOfCreation } from '../threadNames.ts';
 
 type Band = readonly ThreadIndex[];
 
@@ -10,7 +10,7 @@ const maxStrips = 12;
 const minBandSize = 3;
 
 /**
- * Returns every thread once, alone or in a band, in the order of their first threads. Folds threads that run the same file; if that
+ * Returns every thread once, alone or in a band. Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */
 export function foldThreads(trace: Trace): readonly Band[] {
@@ -18,11 +18,15 @@ export function foldThreads(trace: Trace): readonly Band[] {
   const byFamily = (thread: ThreadIndex): string => (threads[thread] === undefined ? '' : familyKey(trace, thread));
   const byKind = (thread: ThreadIndex): string => (thread === 0 ? '' : String(threads[thread].threadId === 0));
   const byCreator = (thread: ThreadIndex): string => `${byKind(thread)} ${byFamily(threads[thread].creator)}`;
-  let bands: readonly Band[] = threads.map((_, thread) => [thread]);
+  let bands: readonly Band[] = inOrderOfCreation(trace).map((thread) => [thread]);
   for (const keyOf of [byFamily, byCreator, byKind]) {
     if (bands.length <= maxStrips) break;
     const groups = Map.groupBy(bands, ([first]) => keyOf(first));
-    bands = [...groups.values()].flatMap((group) => (group.length < minBandSize ? group : [group.flat()]));
+    bands = bands.flatMap((band) => {
+      const group = groups.get(keyOf(band[0]))!;
+      if (group.length < minBandSize) return [band];
+      return band === group[0] ? [group.flat()] : [];
+    });
   }
-  return bands.toSorted(([a], [b]) => a - b);
+  return bands;
 }

@@ -17,10 +17,10 @@ const minPixels = 36;
 export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: TileWindow): readonly SliceLabel[] {
   const { trace } = index;
   const labels: SliceLabel[] = [];
-  const add = (name: string, from: Nanoseconds, to: Nanoseconds, isUserCode = true): void => {
-    if (to > from) labels.push({ name, from, to, isUserCode, duration: formatDuration(to - from) });
+  const add = (names: readonly string[], from: Nanoseconds, to: Nanoseconds, isUserCode = true): void => {
+    if (to > from) labels.push({ from, to, isUserCode, texts: [`${names[0]}  ${formatDuration(to - from)}`, ...names] });
   };
-  const forWideSlices = (track: Track, visit: typeof add): void =>
+  const forWideSlices = (track: Track, visit: (name: string, from: Nanoseconds, to: Nanoseconds) => void): void =>
     walkTrack(track, window.fromNs, window.toNs, minPixels * window.stepNs, {
       single: (slice, from, to) => visit(trace.strings[trace.tasks.name[trace.slices.task[slice]]], from, to),
       merged: () => undefined,
@@ -29,11 +29,11 @@ export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: Tile
   const loadedNs = index.threads[thread].user.loadedNs(trace);
   const file = threadFile(trace, thread);
   forWideSlices(user, (name, from, to) => {
-    add(file === null ? t('load modules') : t('load {0}', file), from, loadedNs);
-    add(name, Math.max(from, loadedNs), to);
+    add([file === null ? t('load modules') : t('load {0}', file), t('load')], from, loadedNs);
+    add([name], Math.max(from, loadedNs), to);
   });
   forWideSlices(index.trackOfThread(thread), (name, from, to) => {
-    if (weightUntil(user, to) - weightUntil(user, from) < window.stepNs) add(name, from, to, false);
+    if (weightUntil(user, to) - weightUntil(user, from) < window.stepNs) add([name], from, to, false);
   });
   return labels;
 }

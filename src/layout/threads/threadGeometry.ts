@@ -16,8 +16,8 @@ export interface BusyColumns {
 }
 
 export interface SliceLabel extends Interval {
-  readonly name: string;
-  readonly duration: string;
+  /** Alternatives, longest first. */
+  readonly texts: readonly string[];
   readonly isUserCode: boolean;
 }
 

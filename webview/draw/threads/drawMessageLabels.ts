@@ -8,7 +8,6 @@ import { slowPaths, type VisibleMessages } from './drawMessages.ts';
 import type { MessagePath } from './messagePaths.ts';
 import { drawTag, fitsAmong, type Tag, tagFont, tagHeight, tagWidth } from './tags.ts';
 
-const maxLabels = 3;
 const distance = 4;
 
 /** @param taken - the labels that are already drawn */
@@ -19,19 +18,15 @@ export function drawMessageLabels(
   scale: Scale,
   theme: Theme,
 ): void {
-  const { lines, paths } = messages;
   ctx.font = tagFont(theme);
   const total = totalTag(ctx, messages, scale);
   if (total !== null) drawTag(ctx, total, theme.dim, theme);
   const tags = total === null ? [...taken] : [...taken, total];
-  // One label for each receiver, because messages in the same queue are slow for the same reason.
-  const receivers = new Set<number>();
-  for (const path of slowPaths(paths)) {
-    const text = lines.labels[path.line];
-    if (text === undefined || path.isStub || receivers.has(lines.toRow[path.line]) || receivers.size === maxLabels) continue;
+  for (const path of slowPaths(messages)) {
+    const text = messages.lines.labels[path.line];
+    if (text === undefined) continue;
     const tag = placesBeside(path, { text, width: tagWidth(ctx, text) }, messages, scale).find((place) => fitsAmong(place, tags, scale));
     if (tag === undefined) continue;
-    receivers.add(lines.toRow[path.line]);
     tags.push(tag);
     drawTag(ctx, tag, theme.foreground, theme);
   }

@@ -12,18 +12,19 @@ export interface VisibleMessages {
 
 /** With this much width for each line, all are strong and have arrowheads. */
 const sparsePixels = 20;
-const minSlowWidth = 20;
-const maxSlowLines = 6;
+const minSlowWidth = 12;
+const maxSlowLines = 3;
 const headLength = 6;
 
-/** The few slowest of the lines that are visibly slanted. */
-export function slowPaths(paths: readonly MessagePath[]): readonly MessagePath[] {
-  return paths.slice(0, maxSlowLines).filter(({ width }) => width >= minSlowWidth);
+/** The slowest lines that are visibly slanted. One for each receiver, because messages in the same queue are slow for the same reason. */
+export function slowPaths({ lines, paths }: VisibleMessages): readonly MessagePath[] {
+  const slanted = paths.filter(({ width, isStub }) => width >= minSlowWidth && !isStub);
+  return Array.from(Map.groupBy(slanted, ({ line }) => lines.toRow[line]).values(), ([slowest]) => slowest).slice(0, maxSlowLines);
 }
 
 export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, scale: Scale, theme: Theme): void {
   const room = scale.width / sparsePixels / paths.length;
-  const opacity = Math.max(theme.outlined ? 0.6 : 0.22, room >= 1 ? 0.8 : 0.55 * room);
+  const opacity = Math.max(theme.outlined ? 0.6 : 0.13, room >= 1 ? 0.8 : 0.5 * Math.sqrt(room));
   const maxCount = paths.reduce((max, { line }) => Math.max(max, lines.count[line]), 2);
   ctx.lineWidth = 1;
   for (const [hue, ofHue] of Map.groupBy(paths, ({ line }) => lines.hue[line])) {
@@ -36,7 +37,7 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
   }
   ctx.globalAlpha = 1;
   ctx.lineWidth = 1.5;
-  for (const path of slowPaths(paths)) {
+  for (const path of slowPaths({ lines, paths })) {
     setColor(ctx, theme.hues[lines.hue[path.line]].fill);
     drawPath(ctx, path, true);
   }

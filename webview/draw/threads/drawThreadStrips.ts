@@ -9,7 +9,8 @@ import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.t
 
 /** So that the shortest slice is still visible. */
 const minColumnHeight = 2;
-const textPadding = 6;
+const minSolidWidth = 3;
+const textPadding = 5;
 
 export function drawThreadStrips(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
   const scale = { ...screen, fromNs: screen.fromNs - tile.originNs, scrollTop: Math.round(screen.scrollTop) };
@@ -26,8 +27,8 @@ export function drawThreadStrips(ctx: CanvasRenderingContext2D, tile: Tile, scre
 
 /** Ends just outside of the canvas, so that no edge appears where an interval continues. */
 function pixelsOf({ from, to }: Interval, scale: Scale): readonly [left: number, width: number] {
-  const left = Math.max(-1, Math.floor(xOf(scale, from)));
-  return [left, Math.min(scale.width + 1, Math.ceil(xOf(scale, to))) - left];
+  const left = Math.max(-1, Math.round(xOf(scale, from)));
+  return [left, Math.min(scale.width + 1, Math.round(xOf(scale, to))) - left];
 }
 
 function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStrip, scale: Scale, theme: Theme): void {
@@ -49,7 +50,9 @@ function sharesByPixel({ from, to, share }: BusyColumns, scale: Scale): Float32A
   for (let i = 0; i < from.length; i++) {
     const left = Math.max(0, xOf(scale, from[i]));
     const right = Math.min(shares.length, xOf(scale, to[i]));
-    for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
+    // A wide slice has straight edges instead of a lower column at each end.
+    if (share[i] === 1 && right - left >= minSolidWidth) shares.fill(1, Math.round(left), Math.round(right));
+    else for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
   }
   return shares;
 }
@@ -78,8 +81,8 @@ function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Sca
     // Separates the slice from the next one.
     ctx.fillStyle = colors.calling;
     ctx.fillRect(left + width - 1, top, 1, height);
-    const full = `${label.name}  ${label.duration}`;
+    const text = label.texts.find((text) => fitText(ctx, text, room) === text) ?? fitText(ctx, label.texts.at(-1)!, room);
     ctx.fillStyle = colors.text;
-    ctx.fillText(fitText(ctx, full, room) === full ? full : fitText(ctx, label.name, room), left + textPadding + 1, top + height / 2 + 0.5);
+    ctx.fillText(text, left + textPadding + 1, top + height / 2 + 0.5);
   }
 }

@@ -1,0 +1,67 @@
+// The lines of messages in a tile: every message is drawn or counted, and none runs backwards.
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
+import { maxLines } from '../../../../src/layout/threads/binMessages.ts';
+import { gatherMessages } from '../../../../src/layout/threads/gatherMessages.ts';
+import type { MessageLines } from '../../../../src/layout/threads/threadGeometry.ts';
+import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
+import { syntheticTrace } from '../../../support/syntheticTrace.ts';
+import { traceFromText } from '../../../support/traceFromText.ts';
+
+function linesOf(index: TraceIndex, fromNs: number, toNs: number, isExpanded = false): MessageLines {
+  const bands = layoutRows(index, defaultRowOptions).rows.filter(({ kind, collapsed }) => kind === 'thread' && collapsed);
+  const layout = layoutRows(index, { ...defaultRowOptions, toggled: isExpanded ? bands.map(({ key }) => key) : [] });
+  return gatherMessages(index, layout, {
+    originNs: 0,
+    fromNs,
+    toNs,
+    stepNs: (toNs - fromNs) / 800,
+    firstRow: 0,
+    endRow: layout.rows.length,
+  });
+}
+
+/** Messages between arbitrary events: they overtake each other, some lack an end, and some arrive before they are sent. */
+function randomTraffic(threads: number): TraceIndex {
+  const trace = syntheticTrace({ events: 6_000, processes: 1, threads });
+  const count = 8_000;
+  const [send, receive] = [0, 1].map((seed) => {
+    const events = fc.sample(fc.noBias(fc.nat(trace.events.count - 1)), { seed, numRuns: count });
+    return Int32Array.from(events, (event, message) => (message % 20 === seed ? -1 : event));
+  });
+  return new TraceIndex({ ...trace, messages: { ...trace.messages, count, send, receive, name: new Uint32Array(count) } });
+}
+
+it.each([2, 60])(
+  'property: with %i threads, every message in flight is counted once, the slowest is drawn, and none runs backwards',
+  (threads) => {
+    const index = randomTraffic(threads);
+    const { messages, trace } = index;
+    fc.assert(
+      fc.property(fc.nat(99), fc.integer({ min: 1, max: 100 }), fc.boolean(), (start, length, isExpanded) => {
+        const [fromNs, toNs] = [start, start + length].map((percent) => (trace.header.durationNs * percent) / 100);
+        const inFlight = [...Array(trace.messages.count).keys()].filter(
+          (message) => messages.startOf(message) < toNs && Math.max(messages.startOf(message), messages.endOf(message)) >= fromNs,
+        );
+        const { from, to, count, omitted } = linesOf(index, fromNs, toNs, isExpanded);
+        expect(count.reduce((sum, part) => sum + part, omitted)).toBe(inFlight.length);
+        expect(count.length).toBeLessThanOrEqual(maxLines);
+        expect(to[0] - from[0] || 0).toBeCloseTo(Math.max(0, ...inFlight.map((message) => messages.latencyOf(message))));
+        expect(from.every((sentNs, line) => sentNs <= to[line])).toBe(true);
+        if (!isExpanded) expect(omitted).toBe(0);
+      }),
+      { numRuns: 15, examples: [[0, 100, true]] },
+    );
+  },
+);
+
+it.each([
+  ['B:                                     recv(m)', /: B was starting$/],
+  ['B:  enter(f)                           recv(m) exit(f)', /: B was busy$/],
+  ['B:  init(t,Timeout) before(t) after(t)                                                     recv(m)', / to reach B$/],
+])('the label of a slow message says what its receiver did: %#', (receiver, reason) => {
+  const index = new TraceIndex(traceFromText(`A: spawn(B) send(m)\n${receiver}`));
+  expect(linesOf(index, 0, 1e6).labels).toEqual([expect.stringMatching(reason)]);
+});
