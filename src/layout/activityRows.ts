@@ -8,12 +8,12 @@ import { t } from '../text/translate.ts';
 import type { ThreadSpans } from './threadSpans.ts';
 
 /** The last row shows all activities that don't fit into the others. */
-const maxRows = 8;
+const maxRows = 32;
 
 interface ActivityLane {
   /** By start. Includes the activities of the lanes below. */
   readonly spans: SpanIndex[];
-  /** By row: the end of its last activity. Empty for a lane that only groups others. */
+  /** By row: the end of its last activity. */
   readonly rowEnds: number[];
   failed: number;
 }
@@ -22,6 +22,8 @@ export interface ActivityRows {
   readonly lanes: ReadonlyMap<LaneIndex, ActivityLane>;
   /** By span: its row within its lane. */
   readonly rowInLane: Uint8Array;
+  /** By span: its row within the lane of all activities of its thread and kind. */
+  readonly rowInParent: Uint8Array;
 }
 
 /** O(spans). */
@@ -29,21 +31,22 @@ export function arrangeActivities(trace: Trace, byThread: readonly ThreadSpans[]
   const { spans } = trace;
   const lanes = new Map<LaneIndex, ActivityLane>();
   const rowInLane = new Uint8Array(spans.count);
-  const addTo = (lane: LaneIndex, span: SpanIndex): ActivityLane => {
+  const rowInParent = new Uint8Array(spans.count);
+  const addTo = (lane: LaneIndex, span: SpanIndex): number => {
     const known = lanes.get(lane) ?? { spans: [], rowEnds: [], failed: 0 };
     lanes.set(lane, known);
     known.spans.push(span);
     if (hasFailed(trace, span)) known.failed++;
-    return known;
+    return takeRow(known.rowEnds, spans.startNs.at(span), spans.endNs.at(span));
   };
   for (const { items } of byThread) {
     for (const span of items) {
       if (spans.lane[span] < 0) continue;
-      addTo(trace.lanes[spans.lane[span]].parent, span);
-      rowInLane[span] = takeRow(addTo(spans.lane[span], span).rowEnds, spans.startNs.at(span), spans.endNs.at(span));
+      rowInParent[span] = addTo(trace.lanes[spans.lane[span]].parent, span);
+      rowInLane[span] = addTo(spans.lane[span], span);
     }
   }
-  return { lanes, rowInLane };
+  return { lanes, rowInLane, rowInParent };
 }
 
 /** A row with an open activity ends at NaN, so it is never free. */

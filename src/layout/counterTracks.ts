@@ -7,6 +7,7 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from '../text
 import { fixed } from '../text/numberFormat.ts';
 import { t, translateCount } from '../text/translate.ts';
 import { StepPyramid } from './stepPyramid.ts';
+import { sumSteps } from './sumSteps.ts';
 
 /** `part`: a fraction of one thread's time. `processors`: a number of CPUs. */
 export type CounterUnit = 'part' | 'cpus' | 'bytes' | 'time' | 'requests';
@@ -35,11 +36,18 @@ export class CounterTracks {
   /** O(series). */
   constructor(trace: Pick<Trace, 'counters' | 'lanes' | 'header'>) {
     this.#trace = trace;
-    for (const [index, { lane }] of trace.counters.series.entries()) {
-      const known = this.#series.get(lane);
-      if (known === undefined) this.#series.set(lane, [index]);
-      else known.push(index);
+    const { lanes } = trace;
+    for (const [index, { lane, kind }] of trace.counters.series.entries()) {
+      this.#addSeries(lane, index);
+      // The lane of a machine has the sum of the CPU use of its processes.
+      const owner = lanes[lanes[lane].parent];
+      if (owner?.kind === 'process' && unitOf(counterKinds[kind], false) === 'cpus') this.#addSeries(owner.parent, index);
     }
+  }
+
+  #addSeries(lane: LaneIndex, series: number): void {
+    if (!this.#series.has(lane)) this.#series.set(lane, []);
+    this.#series.get(lane)!.push(series);
   }
 
   has(lane: LaneIndex): boolean {
@@ -59,11 +67,13 @@ export class CounterTracks {
 
   #build(lane: LaneIndex, series: readonly number[]): CounterTrack {
     const { counters, lanes, header } = this.#trace;
-    const layers = series.map((index): CounterLayer => {
+    const parts = series.map((index): CounterLayer => {
       const { kind, firstSample, endSample, endNs } = counters.series[index];
       const fromNs = Float64Array.from({ length: endSample - firstSample }, (_, at) => counters.fromNs.at(firstSample + at));
       return { kind: counterKinds[kind], steps: new StepPyramid(fromNs, counters.value.subarray(firstSample, endSample), endNs) };
     });
+    const byKind = Map.groupBy(parts, ({ kind }) => kind);
+    const layers = Array.from(byKind, ([kind, ofKind]) => ({ kind, steps: sumSteps(ofKind.map(({ steps }) => steps)) }));
     const above = lanes[lanes[lane].parent]?.kind;
     const unit = unitOf(layers[0].kind, above === 'system');
     const isMachine = above === 'machine' && unit === 'cpus';

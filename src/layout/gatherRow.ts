@@ -35,6 +35,11 @@ export function gatherRow(target: RowTarget): void {
   if (content === 'nothing' || content === 'counter') return;
   if (content === 'thread') return gatherSlices(target, index.trackOfThread(index.trace.lanes[lane].thread), true);
   if (content === 'threads') return gatherThreads(target, threadsBelow(index, lane));
+  if (content === 'allCode' || content === 'runtime') {
+    const { thread } = index.trace.lanes[lane];
+    const track = content === 'runtime' ? index.sliceTracks.runtimeOf(index, thread) : index.trackOfThread(thread);
+    return track && gatherSlices(target, track, content === 'allCode');
+  }
   const group = index.groups.get(lane);
   if (group === undefined) return;
   for (let at = rowInGroup; at < (target.isLastOfLane ? group.rowCount(content) : rowInGroup + 1); at++) {

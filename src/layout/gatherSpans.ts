@@ -1,12 +1,11 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
-import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
+import type { LaneIndex, SpanIndex, ThreadIndex } from '../model/indexes.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
-import { hasFailed } from './activityRows.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import { fairLimit } from './fairLimit.ts';
 import type { Tile } from './geometry.ts';
-import { type RowLayout, rowOfLane, rowOfSpan, rowOfThread } from './rows.ts';
+import { type RowLayout, rowOfLane, rowOfThread, trackOfActivity } from './rows.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
@@ -63,6 +62,10 @@ function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): R
     if (!byRow.has(row)) byRow.set(row, []);
     byRow.get(row)!.push(span);
   };
+  const addActivity = (span: SpanIndex, own: LaneIndex): void => {
+    for (const lane of [own, index.trace.lanes[own].parent])
+      if (!layout.hiddenBy.has(lane)) add(trackOfActivity(index, layout, span, lane), span);
+  };
   for (const [thread, own] of index.spans.entries()) {
     if (own.items.length === 0) continue;
     const rows = rowsOfSpans(index, layout, thread, gcRows);
@@ -70,10 +73,9 @@ function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): R
     for (const span of own.items.subarray(own.firstEndingAfter(window.fromNs))) {
       if (index.trace.spans.startNs.at(span) > window.toNs) break;
       if (endOfSpan(index, span) < window.fromNs) continue;
-      const row = rowOfSpan(index, layout, span);
-      // On the row of a collapsed thread, activities would cover its slices.
-      if (lane[span] < 0 || row !== rows.own || hasFailed(index.trace, span)) add(row, span);
-      if (kind[span] === gc && rows.gc !== row) add(rows.gc, span);
+      if (lane[span] < 0) add(rows.own, span);
+      else addActivity(span, lane[span]);
+      if (kind[span] === gc && rows.gc !== rows.own) add(rows.gc, span);
     }
   }
   return new Map(Array.from(byRow, ([row, spans]) => [row, longestPerPixel(index, window, spans)]));
@@ -103,7 +105,7 @@ function rowsOfSpans(
   if (gc === undefined) {
     const system =
       process < 0 ? undefined : index.children[process].find((lane) => lanes[lane].kind === 'system' && !index.groups.has(lane));
-    gc = system === undefined ? -1 : rowOfLane(layout, system);
+    gc = system === undefined || layout.hiddenBy.has(system) ? -1 : rowOfLane(layout, system);
     gcRows.set(process, gc);
   }
   return { own, gc: gc < 0 ? own : gc };

@@ -7,8 +7,8 @@ import type { MessageLines, ThreadStrip } from './threads/threadGeometry.ts';
 /** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
   /** `thread`: the strip of a thread. `tasks`: the calls of one function. `group`: stands for the rows below it. */
-  readonly kind: 'heading' | 'process' | 'thread' | 'group' | 'tasks' | 'system' | 'activity';
-  /** −1 for a heading. */
+  readonly kind: 'heading' | 'process' | 'thread' | 'group' | 'tasks' | 'cpu' | 'system' | 'activity';
+  /** −1 for a heading, and for a row that stands for the rest of a list. */
   readonly lane: LaneIndex;
   /** Identifies the row with its tracks in `RowOptions`. See `rowKey`. */
   readonly key: number;
@@ -34,6 +34,16 @@ export interface Row {
   readonly hue: number;
   /** The value at the upper edge of a counter row, as text. */
   readonly top?: string;
+  /** Of a function: `crawler.ts:32`. */
+  readonly location?: string;
+  /** Text in place of slices, such as the names of the folded rows. */
+  readonly note?: string;
+  /** Whether a strong line separates it from the row above. */
+  readonly startsBlock?: boolean;
+  /** Whether a heading explains the strengths of the colors below it. */
+  readonly hasLegend?: boolean;
+  /** How a row with many concurrent calls shows them. The user can switch. */
+  readonly crowded?: 'chart' | 'tracks';
   /** The task, if the row shows exactly one; −1 otherwise. */
   readonly task: TaskIndex;
 }
@@ -137,5 +147,22 @@ export interface Tile {
     readonly mean: Float32Array;
     readonly high: Float32Array;
   };
+  /** The parts of `slices` in which a task that they called was running. */
+  readonly calls: Pick<Tile['slices'], 'from' | 'to' | 'row' | 'hue'>;
+  readonly charts: readonly ConcurrencyChart[];
+  /** A tile for each pinned row, wherever it is in the list. */
+  readonly pinned?: readonly Tile[];
   readonly names: readonly string[];
+}
+
+/** The number of waiting calls of a function, or of open activities, over time. */
+export interface ConcurrencyChart {
+  readonly row: number;
+  readonly hue: number;
+  /** The highest count in the whole trace, and a text that says so. */
+  readonly peak: number;
+  readonly label: string;
+  /** Each count lasts until the next starts, and the last is 0. It is the maximum within a pixel. */
+  readonly from: Float32Array;
+  readonly count: Uint32Array;
 }

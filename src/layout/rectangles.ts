@@ -106,3 +106,13 @@ export class WaitColumns extends Rectangles {
     };
   }
 }
+
+export class CallColumns extends Rectangles {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds): void {
+    this.addRectangle(row, hue, from, to);
+  }
+
+  take(): Tile['calls'] {
+    return this.takeShared(this.order());
+  }
+}

@@ -12,14 +12,17 @@ import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };
 
-export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
+export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
 
-/** O(lanes + rows), plus packing the visible groups. */
-export function layoutRows(index: TraceIndex, options: RowOptions): RowLayout {
-  const builder = new RowBuilder(index, options);
+/**
+ * O(lanes + rows), plus packing the visible groups.
+ * @param earlier - the list that the view shows, whose rows should stay where they are
+ */
+export function layoutRows(index: TraceIndex, options: RowOptions, earlier?: RowLayout): RowLayout {
+  const builder = new RowBuilder(index, options, earlier?.choices);
   addThreadRows(builder, index);
   addActivityRows(builder, index);
-  addFunctionRows(builder, index, options);
+  addFunctionRows(builder, index);
   addCounterRows(builder, index);
   return builder;
 }
@@ -48,7 +51,12 @@ export function rowOfThread(index: TraceIndex, layout: RowLayout, thread: Thread
 export function rowOfSpan(index: TraceIndex, layout: RowLayout, span: SpanIndex): number {
   const { lane, thread } = index.trace.spans;
   if (lane[span] < 0) return rowOfThread(index, layout, thread[span]);
-  const first = rowOfLane(layout, lane[span]);
-  const row = first + index.activities.rowInLane[span];
-  return layout.rows[row]?.lane === lane[span] ? row : first;
+  return trackOfActivity(index, layout, span, lane[span]);
+}
+
+/** An activity is in its own lane and in the parent of that lane. */
+export function trackOfActivity({ trace, activities }: TraceIndex, layout: RowLayout, span: SpanIndex, lane: LaneIndex): number {
+  const first = rowOfLane(layout, lane);
+  const row = first + (lane === trace.spans.lane[span] ? activities.rowInLane : activities.rowInParent)[span];
+  return layout.rows[row]?.lane === lane ? row : first;
 }

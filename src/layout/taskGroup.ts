@@ -4,8 +4,9 @@ import { orderByTime } from '../analysis/orderByTime.ts';
 import { countBefore } from '../model/binarySearch.ts';
 import type { TaskIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
+import { Concurrency } from './calls/concurrency.ts';
 import { GrowingTrack } from './growingTrack.ts';
-import { countConcurrent, TaskPacking } from './taskPacking.ts';
+import { TaskPacking } from './taskPacking.ts';
 import type { Intervals, Track } from './track.ts';
 
 /** Maximum number of rows of a group with one row per task. The last row shows all remaining tasks. */
@@ -38,7 +39,7 @@ export class TaskGroup {
   #packing: TaskPacking | null = null;
   #countAtLastRepack = 0;
   #byCreation: Uint32Array | undefined;
-  #maxConcurrent: number | null = null;
+  #waiting: Concurrency | null = null;
   /** The rows that have been visible. */
   #tracks: Partial<Record<Grouping, RowTracks[] | undefined>> = {};
   /** Slices and waits that are not on these rows yet. */
@@ -77,11 +78,16 @@ export class TaskGroup {
     return this.tasks.some((task) => this.#source.trace.tasks.lastSlice[task] >= 0);
   }
 
-  /** Maximum number of tasks that were alive at the same time. In a large group that still grows, it ignores the newest tasks. */
-  get maxConcurrent(): number {
-    this.#packed();
-    this.#maxConcurrent ??= countConcurrent(this.#source.trace, this.tasks);
-    return this.#maxConcurrent;
+  /** How many of the tasks wait at each time. The first call takes O(n log n) for n waits. */
+  get waiting(): Concurrency {
+    this.#catchUp();
+    if (this.#waiting === null) {
+      const { tasks, waits } = this.#source.trace;
+      this.#waiting = new Concurrency();
+      for (const task of this.tasks) for (let wait = tasks.lastWait[task]; wait >= 0; wait = waits.previous[wait]) this.#waiting.add(wait);
+    }
+    this.#waiting.update(this.#source.waits);
+    return this.#waiting;
   }
 
   rowCount(grouping: Grouping): number {
@@ -134,6 +140,7 @@ export class TaskGroup {
     const added = this.#added;
     if (added === null) return;
     this.#added = null;
+    for (const wait of added.waits) this.#waiting?.add(wait);
     // A new task may belong before others.
     this.#tracks.oneTaskPerRow = undefined;
     if (this.#needsRepacking(added)) this.#repack();
@@ -160,7 +167,6 @@ export class TaskGroup {
   #repack(): void {
     const before = this.#packing!;
     this.#packing = null;
-    this.#maxConcurrent = null;
     if (!this.#packed().continues(before)) this.#tracks.packed = undefined;
   }
 }

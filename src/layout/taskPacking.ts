@@ -7,7 +7,7 @@ import type { Trace } from '../model/trace.ts';
 import { resizeColumn } from './trackBuilder.ts';
 
 /** Maximum number of rows of a packed group. The last row shows all tasks that don't fit elsewhere. */
-export const maxGroupRows = 8;
+export const maxGroupRows = 32;
 const sharedRow = maxGroupRows - 1;
 
 /** Puts each task on the first row that is free at its creation. If all tasks are added at once, that needs the fewest rows. */

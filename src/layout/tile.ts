@@ -1,12 +1,15 @@
 // Builds a tile: everything to draw in a window of rows and time, at the level of detail of its resolution.
 
 import type { Nanoseconds } from '../model/units.ts';
+import { gatherCalls } from './calls/gatherCalls.ts';
+import { gatherCharts } from './calls/gatherCharts.ts';
 import { gatherCounters } from './gatherCounters.ts';
 import { gatherMarks } from './gatherMarks.ts';
 import { gatherRow } from './gatherRow.ts';
 import { gatherSpans } from './gatherSpans.ts';
 import type { Tile, TileRequest } from './geometry.ts';
 import { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
+import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
 import { gatherMessages } from './threads/gatherMessages.ts';
 import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
@@ -22,6 +25,11 @@ const maxColumns = 32_768;
  * Rows outside the row list are empty. O(rows × (toNs − fromNs) ∕ nsPerPixel), independent of the number of events in the trace.
  */
 export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRequest): Tile {
+  const pinned = findPinnedRows(layout.rows, layout.options.pinned).map((rows) => gatherTile(index, layout, { ...request, ...rows }));
+  return { ...gatherTile(index, layout, request), pinned };
+}
+
+function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest): Tile {
   const window = windowOf(layout, request);
   const names = new TileNames();
   const slices = new SliceColumns(window);
@@ -32,10 +40,13 @@ export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRe
     const isLastOfLane = layout.rows[row + 1]?.lane !== lane;
     gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, rowInGroup, hue, row, window, names, slices, strips, waits });
   }
+  const shown = slices.take();
   return {
     request,
     originNs: window.originNs,
-    slices: slices.take(),
+    slices: shown,
+    calls: gatherCalls(index, layout, window, shown),
+    charts: gatherCharts(index, layout, window),
     strips: strips.take(),
     waits: waits.take(),
     spans: gatherSpans(index, layout, window, names),

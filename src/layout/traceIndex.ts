@@ -4,6 +4,7 @@ import type { TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';
+import { SliceTracks } from './calls/sliceTracks.ts';
 import { CounterTracks } from './counterTracks.ts';
 import { GrowingTrack } from './growingTrack.ts';
 import { huesOf } from './hue.ts';
@@ -39,6 +40,7 @@ export class TraceIndex implements TaskIntervals {
   /** By thread. */
   readonly threads: readonly ThreadItems[];
   readonly spans: readonly ThreadSpans[];
+  readonly sliceTracks: SliceTracks;
   readonly activities: ActivityRows;
   readonly messages: MessageLookup;
   readonly counters: CounterTracks;
@@ -67,6 +69,7 @@ export class TraceIndex implements TaskIntervals {
         },
     );
     this.spans = base?.trace.spans === trace.spans ? base.spans : spansByThread(trace);
+    this.sliceTracks = base?.sliceTracks ?? new SliceTracks();
     this.activities = base?.trace.spans === trace.spans ? base.activities : arrangeActivities(trace, this.spans);
     this.messages = base?.trace.messages === trace.messages ? base.messages : new MessageLookup(trace);
     this.counters = base?.trace.counters === trace.counters ? base.counters : new CounterTracks(trace);

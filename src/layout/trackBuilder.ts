@@ -125,7 +125,7 @@ export class TrackBuilder {
   }
 }
 
-export function resizeColumn<Column extends Uint8Array | Uint32Array | Float64Array>(column: Column, length: number): Column {
+export function resizeColumn<Column extends Uint8Array | Int32Array | Uint32Array | Float64Array>(column: Column, length: number): Column {
   const resized = new (column.constructor as new (length: number) => Column)(length);
   resized.set(column);
   return resized;

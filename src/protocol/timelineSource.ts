@@ -6,7 +6,7 @@
 import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
-import type { RowOptions } from '../layout/rows.ts';
+import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
@@ -79,7 +79,12 @@ const isItem = shape({ kind: oneOf(itemKinds), index: isIndex });
 const isCounter = shape({ kind: oneOf(['counter'] as const), index: isIndex, atNs: isNumber });
 const isLimit = integer(0, 100_000);
 const isSelection: Check<Selection> = (value) => isItem(value) || isCounter(value);
-const isRowOptions: Check<RowOptions> = shape({ toggled: listOf(isIndex), oneTaskPerRow: listOf(isIndex), hideIdle: isBoolean });
+const isRowOptions: Check<RowOptions> = shape({
+  toggled: listOf(isIndex),
+  oneTaskPerRow: listOf(isIndex),
+  pinned: listOf(isIndex, maxPinnedRows),
+  hideIdle: isBoolean,
+});
 
 /** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
 export const sourceMethods: ParameterChecks<TimelineSource> = {

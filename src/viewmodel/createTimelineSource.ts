@@ -22,7 +22,8 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
   let shown: { readonly numbering: string; readonly layout: RowLayout } | undefined;
   let generation = 0;
   const showRows = (options: RowOptions): RowLayout => {
-    shown = { numbering: current().origin.numbering, layout: layoutRows(current().index, options) };
+    const earlier = shown?.numbering === current().origin.numbering ? shown.layout : undefined;
+    shown = { numbering: current().origin.numbering, layout: layoutRows(current().index, options, earlier) };
     return shown.layout;
   };
   const layout = (): RowLayout => (shown?.numbering === current().origin.numbering ? shown.layout : showRows(defaultRowOptions));

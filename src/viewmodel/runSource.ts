@@ -1,9 +1,9 @@
 // The timeline source of one view of a recorded run. Changes to the whole trace when it is loaded, and to other excerpts of a long run.
 
+import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions } from '../layout/rows.ts';
 import type { TimeRange } from '../model/excerpt.ts';
-import type { LaneIndex } from '../model/indexes.ts';
 import type { Lane } from '../model/trace.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
@@ -75,8 +75,11 @@ function convertRowOptions(options: RowOptions, from: readonly Lane[], to: reado
   const keyOf = ({ kind, pid, threadId, name }: Lane): string =>
     `${kind} ${pid} ${threadId} ${kind === 'process' || kind === 'thread' ? '' : name}`;
   const indexOf = new Map(to.map((lane, index) => [keyOf(lane), index]));
-  const convert = (lanes: readonly LaneIndex[]): number[] => [
-    ...new Set(lanes.flatMap((lane) => (lane in from ? (indexOf.get(keyOf(from[lane])) ?? []) : []))),
-  ];
-  return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow) };
+  const convertKey = (key: number): number[] => {
+    const lane = laneOfKey(key);
+    const converted = lane in from ? indexOf.get(keyOf(from[lane])) : undefined;
+    return converted === undefined ? [] : [key - lane + converted];
+  };
+  const convert = (keys: readonly number[]): number[] => [...new Set(keys.flatMap(convertKey))];
+  return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow), pinned: convert(options.pinned) };
 }

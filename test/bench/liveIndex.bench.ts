@@ -56,7 +56,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 /** Makes the queries of a view after an update. The view shows the last second. */
 function queryView(index: TraceIndex): void {
   const { durationNs } = index.trace.header;
-  const layout = layoutRows(index, { toggled: [], oneTaskPerRow: [], hideIdle: false });
+  const layout = layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
   minimapOf(index, 1_200);
   layoutTile(index, layout, { firstRow: 0, endRow: 40, fromNs: durationNs - 1e9, toNs: durationNs, nsPerPixel: 2 ** 19 });
 }

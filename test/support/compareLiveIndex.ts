@@ -32,7 +32,7 @@ export function compareLiveIndex(index: TraceIndex): readonly string[] {
 function rowOptionCases({ trace: { lanes } }: TraceIndex): readonly (readonly [string, RowOptions])[] {
   const groups = lanes.flatMap(({ kind }, lane) => (kind === 'taskGroup' ? [lane] : []));
   const others = lanes.flatMap(({ kind }, lane) => (kind === 'process' || kind === 'system' ? [lane] : []));
-  const rowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
+  const rowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
   return [
     ['with default row options', rowOptions],
     ['with other groups collapsed', { ...rowOptions, toggled: groups }],

@@ -19,6 +19,7 @@ const paths = {
   alarm: 'M8 2l6.5 11.5h-13zM8 6.5V10M8 11.8v.2',
   error: 'M8 2a6 6 0 100 12A6 6 0 008 2zM5.8 5.8l4.4 4.4M10.2 5.8l-4.4 4.4',
   information: 'M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5v.2',
+  pin: 'M5 2h6M6 2v4.5L3.5 10h9L10 6.5V2M8 10v4.5',
   rows: 'M2 3h12M2 6.3h12M2 9.6h12M2 13h12',
 } as const;
 export type IconName = keyof typeof paths;

@@ -1,6 +1,7 @@
 // Draws counters as area charts. Work that was ready or queued is stacked on top as a hatched layer.
 
 import type { Row, Tile } from '../../src/layout/geometry.ts';
+import { grayHue } from '../../src/layout/hue.ts';
 import type { Theme } from '../theme/theme.ts';
 import { hatchOf } from './hatch.ts';
 import { barHeightOf, barTopOf, type Scale, visibleRowRange } from './scale.ts';
@@ -8,8 +9,6 @@ import { barHeightOf, barTopOf, type Scale, visibleRowRange } from './scale.ts';
 const areaOpacity = 0.32;
 /** For the part between the mean and the peak. */
 const peakOpacity = 0.14;
-/** Index of the warm hue, because hatched parts show that something had to wait. */
-const hatchHue = 1;
 
 /**
  * Draws areas, hatching and lines in separate passes, to change the color only once per pass instead of with every sample.
@@ -26,7 +25,7 @@ export function drawCounters(ctx: CanvasRenderingContext2D, tile: Tile, scale: S
     forEachArea(tile, scale, 0, ({ left, width, mean, high }) => high < mean && ctx.fillRect(left, high, width, mean - high));
   }
   ctx.globalAlpha = 1;
-  ctx.fillStyle = hatchOf(ctx, theme, hatchHue);
+  ctx.fillStyle = hatchOf(ctx, theme, grayHue);
   forEachArea(tile, scale, 1, ({ left, width, base, high }) => ctx.fillRect(left, high, width, base - high));
   drawMeanLine(ctx, tile, scale, theme);
   ctx.restore();
@@ -87,18 +86,19 @@ function drawMeanLine(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, t
 /** Labels the upper edge of each counter's row with its value. */
 export function drawCounterScales(ctx: CanvasRenderingContext2D, rows: readonly Row[], scale: Scale, theme: Theme): void {
   const { first, end } = visibleRowRange(scale);
-  ctx.font = `9px ${theme.font}`;
-  ctx.textBaseline = 'top';
   for (let row = first; row < Math.min(end, rows.length); row++) {
     const { top } = rows[row];
-    if (top === undefined) continue;
-    const y = barTopOf(scale, row);
-    const width = ctx.measureText(top).width;
-    ctx.globalAlpha = 0.75;
-    ctx.fillStyle = theme.background;
-    ctx.fillRect(2, y - 1, width + 4, 10);
-    ctx.globalAlpha = 1;
-    ctx.fillStyle = theme.dim;
-    ctx.fillText(top, 4, y - 1);
+    if (top !== undefined) drawScaleLabel(ctx, top, barTopOf(scale, row), theme);
   }
+}
+
+export function drawScaleLabel(ctx: CanvasRenderingContext2D, text: string, y: number, theme: Theme): void {
+  ctx.font = `10px ${theme.font}`;
+  ctx.textBaseline = 'top';
+  ctx.globalAlpha = 0.75;
+  ctx.fillStyle = theme.background;
+  ctx.fillRect(2, y - 1, ctx.measureText(text).width + 4, 12);
+  ctx.globalAlpha = 1;
+  ctx.fillStyle = theme.dim;
+  ctx.fillText(text, 4, y);
 }

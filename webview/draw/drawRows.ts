@@ -1,8 +1,14 @@
-// Draws the background of the lanes: row separators and the time grid.
+// Draws the background of the lanes: row separators, the time grid, and the texts of rows without slices.
 
 import type { Row } from '../../src/layout/geometry.ts';
+import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
-import { type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
+import { fitText } from './drawSlices.ts';
+import { hatchOf } from './hatch.ts';
+import { middleOf, type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
+
+const padding = 8;
+const swatchWidth = 14;
 
 export interface RowBackground {
   readonly rows: readonly Row[];
@@ -17,9 +23,35 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   const last = Math.min(end, background.rows.length);
   ctx.fillStyle = theme.gridLine;
   for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), 0, 1, scale.height);
-  ctx.fillStyle = theme.rowLine;
-  for (let row = first; row < last; row++) {
-    const { kind, rowInGroup } = background.rows[row];
-    if (kind !== 'thread' && rowInGroup === 0) ctx.fillRect(0, yOf(scale, row) - 1, scale.width, 1);
+  ctx.font = `11px ${theme.font}`;
+  ctx.textBaseline = 'middle';
+  for (let at = first; at < last; at++) {
+    const { kind, rowInGroup, startsBlock, note, hasLegend } = background.rows[at];
+    const isSeparated = kind !== 'thread' && rowInGroup === 0 && background.rows[at - 1]?.kind !== 'heading';
+    ctx.fillStyle = startsBlock ? theme.rowLine : theme.gridLine;
+    if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
+    ctx.fillStyle = theme.dim;
+    if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
+    if (hasLegend) drawStrengths(ctx, Math.round(middleOf(scale, at)), scale, theme);
+  }
+}
+
+function drawStrengths(ctx: CanvasRenderingContext2D, y: number, scale: Scale, theme: Theme): void {
+  const { fill, calling, waiting } = theme.hues[0];
+  const entries = [
+    [fill, t('running')],
+    [calling, t('in a call')],
+    [waiting, t('waiting')],
+    [hatchOf(ctx, theme, 0), t('ready')],
+  ] as const;
+  let x = padding;
+  for (const [style, text] of entries) {
+    const end = x + swatchWidth + 5 + ctx.measureText(text).width;
+    if (end > scale.width) return;
+    ctx.fillStyle = style;
+    ctx.fillRect(x, y - 5, swatchWidth, 10);
+    ctx.fillStyle = theme.dim;
+    ctx.fillText(text, x + swatchWidth + 5, y);
+    x = Math.round(end) + 2 * padding;
   }
 }

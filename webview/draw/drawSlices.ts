@@ -2,6 +2,7 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
+import { fillBars } from './fillBars.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 
 /** Narrower slices have no label, because a truncated name would not be useful. */
@@ -14,6 +15,7 @@ export function drawSlices(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
   const named: number[] = [];
   const withError: number[] = [];
   drawFills(ctx, tile, scale, theme, named, withError);
+  fillBars(ctx, tile.calls, tile.originNs, scale, { styleOf: (hue) => theme.hues[hue].calling });
   drawNames(ctx, tile, scale, theme, named);
   ctx.strokeStyle = theme.alarm;
   ctx.lineWidth = 2;

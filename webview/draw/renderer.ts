@@ -2,10 +2,12 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
+import { drawCharts } from './drawCharts.ts';
 import { drawCounterScales, drawCounters } from './drawCounters.ts';
 import { drawFocus, type Focus } from './drawFocus.ts';
 import { drawLabels } from './drawLabels.ts';
 import { drawMarks } from './drawMarks.ts';
+import { drawPinned } from './drawPinned.ts';
 import { drawRows, type RowBackground } from './drawRows.ts';
 import { drawSlices } from './drawSlices.ts';
 import { drawSpans } from './drawSpans.ts';
@@ -40,7 +42,8 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       resizeCanvas(scene, sceneContext, width, height, devicePixelRatio);
       resizeCanvas(focus, focusContext, width, height, devicePixelRatio);
     },
-    drawScene({ background, tile, selectedMessages }, scale, theme) {
+    drawScene(scene, scale, theme) {
+      const { background, tile, selectedMessages } = scene;
       drawRows(sceneContext, background, scale, theme);
       if (tile === null) return;
       const messages = { lines: tile.messages, paths: messagePaths(tile, scale) };
@@ -48,6 +51,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawThreadStrips(sceneContext, tile, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);
       drawCounterScales(sceneContext, background.rows, scale, theme);
+      drawCharts(sceneContext, tile, scale, theme);
       drawWaits(sceneContext, tile, scale, theme);
       drawStrips(sceneContext, tile, scale, theme);
       drawSlices(sceneContext, tile, scale, theme);
@@ -55,6 +59,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawSelectedMessages(sceneContext, messages, selectedMessages, theme);
       drawMessageLabels(sceneContext, messages, drawLabels(sceneContext, tile, scale, theme), scale, theme);
       drawMarks(sceneContext, tile, scale, theme);
+      drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme),
   };

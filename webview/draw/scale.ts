@@ -16,6 +16,8 @@ export interface Scale {
   readonly height: CssPixels;
   readonly scrollTop: CssPixels;
   readonly rows: readonly RowBox[];
+  /** The upper edges of the pinned rows that stick to the top or bottom, where they cover other rows. */
+  readonly stuck?: ReadonlyMap<number, CssPixels> | undefined;
 }
 
 export function xOf(scale: Scale, timeNs: Nanoseconds): CssPixels {
@@ -33,7 +35,7 @@ export function totalHeight(rows: readonly RowBox[]): CssPixels {
 
 /** Upper edge of a row; for a row that doesn't exist, the end of the list. */
 export function yOf(scale: Scale, row: number): CssPixels {
-  return (scale.rows[row]?.y ?? totalHeight(scale.rows)) - scale.scrollTop;
+  return scale.stuck?.get(row) ?? (scale.rows[row]?.y ?? totalHeight(scale.rows)) - scale.scrollTop;
 }
 
 export function heightOf(scale: Scale, row: number): CssPixels {
@@ -59,11 +61,12 @@ export function isRowVisible(scale: Scale, row: number): boolean {
 }
 
 /** Below the last row, the number of rows. */
-export function rowAt({ rows, scrollTop }: Pick<Scale, 'rows' | 'scrollTop'>, y: CssPixels): number {
+export function rowAt({ rows, scrollTop, stuck }: Pick<Scale, 'rows' | 'scrollTop' | 'stuck'>, y: CssPixels): number {
+  for (const [row, top] of stuck ?? []) if (y >= top && y < top + rows[row].height) return row;
   return countBefore(rows.length, (row) => rows[row].y + rows[row].height <= y + scrollTop);
 }
 
-/** The rows on screen, from `first` to before `end`. */
-export function visibleRowRange(scale: Scale): { readonly first: number; readonly end: number } {
+/** The rows on screen, from `first` to before `end`, without the pinned rows that stick to an edge. */
+export function visibleRowRange({ stuck: _, ...scale }: Scale): { readonly first: number; readonly end: number } {
   return { first: rowAt(scale, 0), end: Math.min(scale.rows.length, rowAt(scale, scale.height) + 1) };
 }

@@ -37,6 +37,7 @@ export type CommandId =
   | 'clear'
   | 'toggleCollapsed'
   | 'oneTaskPerRow'
+  | 'pin'
   | 'hideIdle'
   | 'follow'
   | 'pause'
@@ -69,7 +70,8 @@ export const commands: readonly Command[] = [
   { id: 'copy', title: translatable('Copy details'), group: 'Select', keys: ['c'], scope: 'page' },
   { id: 'clear', title: translatable('Clear selection'), group: 'Select', keys: ['Escape'], scope: 'page' },
   { id: 'toggleCollapsed', title: translatable('Expand or collapse the selected lane'), group: 'View', keys: ['x'], scope: 'page' },
-  { id: 'oneTaskPerRow', title: translatable('One task per row'), group: 'View', keys: ['e'], scope: 'page' },
+  { id: 'oneTaskPerRow', title: translatable('Show calls on tracks, or one per row'), group: 'View', keys: ['e'], scope: 'page' },
+  { id: 'pin', title: translatable('Pin or unpin the row'), group: 'View', keys: ['p'], scope: 'page' },
   { id: 'hideIdle', title: translatable('Hide idle lanes'), group: 'View', keys: ['i'], scope: 'page' },
   { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['g'], scope: 'page' },
   { id: 'pause', title: translatable('Pause live updates'), group: 'View', keys: ['u'], scope: 'page' },

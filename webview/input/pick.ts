@@ -4,13 +4,15 @@ import type { Tile } from '../../src/layout/geometry.ts';
 import { hitSpan, hitTest, hitThread } from '../../src/layout/hitTest.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
+import { tileOfRow } from '../draw/stickyRows.ts';
 import { distanceToSegment, messagePaths } from '../draw/threads/messagePaths.ts';
 
 /** CSS pixels around an item in which the pointer still hits it. */
 const tolerance = 4;
 
-export function pickAt(tile: Tile, scale: Scale, x: number, y: number): Selection | null {
+export function pickAt(whole: Tile, scale: Scale, x: number, y: number): Selection | null {
   const row = rowAt(scale, y);
+  const tile = tileOfRow(whole, row);
   const point = { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel };
   const outside = Math.abs(y - middleOf(scale, row)) - barHeightOf(scale, row) / 2;
   if (!tile.threads.some((strip) => strip.row === row)) return hitTest(tile, point) ?? pickMessage(tile, scale, x, y);

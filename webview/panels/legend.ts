@@ -30,6 +30,8 @@ const empty: Tile = {
   strips: { from: f32(), to: f32(), row: u32(), hue: u8(), busy: u8(), slice: u32(), count: u32() },
   waits: { from: f32(), to: f32(), row: u32(), hue: u8(), ready: u8(), wait: u32() },
   spans: { from: f32(), to: f32(), row: u32(), kind: u8(), outcome: u8(), span: u32(), name: u32() },
+  calls: { from: f32(), to: f32(), row: u32(), hue: u8() },
+  charts: [],
   threads: [],
   messages: {
     from: new Float64Array(),

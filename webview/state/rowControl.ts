@@ -1,13 +1,17 @@
-// Collapses, expands and hides lanes, and fetches the resulting rows.
+// Collapses, expands, pins and hides lanes, and fetches the resulting rows.
 
-import type { RowOptions } from '../../src/layout/rows.ts';
+import type { Row } from '../../src/layout/geometry.ts';
+import { rowKey } from '../../src/layout/rows/rowKey.ts';
+import { maxPinnedRows, type RowOptions } from '../../src/layout/rows/rowLayout.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
-import type { Store, ViewState } from './viewState.ts';
+import { type Store, selectedRowOf, type ViewState } from './viewState.ts';
 
 export interface RowControl {
-  toggleCollapsed(lane: number): Promise<void>;
-  /** Switches a group between one row per task and packed rows. */
-  toggleOneTaskPerRow(lane: number): Promise<void>;
+  toggleCollapsed(key: number): Promise<void>;
+  /** If too many rows are pinned, unpins the oldest. */
+  togglePinned(key: number): Promise<void>;
+  /** Changes from a chart to tracks, from tracks to one row per task, and from there to the default. */
+  expandCalls(row: Row): Promise<void>;
   toggleIdle(): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[]): Promise<void>;
@@ -18,6 +22,7 @@ export interface RowControl {
 export function createRowControl(store: Store<ViewState>, source: TimelineSource): RowControl {
   let pending = 0;
   const apply = async (rowOptions: RowOptions): Promise<void> => {
+    const selectedKey = store.get().rows[selectedRowOf(store.get())]?.key;
     pending++;
     store.update({ rowOptions });
     try {
@@ -30,19 +35,33 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     const { selection } = store.get();
     if (selection === null) return;
     const position = await source.locate(selection);
-    if (store.get().selection === selection) store.update({ position });
+    // The lane of a thread has several rows.
+    const row = selection.kind === 'lane' ? store.get().rows.findIndex(({ key }) => key === selectedKey) : -1;
+    if (store.get().selection === selection) store.update({ position: row < 0 ? position : { ...position, row } });
   };
-  const toggled = (list: readonly number[], lane: number): readonly number[] =>
-    list.includes(lane) ? list.filter((each) => each !== lane) : [...list, lane];
+  const options = (): RowOptions => store.get().rowOptions;
 
   return {
-    toggleCollapsed: (lane) => apply({ ...store.get().rowOptions, toggled: toggled(store.get().rowOptions.toggled, lane) }),
-    toggleOneTaskPerRow: (lane) => apply({ ...store.get().rowOptions, oneTaskPerRow: toggled(store.get().rowOptions.oneTaskPerRow, lane) }),
+    toggleCollapsed: (key) => apply({ ...options(), toggled: toggled(options().toggled, key) }),
+    togglePinned: (key) => apply({ ...options(), pinned: toggled(options().pinned, key).slice(-maxPinnedRows) }),
+    expandCalls: (row) => apply(expandCalls(options(), row)),
     toggleIdle: () => apply({ ...store.get().rowOptions, hideIdle: !store.get().rowOptions.hideIdle }),
     expand: (lanes) =>
       apply({ ...store.get().rowOptions, toggled: lanes.reduce(toggled, store.get().rowOptions.toggled), hideIdle: false }),
     get pending() {
       return pending > 0;
     },
+  };
+}
+
+function toggled(list: readonly number[], key: number): readonly number[] {
+  return list.includes(key) ? list.filter((each) => each !== key) : [...list, key];
+}
+
+function expandCalls(options: RowOptions, { kind, lane, crowded }: Row): RowOptions {
+  return {
+    ...options,
+    toggled: crowded === undefined ? options.toggled : toggled(options.toggled, rowKey('tracks', lane)),
+    oneTaskPerRow: kind === 'tasks' && crowded !== 'chart' ? toggled(options.oneTaskPerRow, lane) : options.oneTaskPerRow,
   };
 }

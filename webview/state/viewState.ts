@@ -31,10 +31,9 @@ export interface ViewState {
   readonly cursorNs: Nanoseconds | null;
 }
 
-/** The selected lane, or the lane that shows the selected item; −1 if there is none. */
-export function selectedLaneOf({ selection, position, rows }: ViewState): number {
-  if (selection?.kind === 'lane') return selection.index;
-  return position === null ? -1 : (rows[position.row]?.lane ?? -1);
+/** −1 if nothing is selected, or if its row is hidden. */
+export function selectedRowOf({ position }: ViewState): number {
+  return position?.row ?? -1;
 }
 
 export interface Store<State> {

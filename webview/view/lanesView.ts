@@ -5,10 +5,11 @@ import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { createCanvasRenderer } from '../draw/renderer.ts';
 import { type Scale, totalHeight, visibleRowRange } from '../draw/scale.ts';
+import { stickRows } from '../draw/stickyRows.ts';
 import { createLabels, type LabelActions } from '../panels/labels.ts';
 import type { Viewport } from '../state/tileStore.ts';
 import { spanOf } from '../state/timeWindow.ts';
-import { type Store, selectedLaneOf, type ViewState } from '../state/viewState.ts';
+import type { Store, ViewState } from '../state/viewState.ts';
 import type { Theme } from '../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';
 
@@ -41,8 +42,9 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
   let height = 1;
 
   const scale = (): Scale => {
-    const { window, scrollTop, rows } = store.get();
-    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop, rows };
+    const { window, scrollTop, rows, rowOptions } = store.get();
+    const stuck = stickRows(rows, rowOptions.pinned, scrollTop, height);
+    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop, rows, stuck };
   };
 
   return {
@@ -58,9 +60,8 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       axis.measure();
     },
     paintScene(tile, theme) {
-      const { rows, detail, position, window } = store.get();
+      const { rows, detail, window } = store.get();
       const now = scale();
-      const { first, end } = visibleRowRange(now);
       renderer.drawScene(
         {
           background: { rows, grid: ticksOf(window, width).map(({ at }) => at) },
@@ -70,8 +71,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
         now,
         theme,
       );
-      const selectedLane = selectedLaneOf(store.get());
-      labels.show({ rows, first, end, scrollTop: now.scrollTop, selectedLane, selectedRow: position?.row ?? -1 }, theme);
+      labels.show(store.get(), now, tile);
       axis.paint(store.get(), scale(), theme);
     },
     paintFocus(theme) {

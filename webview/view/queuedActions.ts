@@ -19,7 +19,8 @@ export function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveU
     liveUpdates()?.enqueue(() => toggle(lane)) ?? toggle(lane);
   return {
     toggleCollapsed: (lane) => onLane(lane, rowControl.toggleCollapsed),
-    toggleOneTaskPerRow: (lane) => onLane(lane, rowControl.toggleOneTaskPerRow),
+    togglePinned: (key) => onLane(key, rowControl.togglePinned),
+    expandCalls: (row) => onLane(row, rowControl.expandCalls),
     toggleIdle: () => liveUpdates()?.enqueue(rowControl.toggleIdle) ?? rowControl.toggleIdle(),
     expand: rowControl.expand,
     get pending() {

@@ -1,5 +1,6 @@
 // Runs a command, no matter if it came from a key or a button.
 
+import type { Row } from '../../src/layout/geometry.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { visibleRowRange } from '../draw/scale.ts';
@@ -9,7 +10,7 @@ import { createStoryActions } from '../panels/run/storyActions.ts';
 import { adjacentFinding } from '../state/currentFinding.ts';
 import type { Navigation } from '../state/navigation.ts';
 import type { TileStore } from '../state/tileStore.ts';
-import { selectedLaneOf, type ViewState } from '../state/viewState.ts';
+import { selectedRowOf, type ViewState } from '../state/viewState.ts';
 import { type Appearance, themeChoices } from '../theme/appearance.ts';
 import type { LanesView } from './lanesView.ts';
 import type { ViewContext } from './viewContext.ts';
@@ -59,8 +60,9 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     reveal: () => revealSelection(dependencies),
     copy: () => copyDetails(dependencies),
     clear: () => selecting.clear(),
-    toggleCollapsed: () => withLane(dependencies, (lane) => rowControl.toggleCollapsed(lane).catch(onError)),
-    oneTaskPerRow: () => withLane(dependencies, (lane) => rowControl.toggleOneTaskPerRow(lane).catch(onError)),
+    toggleCollapsed: () => withRow(dependencies, ({ key }) => rowControl.toggleCollapsed(key)),
+    oneTaskPerRow: () => withRow(dependencies, (row) => rowControl.expandCalls(row)),
+    pin: () => withRow(dependencies, (row) => togglePinned(dependencies, row)),
     hideIdle: () =>
       void rowControl
         .toggleIdle()
@@ -153,8 +155,15 @@ export function revealSelection({ store, reveal, announcer }: Pick<CommandDepend
   else reveal(source);
 }
 
-function withLane({ store, announcer }: CommandDependencies, act: (lane: number) => unknown): void {
-  const lane = selectedLaneOf(store.get());
-  if (lane < 0) announcer.showToast(t('Select a lane first'));
-  else act(lane);
+/** Acts on the row whose label has the focus, or else on that of the selection. */
+function withRow({ store, lanes, announcer, onError }: CommandDependencies, act: (row: Row) => Promise<void>): void {
+  const { rows } = store.get();
+  const at = Number(lanes.element.querySelector<HTMLElement>('.row:focus-within')?.dataset.row ?? selectedRowOf(store.get()));
+  if (at in rows) act(rows[at - rows[at].rowInGroup]).catch(onError);
+  else announcer.showToast(t('Select a lane first'));
+}
+
+async function togglePinned({ store, rowControl, announcer }: CommandDependencies, { key, label }: Row): Promise<void> {
+  await rowControl.togglePinned(key);
+  announcer.announce(store.get().rowOptions.pinned.includes(key) ? t('Pinned {0}', label) : t('Unpinned {0}', label));
 }

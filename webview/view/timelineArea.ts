@@ -21,9 +21,11 @@ export interface TimelineArea {
 export function createTimelineArea(context: ViewContext, onChange: () => void): TimelineArea {
   const { source, store, navigation, rowControl, selecting, onError } = context;
   const lanes = createLanesView(store, {
-    toggleCollapsed: (lane) => void rowControl.toggleCollapsed(lane).catch(onError),
-    toggleOneTaskPerRow: (lane) => void rowControl.toggleOneTaskPerRow(lane).catch(onError),
-    select: (selection) => void selecting.select(selection, { reveal: 'no' }).catch(onError),
+    toggleCollapsed: (key) => void rowControl.toggleCollapsed(key).catch(onError),
+    togglePinned: (key) => void rowControl.togglePinned(key).catch(onError),
+    expandCalls: (row) => void rowControl.expandCalls(row).catch(onError),
+    select: (selection, row) => void selecting.select(selection, { reveal: 'no', row }).catch(onError),
+    scrollToRow: (row) => navigation.scrollToRow(row),
   });
   const tiles = createTileStore((request) => source.tile(request), onChange, onError);
   const card = createHoverCard();

@@ -1,19 +1,65 @@
-// The section "Activities": tests, requests and other named intervals.
+// The sections of activities, one for each kind: tests, requests and other named intervals.
 
+import type { LaneIndex } from '../../model/indexes.ts';
+import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { activityFacts } from '../activityRows.ts';
+import { shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { RowBuilder } from './rowBuilder.ts';
-import { trackSize } from './trackSize.ts';
+import { addTracksOrChart } from './addCallRows.ts';
+import { foldedRow } from './foldedRow.ts';
+import type { NewRow, RowBuilder } from './rowBuilder.ts';
+import { rowKey } from './rowKey.ts';
+
+/** For the threads of a section, and for the names of a thread. */
+const maxListed = 10;
 
 export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
-  builder.startSection(t('Activities'));
-  for (const lane of index.trace.laneOrder) {
-    const tracks = index.activities.lanes.get(lane)?.rowEnds.length;
-    if (tracks === undefined) continue;
-    const row = { kind: 'activity', lane, facts: activityFacts(index, lane) } as const;
-    if (tracks === 0) builder.add({ ...row, collapsible: true, collapsed: index.children[lane].length > 12 }, 'nothing');
-    else builder.add({ ...row, level: 1, ...trackSize(0, tracks) }, 'nothing');
-    if (!builder.isHidden(1)) for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks), 'nothing');
+  const { trace, children, activities } = index;
+  const groups = trace.threads.flatMap(({ lane }) => children[lane].filter((child) => activities.lanes.has(child)));
+  const threadName = (lane: LaneIndex): string => shortThreadName(trace, trace.lanes[lane].thread);
+  for (const [heading, ofKind] of Map.groupBy(groups, (lane) => trace.lanes[lane].name)) {
+    builder.startSection(t(heading), { facts: ofKind.length === 1 && trace.threads.length > 1 ? threadName(ofKind[0]) : '' });
+    if (ofKind.length === 1) {
+      addNames(builder, index, ofKind[0], 0);
+      continue;
+    }
+    const collapsed = ofKind.reduce((sum, lane) => sum + 1 + children[lane].length, 0) > maxListed;
+    addList(builder, index, { lanes: ofKind, level: 0, nameOf: threadName }, (row) => {
+      addLane(builder, index, { ...row, collapsible: true, collapsed });
+      addNames(builder, index, row.lane, row.level + 1);
+    });
   }
+}
+
+function addNames(builder: RowBuilder, index: TraceIndex, group: LaneIndex, level: number): void {
+  const lanes = index.children[group].filter((lane) => index.activities.lanes.has(lane));
+  addList(builder, index, { lanes, level, nameOf: (lane) => index.trace.lanes[lane].name }, (row) => addLane(builder, index, row));
+}
+
+interface LaneList {
+  readonly lanes: readonly LaneIndex[];
+  readonly level: number;
+  nameOf(lane: LaneIndex): string;
+}
+
+type ListedRow = NewRow & { readonly level: number };
+
+/** Of a long list, shows the lanes with failures and then the first ones. */
+function addList(builder: RowBuilder, { activities }: TraceIndex, { lanes, level, nameOf }: LaneList, add: (row: ListedRow) => void): void {
+  const failuresOf = (lane: LaneIndex): number => activities.lanes.get(lane)!.failed;
+  const ranked = lanes.toSorted((a, b) => Math.sign(failuresOf(b)) - Math.sign(failuresOf(a)));
+  const rest = new Set(lanes.length > maxListed + 1 ? ranked.slice(maxListed) : []);
+  for (const lane of lanes) if (!rest.has(lane)) add({ kind: 'activity', lane, level, label: nameOf(lane) });
+  if (rest.size === 0) return;
+  const failed = [...rest].reduce((sum: number, lane) => sum + failuresOf(lane), 0);
+  const row = foldedRow(rowKey('moreActivities', lanes[0]), t('{0} more', formatCount(rest.size)), Array.from(rest, nameOf));
+  builder.add({ ...row, level, facts: failed > 0 ? t('{0} failed', formatCount(failed)) : '' }, 'nothing');
+  for (const lane of rest) add({ kind: 'activity', lane, level: level + 1, label: nameOf(lane) });
+}
+
+function addLane(builder: RowBuilder, index: TraceIndex, row: ListedRow): void {
+  const { spans, rowEnds } = index.activities.lanes.get(row.lane)!;
+  if (builder.isHidden(row.level, row.lane)) builder.add(row, 'nothing');
+  else addTracksOrChart(builder, { ...row, facts: activityFacts(index, row.lane) }, rowEnds.length, spans.length);
 }

@@ -1,17 +1,61 @@
-// The rows of counters.
+// The row "CPU", which compares the CPU time that the program wanted with what it got. All other counters are below it.
 
+import type { LaneIndex } from '../../model/indexes.ts';
+import { t } from '../../text/translate.ts';
 import { formatCounter } from '../counterTracks.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { RowBuilder } from './rowBuilder.ts';
+import { foldedRow } from './foldedRow.ts';
+import type { NewRow, RowBuilder } from './rowBuilder.ts';
 
-export function addCounterRows(builder: RowBuilder, { trace, counters, children }: TraceIndex): void {
-  const levels = new Map<number, number>();
-  for (const lane of trace.laneOrder) {
-    if (trace.lanes[lane].kind !== 'system') continue;
-    const level = (levels.get(trace.lanes[lane].parent) ?? -1) + 1;
-    levels.set(lane, level);
-    const track = builder.isHidden(level) ? undefined : counters.of(lane);
-    const texts = track && { facts: track.facts, top: formatCounter(track.unit, track.top) };
-    builder.add({ kind: 'system', lane, level, collapsible: children[lane].length > 0, collapsed: true, ...texts }, 'counter');
+const cpuSize = { height: 52, barTop: 8, barHeight: 38 };
+const maxExpandedProcesses = 4;
+
+export function addCounterRows(builder: RowBuilder, index: TraceIndex): void {
+  const {
+    trace: { lanes, laneOrder },
+    children,
+    counters,
+  } = index;
+  const namesOf = (list: readonly LaneIndex[]): string[] => list.map((lane) => lanes[lane].name);
+  for (const machine of laneOrder.filter((lane) => lanes[lane].kind === 'machine')) {
+    const processes = children[machine].filter((lane) => lanes[lane].kind === 'process');
+    if (processes.length === 0) continue;
+    const row = { lane: machine, startsBlock: true, collapsible: true, collapsed: true };
+    if (counters.has(machine)) addCounter(builder, index, { ...row, ...cpuSize, kind: 'cpu', label: 'CPU', facts: '' });
+    else builder.add({ ...foldedRow(machine, t('Processes'), namesOf(processes)), ...row }, 'nothing');
+    for (const lane of processes) {
+      const own = countersBelow(index, lane);
+      const folding = { collapsible: own.length > 0, collapsed: processes.length > maxExpandedProcesses };
+      builder.add(
+        { ...foldedRow(lane, lanes[lane].name, [`pid ${lanes[lane].pid}`]), ...folding, kind: 'process', lane, level: 1 },
+        'nothing',
+      );
+      addCounters(builder, index, own, 2);
+    }
+    addCounters(builder, index, countersBelow(index, machine), 1);
   }
+}
+
+function countersBelow({ trace, children }: TraceIndex, parent: LaneIndex): readonly LaneIndex[] {
+  return children[parent].filter((lane) => trace.lanes[lane].kind === 'system');
+}
+
+/** Replay nests the lanes of counters at most three deep. */
+function addCounters(builder: RowBuilder, index: TraceIndex, lanes: readonly LaneIndex[], level: number): void {
+  for (const lane of lanes) {
+    const below = countersBelow(index, lane);
+    if (builder.options.hideIdle && below.length === 0 && isIdle(index, lane)) continue;
+    addCounter(builder, index, { kind: 'system', lane, level, collapsible: below.length > 0, collapsed: true });
+    addCounters(builder, index, below, level + 1);
+  }
+}
+
+function addCounter(builder: RowBuilder, { counters }: TraceIndex, row: NewRow): void {
+  const track = builder.isHidden(row.level ?? 0, row.lane) ? undefined : counters.of(row.lane);
+  if (track === undefined) builder.add(row, 'nothing');
+  else builder.add({ facts: track.facts, top: formatCounter(track.unit, track.top), ...row }, 'counter');
+}
+
+function isIdle({ counters }: TraceIndex, lane: LaneIndex): boolean {
+  return counters.of(lane)?.layers.every(({ steps }) => steps.value.every((value) => value === 0)) ?? false;
 }

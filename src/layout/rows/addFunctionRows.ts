@@ -1,28 +1,92 @@
-// The section "Your functions".
+// The section "Your functions": for each thread its top-level code, its call tree, and one row for the code of Node.js and libraries.
 
+import type { LaneIndex } from '../../model/indexes.ts';
 import { formatCount } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import { grayHue } from '../hue.ts';
+import { shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
+import { addCallRows } from './addCallRows.ts';
+import { type Callers, findCallers, flattenTree } from './callTree.ts';
+import { foldedRow } from './foldedRow.ts';
 import type { RowBuilder } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
-import type { RowOptions } from './rowLayout.ts';
-import { trackSize } from './trackSize.ts';
+import { chooseFunctions, functionsOfThread, planFirstScreen, type ThreadFunctions } from './threadFunctions.ts';
+import { lowSize } from './trackSize.ts';
 
-export function addFunctionRows(builder: RowBuilder, index: TraceIndex, options: RowOptions): void {
-  const add = (lane: number, level: number): void => {
-    const group = index.groups.get(lane)!;
-    const grouping = options.oneTaskPerRow.includes(lane) ? 'oneTaskPerRow' : 'packed';
-    const tracks = builder.isHidden(level) ? 1 : group.rowCount(grouping);
-    builder.add({ kind: 'tasks', lane, level, facts: `×${formatCount(group.tasks.length)}`, ...trackSize(0, tracks) }, grouping);
-    for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks), grouping);
+/** Deeper indentation would leave no room for names. */
+const maxDepth = 7;
+
+export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
+  const { trace } = index;
+  const threads = trace.threads.map((_, thread) => functionsOfThread(index, thread, builder.options.hideIdle));
+  const { listed, expanded, maxFunctions } = planFirstScreen(index, threads);
+  const add = (own: ThreadFunctions, level: number): void => {
+    addTopLevel(builder, index, own, level, !expanded.has(own));
+    addFunctions(builder, index, own, level + 1, maxFunctions);
+    addRuntime(builder, index, own, level + 1);
   };
-  builder.startSection(t('Your functions'));
-  for (const [thread, { lane }] of index.trace.threads.entries()) {
-    const groups = index.children[lane].filter((child) => index.groups.has(child));
-    const row = { kind: 'group', lane, collapsible: true } as const;
-    builder.add({ ...row, key: rowKey('functions', lane), collapsed: thread > 4 }, 'nothing');
-    for (const child of groups) if (index.trace.lanes[child].source > 0) add(child, 1);
-    builder.add({ ...row, key: rowKey('runtime', lane), level: 1, label: t('Node and libraries'), collapsed: true }, 'nothing');
-    for (const child of groups) if (index.trace.lanes[child].source === 0) add(child, 2);
+  builder.startSection(t('Your functions'), { hasLegend: true });
+  for (const own of threads) if (listed.has(own)) add(own, 0);
+  const rest = threads.filter((own) => !listed.has(own));
+  if (rest.length === 0) return;
+  const names = rest.map(({ thread }) => shortThreadName(trace, thread));
+  builder.add(foldedRow(rowKey('moreThreads', 0), t('{0} more threads', formatCount(rest.length)), names), 'nothing');
+  for (const own of rest) add(own, 1);
+}
+
+/** The first row has the name of the thread. If it is collapsed, it shows everything that ran on the thread. */
+function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunctions, level: number, collapsed: boolean): void {
+  const { lane } = index.trace.threads[own.thread];
+  const key = rowKey('functions', lane);
+  const row = { key, level, label: shortThreadName(index.trace, own.thread), collapsible: true, collapsed, startsBlock: true };
+  if (own.topLevel !== undefined && !builder.isCollapsed(key, collapsed)) {
+    addCallRows(builder, index, { ...row, lane: own.topLevel, facts: t('top level') });
+    return;
   }
+  const facts = own.functions.length === 0 ? '' : translateCount(own.functions.length, 'function', 'functions');
+  builder.add({ ...row, ...lowSize, kind: 'group', lane, facts }, 'allCode');
+  if (own.topLevel !== undefined) addCallRows(builder, index, { lane: own.topLevel, level: level + 1 });
+}
+
+function addFunctions(builder: RowBuilder, index: TraceIndex, { thread, functions }: ThreadFunctions, level: number, limit: number): void {
+  const { lanes, threads } = index.trace;
+  const earlier = builder.earlier?.trees.get(threads[thread].lane);
+  const callers = findCallers(index, functions, earlier?.callers);
+  const chosen = functions.length > limit + 1 ? chooseFunctions(index, callers, limit, earlier?.chosen) : new Set(functions);
+  builder.choices.trees.set(threads[thread].lane, { callers, chosen });
+  addTree(
+    builder,
+    index,
+    functions.filter((lane) => chosen.has(lane)),
+    callers,
+    level,
+  );
+  const rest = functions.filter((lane) => !chosen.has(lane));
+  if (rest.length === 0) return;
+  const label = t('{0} more functions', formatCount(rest.length));
+  const names = rest.map((lane) => lanes[lane].name);
+  builder.add({ ...foldedRow(rowKey('moreFunctions', threads[thread].lane), label, names), level }, 'nothing');
+  addTree(builder, index, rest, callers, level + 1);
+}
+
+function addTree(builder: RowBuilder, index: TraceIndex, functions: readonly LaneIndex[], callers: Callers, level: number): void {
+  const { lanes, sources } = index.trace;
+  const byName = Map.groupBy(functions, (lane) => lanes[lane].name);
+  for (const { lane, depth, descendants } of flattenTree(functions, callers, maxDepth)) {
+    const { name, source } = lanes[lane];
+    const label = source > 0 && byName.get(name)!.length > 1 ? `${name} :${sources.line[source]}` : name;
+    const isCollapsed = descendants > 0 && builder.isCollapsed(lane, false);
+    const facts = isCollapsed && { facts: `+${translateCount(descendants, 'function', 'functions')}` };
+    addCallRows(builder, index, { lane, label, level: level + depth, collapsible: descendants > 0, ...facts });
+  }
+}
+
+function addRuntime(builder: RowBuilder, index: TraceIndex, { thread, functions, runtime }: ThreadFunctions, level: number): void {
+  if (runtime.length === 0) return;
+  const { lane } = index.trace.threads[thread];
+  const tasks = runtime.reduce((sum: number, group) => sum + index.groups.get(group)!.tasks.length, 0);
+  const row = { key: rowKey('runtime', lane), label: t('Node and libraries'), facts: `×${formatCount(tasks)}`, hue: grayHue };
+  builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed: functions.length > 0 }, 'runtime');
+  for (const group of runtime) addCallRows(builder, index, { lane: group, level: level + 1, hue: grayHue });
 }

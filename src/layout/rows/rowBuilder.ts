@@ -3,7 +3,7 @@
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Row } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { RowContent, RowLayout, RowOptions } from './rowLayout.ts';
+import type { RowChoices, RowContent, RowLayout, RowOptions } from './rowLayout.ts';
 
 export type RowSize = Pick<Row, 'height' | 'barTop' | 'barHeight'>;
 
@@ -11,6 +11,7 @@ export type RowSize = Pick<Row, 'height' | 'barTop' | 'barHeight'>;
 export type NewRow = Pick<Row, 'kind' | 'lane'> & Partial<Omit<Row, 'y'>>;
 
 export const normalSize: RowSize = { height: 28, barTop: 4, barHeight: 19 };
+const headingHeight = 26;
 const defaults = { ...normalSize, rowInGroup: 0, level: 0, facts: '', collapsible: false, task: -1 };
 
 export class RowBuilder implements RowLayout {
@@ -18,49 +19,59 @@ export class RowBuilder implements RowLayout {
   readonly contents: RowContent[] = [];
   readonly rowOfLane: Int32Array;
   readonly hiddenBy: Map<LaneIndex, readonly number[]> = new Map();
+  readonly choices: RowChoices;
+  readonly earlier: RowChoices | undefined;
+  readonly options: RowOptions;
   readonly #index: TraceIndex;
   readonly #toggled: ReadonlySet<number>;
   /** The collapsed ancestors of the next row, outermost first. */
   readonly #collapsed: { readonly key: number; readonly level: number; readonly row: number }[] = [];
-  #heading: string | null = null;
+  #heading: NewRow | null = null;
 
-  constructor(index: TraceIndex, options: RowOptions) {
+  constructor(index: TraceIndex, options: RowOptions, earlier?: RowChoices) {
+    this.options = options;
+    this.earlier = earlier;
+    this.choices = { trees: new Map(), defaults: new Map(earlier?.defaults) };
     this.#index = index;
     this.#toggled = new Set(options.toggled);
     this.rowOfLane = new Int32Array(index.trace.lanes.length).fill(-1);
   }
 
   /** The heading appears only if rows follow. */
-  startSection(heading: string): void {
-    this.#heading = heading;
+  startSection(label: string, more: Partial<Pick<Row, 'facts' | 'hasLegend'>> = {}): void {
+    this.#heading = { kind: 'heading', lane: -1, label, height: headingHeight, startsBlock: true, ...more };
   }
 
   isCollapsed(key: number, byDefault: boolean): boolean {
-    return this.#toggled.has(key) !== byDefault;
+    const wasCollapsed = this.choices.defaults.get(key) ?? byDefault;
+    if (this.#toggled.has(key)) this.choices.defaults.set(key, wasCollapsed);
+    return this.#toggled.has(key) !== wasCollapsed;
   }
 
-  /** Whether a row that is added next at this level is below a collapsed one. */
-  isHidden(level: number): boolean {
-    return this.#collapsed.length > 0 && this.#collapsed[0].level < level;
+  /** Whether a row that is added next at this level is below a collapsed one, and not pinned. */
+  isHidden(level: number, key: number = -1): boolean {
+    return this.#collapsed.length > 0 && this.#collapsed[0].level < level && !this.options.pinned.includes(key);
   }
 
   /** A row is below the last one with a lower level. If it is hidden, the collapsed row stands for its lane. */
   add(row: NewRow, content: RowContent): void {
     const { lane, key = lane, level = 0 } = row;
-    if (this.#heading !== null) this.#push({ kind: 'heading', lane: -1, label: this.#heading }, 'nothing');
+    if (this.#heading !== null) this.#push(this.#heading, 'nothing');
     this.#heading = null;
     while ((this.#collapsed.at(-1)?.level ?? -1) >= level) this.#collapsed.pop();
-    const at = this.#collapsed[0]?.row ?? this.rows.length;
+    const isHidden = this.isHidden(level, key);
+    const isOwnRow = key === lane || row.kind === 'tasks';
+    const at = isHidden ? this.#collapsed[0].row : this.rows.length;
     const collapsed = row.collapsible === true && this.isCollapsed(key, row.collapsed === true);
     const ancestors = this.#collapsed.map((ancestor) => ancestor.key);
-    if (key === lane) this.rowOfLane[lane] = at;
-    if (ancestors.length === 0) this.#push({ ...row, collapsed }, content);
-    else if (key === lane) this.hiddenBy.set(lane, ancestors);
+    if (isOwnRow) this.rowOfLane[lane] = at;
+    if (!isHidden) this.#push({ ...row, collapsed }, content);
+    else if (isOwnRow) this.hiddenBy.set(lane, ancestors);
     if (collapsed) this.#collapsed.push({ key, level, row: at });
   }
 
   /** Adds a track to the last row, which must be visible. */
-  addTrack(track: RowSize & Partial<Pick<Row, 'task' | 'facts'>>, content: RowContent): void {
+  addTrack(track: RowSize & Partial<Pick<Row, 'task' | 'label' | 'facts'>>, content: RowContent): void {
     const { kind, lane, key, level, hue, rowInGroup } = this.rows.at(-1)!;
     this.#push({ kind, lane, key, level, hue, rowInGroup: rowInGroup + 1, label: '', ...track }, content);
   }

@@ -2,7 +2,7 @@
 
 import type { LaneIndex } from '../../model/indexes.ts';
 
-const roles = ['own', 'band', 'functions', 'runtime', 'moreFunctions', 'moreThreads', 'moreActivities', 'counters'] as const;
+const roles = ['own', 'band', 'functions', 'runtime', 'moreFunctions', 'moreThreads', 'moreActivities', 'tracks'] as const;
 const maxLanes = 2 ** 24;
 
 /** The key of a lane's own row is the index of the lane. */

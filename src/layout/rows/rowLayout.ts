@@ -3,6 +3,9 @@
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Row } from '../geometry.ts';
 import type { Grouping } from '../taskGroup.ts';
+import type { Callers } from './callTree.ts';
+
+export const maxPinnedRows = 4;
 
 /** The user's changes to the row list. */
 export interface RowOptions {
@@ -10,12 +13,14 @@ export interface RowOptions {
   readonly toggled: readonly number[];
   /** Task groups with one row per task. */
   readonly oneTaskPerRow: readonly number[];
+  /** Keys of the rows that stay visible while the others scroll or are collapsed. */
+  readonly pinned: readonly number[];
   /** Whether to hide lanes in which nothing ran. */
   readonly hideIdle: boolean;
 }
 
 /** What a row shows of its lane. `threads`: all threads of a collapsed machine or process; a grouping: one of the rows of a task group. */
-export type RowContent = 'nothing' | 'thread' | 'threads' | 'counter' | Grouping;
+export type RowContent = 'nothing' | 'thread' | 'threads' | 'counter' | 'allCode' | 'runtime' | Grouping;
 
 /** Stays valid while the trace grows. Newer lanes then have no rows, and the last row of a group also shows its newer rows. */
 export interface RowLayout {
@@ -25,4 +30,14 @@ export interface RowLayout {
   readonly rowOfLane: Int32Array;
   /** By hidden lane: the keys of the collapsed rows above it, outermost first. */
   readonly hiddenBy: ReadonlyMap<LaneIndex, readonly number[]>;
+  readonly options: RowOptions;
+  readonly choices: RowChoices;
+}
+
+/** What the next row list of a growing trace needs to keep its rows in place. */
+export interface RowChoices {
+  /** By the lane of a thread: its call tree, and the functions that are not folded. */
+  readonly trees: Map<LaneIndex, { readonly callers: Callers; readonly chosen: ReadonlySet<LaneIndex> }>;
+  /** By the key of a row that the user has toggled: whether it was collapsed before. A new default must not undo the user's choice. */
+  readonly defaults: Map<number, boolean>;
 }

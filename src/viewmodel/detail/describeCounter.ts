@@ -28,7 +28,7 @@ export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanose
   const { lanes } = index.trace;
   const track = index.counters.of(lane);
   return {
-    title: `${lanes[lane].name} · ${ownerOf(index, lane)}`,
+    title: lanes[lane].kind === 'machine' ? t('CPU of all traced processes') : `${lanes[lane].name} · ${ownerOf(index, lane)}`,
     kind: t('selected · {0}', t('counter')),
     source: null,
     facts: track === undefined ? [] : factsOf(index, lane, track, atNs),

@@ -4,7 +4,7 @@ import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 
 const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
-const rowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
+const rowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
 
 const startedMs = performance.now();
 const source = openRun(readRecordedRun(process.argv[2]), pause)();

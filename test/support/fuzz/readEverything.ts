@@ -27,9 +27,9 @@ async function view(bytes: Uint8Array): Promise<void> {
   const source = (await openBytes(new Uint8Array(bytes).buffer, pause))();
   await source.whenComplete();
   const { durationNs, counts } = await source.overview();
-  const { rows } = await source.rows({ toggled: [], oneTaskPerRow: [], hideIdle: false });
-  await source.rows({ toggled: rows.map(({ lane }) => lane), oneTaskPerRow: [], hideIdle: true });
-  const all = await source.rows({ toggled: [], oneTaskPerRow: rows.map(({ lane }) => lane), hideIdle: false });
+  const { rows } = await source.rows({ toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+  await source.rows({ toggled: rows.map(({ lane }) => lane), oneTaskPerRow: [], pinned: [], hideIdle: true });
+  const all = await source.rows({ toggled: [], oneTaskPerRow: rows.map(({ lane }) => lane), pinned: [], hideIdle: false });
   for (const [fromNs, toNs] of [
     [0, durationNs],
     [durationNs / 3, durationNs / 2],

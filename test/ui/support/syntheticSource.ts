@@ -218,6 +218,8 @@ function makeTile(
   ]);
   return {
     request,
+    calls: { from: new Float32Array(), to: new Float32Array(), row: new Uint32Array(), hue: new Uint8Array() },
+    charts: [],
     originNs: request.fromNs,
     slices: {
       from: Float32Array.from(wide, ({ slice }) => offset(slice.fromNs)),

@@ -32,7 +32,7 @@ function sampled(running: readonly number[], runnable: readonly number[], memory
     ]),
   ]);
   const index = new TraceIndex(trace);
-  const layout = layoutRows(index, { toggled: [...collapsedByDefault(index)], oneTaskPerRow: [], hideIdle: false });
+  const layout = layoutRows(index, { toggled: [...collapsedByDefault(index)], oneTaskPerRow: [], pinned: [], hideIdle: false });
   return { index, layout, rowOf: (lane) => layout.rows.findIndex(({ label }) => label === lane) };
 }
 
@@ -51,7 +51,7 @@ const parts = fc.array(fc.nat(5000), { minLength: 1, maxLength: 400 });
 describe('counter rows', () => {
   it('are collapsed below their process, and show a maximum or a mean', () => {
     const { index, layout } = sampled([5000, 7500], [2500, 0], [150e6, 87.3e6]);
-    const collapsed = layoutRows(index, { toggled: [], oneTaskPerRow: [], hideIdle: false });
+    const collapsed = layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const labels = ({ rows }: RowLayout): readonly string[] => rows.map(({ label, facts, top }) => `${label} | ${facts} | ${top ?? ''}`);
     expect(labels(collapsed).slice(-1)).toEqual(['CPU | max 0.75 CPUs | 1']);
     expect(labels(layout).slice(-3)).toEqual(['CPU | max 0.75 CPUs | 1', 'memory | max 150 MB | 150 MB', 'main thread · CPU | 63% | 100%']);

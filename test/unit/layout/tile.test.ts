@@ -15,10 +15,10 @@ const trace = syntheticTrace({ events: 20_000 });
 const index = new TraceIndex(trace);
 const threadLanes = trace.lanes.flatMap((lane, at) => (lane.kind === 'thread' ? [at] : []));
 /** All rows expanded, so that every task has a row in its group. */
-const expandedLayout = layoutRows(index, { toggled: toggleAll(), oneTaskPerRow: [], hideIdle: false });
+const expandedLayout = layoutRows(index, { toggled: toggleAll(), oneTaskPerRow: [], pinned: [], hideIdle: false });
 
 function toggleAll(): number[] {
-  return [...layoutRows(index, { toggled: [], oneTaskPerRow: [], hideIdle: false }).collapsed];
+  return [...layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false }).collapsed];
 }
 
 function requestOf(from: number, span: number, firstRow = 0, endRow = expandedLayout.rows.length): TileRequest {
@@ -78,7 +78,7 @@ describe('layoutTile', () => {
       readyNs: Times.of(new Float64Array(one.waits.count).fill(Number.NaN)),
     };
     const crowd = new TraceIndex({ ...one, waits });
-    const layout = layoutRows(crowd, { toggled: [one.lanes.length - 1], oneTaskPerRow: [], hideIdle: false });
+    const layout = layoutRows(crowd, { toggled: [one.lanes.length - 1], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const row = layout.rows.length - 1;
     const drawn = layoutTile(crowd, layout, { fromNs: 0, toNs, firstRow: row, endRow: row + 1, nsPerPixel: toNs / 200 }).waits;
     expect(layout.rows[row].collapsed).toBe(true);
@@ -92,7 +92,7 @@ describe('layoutTile', () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     const system = { ...trace.lanes[process], kind: 'system' as const, parent: process, name: 'garbage collection' };
     const withSystem = new TraceIndex({ ...trace, lanes: [...trace.lanes, system], laneOrder: [...trace.laneOrder, trace.lanes.length] });
-    const layout = layoutRows(withSystem, { toggled: [], oneTaskPerRow: [], hideIdle: false });
+    const layout = layoutRows(withSystem, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const { spans } = layoutTile(withSystem, layout, { ...requestOf(0, duration), endRow: layout.rows.length });
     const own = layout.rowOfLane[trace.threads[0].lane];
     const systemRow = layout.rowOfLane[trace.lanes.length];

@@ -11,7 +11,7 @@ import { samplerSegment } from '../../../support/counters.ts';
 import { framesOf, headers, randomRun } from '../../../support/randomRuns.ts';
 import { recordedBytes, site, testManifest } from '../../../support/recordStream.ts';
 
-const nothing: RowOptions = { toggled: [], oneTaskPerRow: [], hideIdle: false };
+const nothing: RowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
 /** A clock that only advances when a test says so. */
 class ManualClock {
   #nowMs = 0;

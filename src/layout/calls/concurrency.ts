@@ -1,0 +1,82 @@
+// Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Intervals } from '../track.ts';
+import { resizeColumn } from '../trackBuilder.ts';
+
+const blockSize = 64;
+
+export class Concurrency {
+  readonly #starts = new SortedTimes();
+  readonly #ends = new SortedTimes();
+  #added: number[] = [];
+  #open: number[] = [];
+  /** By start: the count right after it. */
+  #counts: Int32Array = new Int32Array(0);
+  /** The maximum of each block of counts. */
+  readonly #peaks: number[] = [];
+
+  add(item: number): void {
+    this.#added.push(item);
+  }
+
+  /** Call it before reading. O(n log n) for n new and open intervals, plus those that start after the earliest change. */
+  update({ start, end }: Pick<Intervals, 'start' | 'end'>): void {
+    const unfinished = this.#open.concat(this.#added);
+    const ended = unfinished.filter((item) => !Number.isNaN(end.at(item)));
+    const firstStartNs = this.#starts.merge(new Float64Array(this.#added).map((item) => start.at(item)));
+    const firstEndNs = this.#ends.merge(new Float64Array(ended).map((item) => end.at(item)));
+    this.#open = unfinished.filter((item) => Number.isNaN(end.at(item)));
+    this.#added = [];
+    this.#recount(this.#starts.countBefore(Math.min(firstStartNs, firstEndNs)));
+  }
+
+  /** The highest count in [fromNs, toNs). */
+  peakIn(fromNs: Nanoseconds, toNs: Nanoseconds): number {
+    let at = this.#starts.countUpTo(fromNs);
+    let peak = Math.max(0, at - this.#ends.countUpTo(fromNs));
+    for (const end = this.#starts.countBefore(toNs); at < end; ) {
+      const isWholeBlock = at % blockSize === 0 && at + blockSize <= end;
+      peak = Math.max(peak, isWholeBlock ? this.#peaks[at / blockSize] : this.#counts[at]);
+      at += isWholeBlock ? blockSize : 1;
+    }
+    return peak;
+  }
+
+  #recount(firstChanged: number): void {
+    const { times, count } = this.#starts;
+    if (this.#counts.length < count) this.#counts = resizeColumn(this.#counts, times.length);
+    const first = firstChanged - (firstChanged % blockSize);
+    for (let at = first, ended = this.#ends.countUpTo(times[first]); at < count; at++) {
+      while (ended < this.#ends.count && this.#ends.times[ended] <= times[at]) ended++;
+      this.#counts[at] = at + 1 - ended;
+      const block = Math.floor(at / blockSize);
+      this.#peaks[block] = Math.max(at % blockSize === 0 ? 0 : this.#peaks[block], this.#counts[at]);
+    }
+  }
+}
+
+class SortedTimes {
+  times: Float64Array = new Float64Array(0);
+  count = 0;
+
+  /** Returns the earliest new time. */
+  merge(added: Float64Array): Nanoseconds {
+    added.sort();
+    if (this.count + added.length > this.times.length) this.times = resizeColumn(this.times, 2 * this.count + added.length);
+    const { times } = this;
+    for (let old = this.count - 1, next = added.length - 1; next >= 0; )
+      times[old + next + 1] = old >= 0 && times[old] > added[next] ? times[old--] : added[next--];
+    this.count += added.length;
+    return added[0] ?? Infinity;
+  }
+
+  countBefore(timeNs: Nanoseconds): number {
+    return countBefore(this.count, (at) => this.times[at] < timeNs);
+  }
+
+  countUpTo(timeNs: Nanoseconds): number {
+    return countBefore(this.count, (at) => this.times[at] <= timeNs);
+  }
+}

@@ -1,0 +1,63 @@
+// Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
+
+import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { codeOf, taskKinds } from '../../model/vocabulary.ts';
+import { GrowingTrack } from '../growingTrack.ts';
+import type { TaskIntervals } from '../taskGroup.ts';
+import type { Track } from '../track.ts';
+import { resizeColumn } from '../trackBuilder.ts';
+
+const root = codeOf(taskKinds, 'root');
+
+export function isRuntimeTask({ tasks, lanes }: Trace, task: TaskIndex): boolean {
+  return lanes[tasks.lane[task]].source === 0 && tasks.kind[task] !== root;
+}
+
+interface ThreadTracks {
+  readonly runtime: GrowingTrack;
+  readonly byDepth: GrowingTrack[];
+}
+
+/** Each method first adds the slices that are new in `source`. */
+export class SliceTracks {
+  /** By the lane of the thread, which keeps its index while the trace grows. */
+  readonly #threads: ThreadTracks[] = [];
+  #runningNs: Float64Array = new Float64Array(0);
+  #count = 0;
+
+  runtimeOf(source: TaskIntervals, thread: ThreadIndex): Track | undefined {
+    this.#catchUp(source.trace);
+    return this.#threads[source.trace.threads[thread].lane]?.runtime.build(source.slices);
+  }
+
+  /** @param depth - at least 1 */
+  atDepth(source: TaskIntervals, thread: ThreadIndex, depth: number): Track | undefined {
+    this.#catchUp(source.trace);
+    return this.#threads[source.trace.threads[thread].lane]?.byDepth[depth]?.build(source.slices);
+  }
+
+  /** The running time of each user function. Only for ranking: a slice counts as far as it was known when it was added. */
+  runningByLane(source: TaskIntervals): Float64Array {
+    this.#catchUp(source.trace);
+    return this.#runningNs;
+  }
+
+  #catchUp(trace: Trace): void {
+    const { tasks, slices, threads, lanes } = trace;
+    if (this.#runningNs.length < lanes.length) this.#runningNs = resizeColumn(this.#runningNs, lanes.length);
+    for (let slice = this.#count; slice < slices.count; slice++) {
+      const task = slices.task[slice];
+      const { lane } = threads[tasks.thread[task]];
+      this.#threads[lane] ??= { runtime: new GrowingTrack(), byDepth: [] };
+      const { runtime, byDepth } = this.#threads[lane];
+      if (isRuntimeTask(trace, task)) runtime.add(slice);
+      else this.#runningNs[tasks.lane[task]] += slices.endNs.at(slice) - slices.startNs.at(slice) || 0;
+      const depth = slices.depth[slice];
+      if (depth === 0) continue;
+      byDepth[depth] ??= new GrowingTrack();
+      byDepth[depth].add(slice);
+    }
+    this.#count = slices.count;
+  }
+}

@@ -1,0 +1,52 @@
+// The row of one function: its calls on thin tracks, as a chart if there are too many, or each on its own row.
+
+import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { formatCount } from '../../text/format.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import type { TaskGroup } from '../taskGroup.ts';
+import type { TraceIndex } from '../traceIndex.ts';
+import { type NewRow, normalSize, type RowBuilder } from './rowBuilder.ts';
+import { rowKey } from './rowKey.ts';
+import { chartSize, trackSize } from './trackSize.ts';
+
+const maxTracks = 6;
+/** With more calls, each is narrower than a pixel in the whole run, so that tracks would only be solid lines. */
+const maxCallsOnTracks = 5_000;
+
+export function addCallRows(builder: RowBuilder, { trace, groups }: TraceIndex, given: Omit<NewRow, 'kind'>): void {
+  const { lane, level = 0, key = lane } = given;
+  if (builder.isHidden(level, key)) {
+    builder.add({ kind: 'tasks', ...given }, 'nothing');
+    return;
+  }
+  const group = groups.get(lane)!;
+  const calls = group.tasks.length;
+  const location = sourceLocation(trace, trace.lanes[lane].source);
+  const facts = calls > 1 ? `×${formatCount(calls)}` : '';
+  const row: NewRow = { kind: 'tasks', facts, ...(location && { location: shortLocation(location) }), ...given };
+  if (builder.options.oneTaskPerRow.includes(lane)) addOneTaskPerRow(builder, group, row);
+  else addTracksOrChart(builder, row, group.rowCount('packed'), calls);
+}
+
+/** For a visible function or lane of activities. */
+export function addTracksOrChart(builder: RowBuilder, row: NewRow, tracks: number, calls: number): void {
+  const key = rowKey('tracks', row.lane);
+  const isCrowded = tracks > maxTracks || (tracks > 1 && calls > maxCallsOnTracks);
+  if (isCrowded && builder.isCollapsed(key, true)) {
+    builder.add({ ...row, ...chartSize, crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
+    return;
+  }
+  const content = row.kind === 'tasks' ? 'packed' : 'nothing';
+  builder.add({ ...row, ...trackSize(0, tracks, isCrowded), ...(isCrowded && { crowded: 'tracks' }) }, content);
+  for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks, isCrowded), content);
+}
+
+function addOneTaskPerRow(builder: RowBuilder, group: TaskGroup, row: NewRow): void {
+  const count = group.rowCount('oneTaskPerRow');
+  builder.add({ ...row, task: group.byCreation[0] }, 'oneTaskPerRow');
+  for (let at = 1; at < count; at++) {
+    const tasks = at === count - 1 ? group.tasks.length - at : 1;
+    const facts = tasks > 1 ? t('{0} merged', translateCount(tasks, 'task', 'tasks')) : '';
+    builder.addTrack({ ...normalSize, label: `#${at + 1}`, task: group.byCreation[at], facts }, 'oneTaskPerRow');
+  }
+}

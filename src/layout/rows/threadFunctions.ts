@@ -1,0 +1,77 @@
+// Sorts the lanes of each thread into user code and the rest, and chooses what the first screen shows of them.
+
+import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
+import { codeOf, taskKinds } from '../../model/vocabulary.ts';
+import { isRuntimeTask } from '../calls/sliceTracks.ts';
+import { fairLimit } from '../fairLimit.ts';
+import { familyKey } from '../threadNames.ts';
+import type { TraceIndex } from '../traceIndex.ts';
+import { type Callers, hysteresis } from './callTree.ts';
+
+export interface ThreadFunctions {
+  readonly thread: ThreadIndex;
+  readonly topLevel: LaneIndex | undefined;
+  /** In the order of their first calls. */
+  readonly functions: readonly LaneIndex[];
+  readonly runtime: readonly LaneIndex[];
+}
+
+interface FirstScreen {
+  /** The other threads share one row. */
+  readonly listed: ReadonlySet<ThreadFunctions>;
+  readonly expanded: ReadonlySet<ThreadFunctions>;
+  /** For each thread. */
+  readonly maxFunctions: number;
+}
+
+const root = codeOf(taskKinds, 'root');
+const maxListedThreads = 6;
+const maxExpandedThreads = 3;
+const maxFunctionRows = 30;
+
+export function functionsOfThread({ trace, children, groups }: TraceIndex, thread: ThreadIndex, hideIdle: boolean): ThreadFunctions {
+  const firstTask = (lane: LaneIndex): number => groups.get(lane)!.tasks[0];
+  const lanes = children[trace.threads[thread].lane].filter((lane) => groups.has(lane) && (!hideIdle || groups.get(lane)!.hasRun));
+  const topLevel = lanes.find((lane) => trace.tasks.kind[firstTask(lane)] === root);
+  const byIsRuntime = Map.groupBy(
+    lanes.filter((lane) => lane !== topLevel),
+    (lane) => isRuntimeTask(trace, firstTask(lane)),
+  );
+  return { thread, topLevel, functions: byIsRuntime.get(false) ?? [], runtime: byIsRuntime.get(true) ?? [] };
+}
+
+/** Prefers threads with user functions, and among them the first of each family. */
+export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadFunctions[]): FirstScreen {
+  const withFunctions = threads.filter(({ functions }) => functions.length > 0);
+  const firsts = Array.from(Map.groupBy(withFunctions, ({ thread }) => familyKey(trace, thread)).values(), ([first]) => first);
+  const ranked = [...new Set([...firsts, ...withFunctions, ...threads])];
+  const total = withFunctions.reduce((sum, { functions }) => sum + functions.length, 0);
+  const fitsAll = total <= maxFunctionRows && withFunctions.length <= maxListedThreads;
+  const expanded = total === 0 ? threads.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, maxExpandedThreads);
+  return {
+    listed: new Set(ranked.length > maxListedThreads + 1 ? ranked.slice(0, maxListedThreads) : ranked),
+    expanded: new Set(expanded),
+    maxFunctions: Math.min(
+      maxFunctionRows,
+      fairLimit(
+        expanded.map(({ functions }) => functions.length),
+        maxFunctionRows,
+      ),
+    ),
+  };
+}
+
+/** At most `limit` functions: those that ran longest, and their callers. */
+export function chooseFunctions(
+  index: TraceIndex,
+  callers: Callers,
+  limit: number,
+  earlier?: ReadonlySet<LaneIndex>,
+): ReadonlySet<LaneIndex> {
+  const runningNs = index.sliceTracks.runningByLane(index);
+  const score = (lane: LaneIndex): number => runningNs[lane] * (earlier?.has(lane) ? hysteresis : 1);
+  const chosen = new Set<LaneIndex>();
+  for (const lane of [...callers.keys()].sort((a, b) => score(b) - score(a) || a - b))
+    for (let at = lane; at >= 0 && !chosen.has(at) && chosen.size < limit; at = callers.get(at)!) chosen.add(at);
+  return chosen;
+}

@@ -1,0 +1,100 @@
+// The label of one row: its name, its numbers, and the buttons that collapse, pin and expand it.
+
+import type { Row } from '../../../src/layout/geometry.ts';
+import { grayHue } from '../../../src/layout/hue.ts';
+import { rowKey } from '../../../src/layout/rows/rowKey.ts';
+import type { Selection } from '../../../src/protocol/timelineSource.ts';
+import { t } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { type IconName, icon } from '../../dom/icons.ts';
+import { cssHue } from '../../theme/theme.ts';
+
+export interface LabelActions {
+  toggleCollapsed(key: number): void;
+  togglePinned(key: number): void;
+  expandCalls(row: Row): void;
+  select(selection: Selection, row: number): void;
+  scrollToRow(row: number): void;
+}
+
+export function createItem(row: Row, isPinned: boolean, actions: LabelActions): HTMLElement {
+  const isHeading = row.kind === 'heading';
+  const level = row.level + Math.sign(row.rowInGroup);
+  const item = element(
+    'div',
+    { class: 'row', role: isHeading ? 'presentation' : 'treeitem', 'data-kind': row.kind, 'data-key': `${row.key}:${row.rowInGroup}` },
+    twist(row, actions),
+    nameOf(row),
+    row.kind === 'cpu' ? cpuLegend() : null,
+    element('span', { class: 'facts' }),
+    ...(row.lane < 0 || row.rowInGroup > 0 ? [] : buttonsOf(row, isPinned, actions)),
+  );
+  item.classList.toggle('starts-block', row.startsBlock === true);
+  item.classList.toggle('secondary', row.lane < 0 || (row.hue === grayHue && !row.startsBlock));
+  item.style.setProperty('--level', String(level));
+  item.style.setProperty('--hue', cssHue(row.hue));
+  if (isHeading) return item;
+  item.ariaLevel = String(level + 1);
+  if (row.collapsible) item.ariaExpanded = String(!row.collapsed);
+  listenToItem(item, row, actions);
+  return item;
+}
+
+export function showFacts(item: HTMLElement, { label, location, facts, note }: Row): void {
+  const title = [label, location, facts, note].filter(Boolean).join(' · ');
+  if (item.title === title) return;
+  item.title = title;
+  if (item.role === 'treeitem') item.ariaLabel = `${label} ${facts}`.trim();
+  item.querySelector('.facts')!.textContent = facts;
+}
+
+/** A number at the end, such as a line, distinguishes similar names. A long name is therefore cut before it. */
+function nameOf({ label }: Row): HTMLElement {
+  const end = / ?[ :#]\d{1,9}\)?$/.exec(label)?.index ?? label.length;
+  return element('span', { class: 'name' }, element('span', {}, label.slice(0, end)), label.slice(end));
+}
+
+function cpuLegend(): HTMLElement {
+  return element('span', { class: 'cpu-legend' }, element('span', { class: 'wanted' }, t('wanted')), element('span', {}, t('got')));
+}
+
+function twist({ collapsible, collapsed, label, key }: Row, actions: LabelActions): HTMLElement {
+  if (!collapsible) return element('span', { class: 'no-twist' });
+  const name = collapsed ? t('Expand {0}', label) : t('Collapse {0}', label);
+  return iconButton('twist', collapsed ? 'expand' : 'collapse', name, () => actions.toggleCollapsed(key));
+}
+
+function buttonsOf(row: Row, isPinned: boolean, actions: LabelActions): readonly Child[] {
+  const pin = iconButton('pin', 'pin', t('Pin {0}', row.label), () => actions.togglePinned(row.key));
+  pin.ariaPressed = String(isPinned);
+  if (row.crowded === undefined) return [pin];
+  const tracks = iconButton('tracks', 'rows', t('Show {0} on tracks', row.label), () =>
+    actions.toggleCollapsed(rowKey('tracks', row.lane)),
+  );
+  tracks.ariaPressed = String(row.crowded === 'tracks');
+  return [pin, tracks];
+}
+
+function iconButton(className: string, name: IconName, title: string, run: () => void): HTMLElement {
+  return button({ class: className, title, 'aria-label': title, tabindex: -1 }, run, icon(name));
+}
+
+function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void {
+  const selection: Selection = row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task };
+  const activate = (): void => (row.lane < 0 ? actions.toggleCollapsed(row.key) : actions.select(selection, Number(item.dataset.row)));
+  const isOnButton = (event: Event): boolean => (event.target as Element).closest('button') !== null;
+  item.addEventListener('click', (event) => isOnButton(event) || activate());
+  item.addEventListener('dblclick', (event) => {
+    if (isOnButton(event)) return;
+    if ((row.kind === 'tasks' && !row.startsBlock) || row.crowded) actions.expandCalls(row);
+    else if (row.collapsible) actions.toggleCollapsed(row.key);
+  });
+  item.addEventListener('keydown', (event) => {
+    const toggles = event.key === ' ' || event.key === (row.collapsed ? 'ArrowRight' : 'ArrowLeft');
+    if (toggles && row.collapsible) actions.toggleCollapsed(row.key);
+    else if (event.key === 'Enter') activate();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  });
+}
