@@ -15,13 +15,12 @@ export function queueSelecting(selecting: SelectControl, liveUpdates: () => Live
 }
 
 export function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates | null): RowControl {
-  const onLane = (lane: number, toggle: (lane: number) => Promise<void>): Promise<void> =>
-    liveUpdates()?.enqueue(() => toggle(lane)) ?? toggle(lane);
+  const enqueue = (action: () => Promise<void>): Promise<void> => liveUpdates()?.enqueue(action) ?? action();
   return {
-    toggleCollapsed: (lane) => onLane(lane, rowControl.toggleCollapsed),
-    togglePinned: (key) => onLane(key, rowControl.togglePinned),
-    expandCalls: (row) => onLane(row, rowControl.expandCalls),
-    toggleIdle: () => liveUpdates()?.enqueue(rowControl.toggleIdle) ?? rowControl.toggleIdle(),
+    toggleCollapsed: (key) => enqueue(() => rowControl.toggleCollapsed(key)),
+    togglePinned: (key) => enqueue(() => rowControl.togglePinned(key)),
+    expandCalls: (row) => enqueue(() => rowControl.expandCalls(row)),
+    toggleIdle: () => enqueue(rowControl.toggleIdle),
     expand: rowControl.expand,
     get pending() {
       return rowControl.pending;
