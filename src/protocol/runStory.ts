@@ -2,7 +2,6 @@
 
 import type { Finding } from '../analysis/finding.ts';
 import type { TimeRange } from '../model/excerpt.ts';
-import type { LaneIndex } from '../model/indexes.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
@@ -33,8 +32,8 @@ export interface StoryItem {
 export interface NumberedFinding extends Finding {
   /** The position among all findings of the run, from 1. */
   readonly number: number;
-  /** Where its first evidence is. `lanes`: those that can show it, the most specific first. */
-  readonly flag: TimeRange & { readonly lanes: readonly LaneIndex[] };
+  /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
+  readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
 }
 
 /** What some code or thread did, possibly many times. */
@@ -45,6 +44,8 @@ export interface Action {
   readonly label: string;
   /** `renderPage` */
   readonly shortLabel: string;
+  /** What the time went into: `waiting for timers in renderPage` */
+  readonly cost: string;
   readonly source: SourceLocation | null;
   readonly state: 'starting' | 'loading' | 'running' | 'waiting';
 }
@@ -67,13 +68,17 @@ export interface BandSegment extends TimeRange {
 /** The run's critical path within the range. */
 export interface TimeSpent {
   readonly totalNs: Nanoseconds;
+  /** Where the path begins if it lacks the start of the range, because of its length or a gap; otherwise null. */
+  readonly knownFromNs: Nanoseconds | null;
   /** The largest ones first. They may add up to less than the total. */
   readonly parts: readonly ActionTotal[];
 }
 
 export interface Traffic {
-  /** The sum of all links. */
+  /** The sum of all links and `unreceived`. */
   readonly messages: number;
+  /** Still in flight, or sent to a closed endpoint. */
+  readonly unreceived: number;
   /** A thread, a group of threads, or all unknown peers. */
   readonly nodes: readonly { readonly name: string; readonly hue: number }[];
   readonly links: readonly TrafficLink[];

@@ -47,9 +47,10 @@ export function drawBand(ctx: CanvasRenderingContext2D, { segments, highlighted 
   }
 }
 
-/** Drops the duration, and then all but the first word. */
+/** Drops the duration, and then all but the first word, and then its end. */
 function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns } }: BandSegment, width: CssPixels): string {
   const { shortLabel } = action;
-  const labels = [`${shortLabel}  ${formatDuration(ns)}`, shortLabel, shortLabel.split(' ')[0]];
+  const [word] = shortLabel.split(' ');
+  const labels = [`${shortLabel}  ${formatDuration(ns)}`, shortLabel, word, ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`)];
   return labels.find((label) => ctx.measureText(label).width <= width) ?? '';
 }

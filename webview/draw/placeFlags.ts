@@ -3,7 +3,7 @@
 import type { Row } from '../../src/layout/geometry.ts';
 import type { CssPixels } from '../../src/model/units.ts';
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
-import { barTopOf, type Scale, visibleRowRange, xOf } from './scale.ts';
+import { barTopOf, heightOf, middleOf, type Scale, visibleRowRange, xOf } from './scale.ts';
 
 export const flagSize = 20;
 /** Farther away, a flag would seem to mark something else. */
@@ -21,19 +21,19 @@ export interface FlagPlace {
 /** For each flag, its place; null if its evidence is out of sight, or if earlier flags have taken the room around it. */
 export function placeFlags(
   flags: readonly NumberedFinding['flag'][],
-  rows: readonly Pick<Row, 'lane'>[],
+  rows: readonly Pick<Row, 'key'>[],
   scale: Scale,
 ): (FlagPlace | null)[] {
   const { first, end } = visibleRowRange(scale);
-  const rowOfLane = new Map<number, number>();
-  for (let row = end - 1; row >= first; row--) rowOfLane.set(rows[row].lane, row);
+  const rowOfKey = new Map<number, number>();
+  for (let row = end - 1; row >= first; row--) rowOfKey.set(rows[row].key, row);
   const placed: FlagPlace[] = [];
   const radius = flagSize / 2;
-  return flags.map(({ fromNs, toNs, lanes }) => {
-    const row = lanes.map((lane) => rowOfLane.get(lane)).find((each) => each !== undefined);
+  return flags.map(({ fromNs, toNs, rowKeys }) => {
+    const row = rowKeys.map((key) => rowOfKey.get(key)).find((each) => each !== undefined);
     const [left, right] = [Math.max(0, xOf(scale, fromNs)), Math.min(scale.width, xOf(scale, toNs))];
     if (row === undefined || left > right) return null;
-    const y = Math.max(radius, barTopOf(scale, row));
+    const y = Math.max(radius, heightOf(scale, row) < 2 * flagSize ? middleOf(scale, row) : barTopOf(scale, row));
     const wanted = Math.round(Math.min(Math.max(radius, left), scale.width - radius - 1));
     const isFree = (x: CssPixels): boolean =>
       placed.every((other) => Math.abs(other.x - x) >= flagSize || Math.abs(other.y - y) >= flagSize);

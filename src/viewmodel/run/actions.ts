@@ -4,27 +4,43 @@ import type { SourceLocation } from '../../model/sourceLocation.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { t, translatable } from '../../text/translate.ts';
 
-/** `{0}` is the name of a function or thread. Without `short`, the name is the short label. */
+/** `{0}` is the name of a function or thread. `short` and `cost` default to the name. */
 interface Wording {
   readonly state: Action['state'];
   readonly label: string;
   readonly short?: string;
+  readonly cost?: string;
 }
 
 export type ActionKind = 'start' | 'load' | 'run' | 'wait' | 'call' | 'await' | 'timer' | 'io' | 'ready' | 'exit' | 'message';
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
   start: { state: 'starting', label: translatable('{0} started'), short: translatable('start {0}') },
-  load: { state: 'loading', label: translatable('{0} loaded and ran its modules'), short: translatable('load {0}') },
-  run: { state: 'running', label: translatable('{0} ran') },
-  wait: { state: 'waiting', label: translatable('{0} waited') },
+  load: { state: 'loading', label: translatable('{0} loaded and ran'), short: translatable('load {0}') },
+  run: { state: 'running', label: translatable('{0} ran'), cost: translatable('running {0}') },
+  wait: { state: 'waiting', label: translatable('{0} waited'), cost: translatable('waiting in {0}') },
   call: { state: 'waiting', label: translatable('The program awaited {0}') },
   await: { state: 'waiting', label: translatable('The program waited') },
-  timer: { state: 'waiting', label: translatable('{0} waited for a timer') },
-  io: { state: 'waiting', label: translatable('{0} waited for I/O') },
-  ready: { state: 'waiting', label: translatable('{0} waited for its turn') },
-  exit: { state: 'waiting', label: translatable('{0} was exiting') },
-  message: { state: 'waiting', label: translatable('messages to {0} were in flight'), short: translatable('message to {0}') },
+  timer: {
+    state: 'waiting',
+    label: translatable('{0} waited for a timer'),
+    short: translatable('timer in {0}'),
+    cost: translatable('waiting for timers in {0}'),
+  },
+  io: {
+    state: 'waiting',
+    label: translatable('{0} waited for I/O'),
+    short: translatable('I/O in {0}'),
+    cost: translatable('waiting for I/O in {0}'),
+  },
+  ready: { state: 'waiting', label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
+  exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
+  message: {
+    state: 'waiting',
+    label: translatable('delivery of messages to {0}'),
+    cost: translatable('delivering messages to {0}'),
+    short: translatable('message to {0}'),
+  },
 };
 
 export type ActionOf = (kind: ActionKind, name: string, source: SourceLocation | null) => Action;
@@ -36,8 +52,8 @@ export function createActions(): ActionOf {
     const id = `${kind} ${name} ${source?.file}:${source?.line}`;
     let action = known.get(id);
     if (action === undefined) {
-      const { state, label, short } = wordings[kind];
-      action = { id, label: t(label, name), shortLabel: short === undefined ? name : t(short, name), source, state };
+      const { state, label, short = '{0}', cost = '{0}' } = wordings[kind];
+      action = { id, label: t(label, name), shortLabel: t(short, name), cost: t(cost, name), source, state };
       known.set(id, action);
     }
     return action;

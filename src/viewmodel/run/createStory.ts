@@ -34,7 +34,9 @@ export function createStory(index: TraceIndex, findings: readonly Finding[]): St
     const totals = totalsByAction(path, range);
     const totalNs = sumOf(totals);
     const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
-    return { ...numberFindings(trace, findings, range), timeSpent: { totalNs, parts }, traffic: trafficIn(range) };
+    const isCut = path.length > 0 && path[0].fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
+    const timeSpent = { totalNs, parts, knownFromNs: isCut ? path[0].fromNs : null };
+    return { ...numberFindings(trace, findings, range), timeSpent, traffic: trafficIn(range) };
   };
   const binNs = runDuration(trace.header) / binsPerBand;
   const ofRun = {

@@ -13,6 +13,8 @@ import { actionOfTopLevel } from './programSteps.ts';
 import type { Step } from './steps.ts';
 
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
+/** Callbacks without a name are named after the function that they were passed to. */
+const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
 export function criticalSteps(trace: Trace): readonly Step[] {
   const actionOf = createActions();
@@ -28,7 +30,7 @@ export function criticalSteps(trace: Trace): readonly Step[] {
 function actionOfStep(trace: Trace, { what, name, location, thread, row }: PathStep, actionOf: ActionOf): Action {
   const { tasks, slices, waits, events } = trace;
   const threadName = shortThreadName(trace, thread);
-  const subject = location === null || name === '' ? threadName : name;
+  const subject = location === null || anonymous.test(name) ? threadName : name;
   switch (what) {
     case 'started':
       return actionOf('start', threadName, location);

@@ -1,14 +1,16 @@
 // The headline of a run: its failure, else its tests or requests, else the largest part of its critical path.
 
 import type { Finding } from '../../analysis/finding.ts';
+import { isDetached } from '../../model/launch.ts';
 import type { Trace } from '../../model/trace.ts';
-import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
+import { type ActivityOutcome, activityOutcomes, codeOf, eventKinds, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import type { ActionTotal } from '../../protocol/runStory.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { describeEnd, hasFailed, uncaughtError, wasStopped } from '../overview.ts';
 import { sumOf } from './steps.ts';
 
+const errorRules = ['uncaught-exception', 'unhandled-rejection'];
 const maxErrorLength = 140;
 /** A smaller part of the run does not explain its duration. */
 const minShare = 0.1;
@@ -24,7 +26,7 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (wasStopped(ended)) return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return t('{0} in {1}', translateCount(passed, 'test passed', 'tests passed'), duration);
-  return explainDuration(duration, durationNs, parts);
+  return (wasInterrupted(trace) ? describeRequests(trace) : null) ?? explainDuration(duration, durationNs, parts);
 }
 
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
@@ -34,7 +36,8 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
     const total = countActivities(trace, 'test', ['failed', 'succeeded', 'unfinished', 'unknown']);
     return t('{0} of {1} failed', formatCount(failed), translateCount(total, 'test', 'tests'));
   }
-  const error = hasFailed(ended) ? uncaughtError(trace)?.split('\n')[0] : undefined;
+  const isFatal = findings.some(({ rule, severity }) => severity === 'error' && errorRules.includes(rule));
+  const error = hasFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
   if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
   if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
   return hasFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
@@ -53,9 +56,22 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
   if (findings.some(({ rule, severity }) => rule === 'keeps-process-open' && severity === 'warning'))
     return t('Did not exit, and was stopped after {0}', duration);
   const waiting = findings.find(({ rule, name }) => rule === 'never-settled' && name !== '');
-  if (waiting !== undefined) return t('Stopped after {0}, while {1} was still waiting', duration, waiting.name);
+  const hang = waiting === undefined ? null : t('Stopped after {0}, while {1} was still waiting', duration, waiting.name);
+  return describeRequests(trace) ?? hang;
+}
+
+function describeRequests(trace: Trace): string | null {
   const requests = countRequests(trace);
-  return requests === null ? null : t('Handled {0} until it was stopped after {1}', requests, duration);
+  return requests === null ? null : t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
+}
+
+/** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */
+function wasInterrupted(trace: Trace): boolean {
+  const { events, threads, header } = trace;
+  const [mark, signal] = [codeOf(eventKinds, 'mark'), codeOf(markKinds, 'signal')];
+  for (const { first, end } of threads[0]?.eventRanges ?? [])
+    for (let event = first; event < end; event++) if (events.kind[event] === mark && events.detail[event] === signal) return true;
+  return isDetached(header.ended);
 }
 
 function explainDuration(lead: string, durationNs: number, parts: readonly ActionTotal[]): string {
@@ -63,9 +79,10 @@ function explainDuration(lead: string, durationNs: number, parts: readonly Actio
   const startupNs = sumOf(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
   if (largest !== undefined && largest.ns >= Math.max(startupNs, durationNs * minShare))
-    return t('{0}, of which {1} for {2}', lead, largest.action.label, formatDuration(largest.ns));
-  if (startupNs > durationNs * minShare) return t('{0}, of which {1} went into starting and loading', lead, formatDuration(startupNs));
-  return largest === undefined ? lead : t('{0}, spent in many short steps', lead);
+    return t('{0}, of which {1} went into {2}', lead, formatDuration(largest.ns), largest.action.cost);
+  if (startupNs > durationNs * minShare)
+    return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
+  return sumOf(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
 }
 
 function countRequests(trace: Trace): string | null {

@@ -2,10 +2,14 @@
 
 import { timeOfEvidence } from '../../analysis/evidenceAddress.ts';
 import type { Evidence, Finding } from '../../analysis/finding.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { rowKey } from '../../layout/rows/rowKey.ts';
+import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import type { RangeStory } from '../../protocol/runStory.ts';
 
 /** A flag has room for two digits. */
@@ -17,20 +21,36 @@ export function numberFindings(trace: Trace, all: readonly Finding[], range: Tim
   const inRange = all.flatMap((finding, at) => {
     const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)));
     if (evidence.length === 0) return [];
-    return [{ ...finding, evidence, number: at + 1, flag: { ...rangeOf(trace, evidence[0]), lanes: lanesOf(trace, evidence[0]) } }];
+    return [{ ...finding, evidence, number: at + 1, flag: { ...rangeOf(trace, evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) } }];
   });
   return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
 }
 
 function rangeOf(trace: Trace, row: Evidence): TimeRange {
   const [fromNs, toNs] = timeOfEvidence(trace, row);
-  return { fromNs: fromNs || 0, toNs: Number.isNaN(toNs) ? trace.header.durationNs : toNs };
+  const startNs = fromNs || 0;
+  return { fromNs: startNs, toNs: Number.isNaN(toNs) ? Math.max(startNs, endOfThread(trace, ownerOf(trace, row).thread)) : toNs };
 }
 
-function lanesOf(trace: Trace, { kind, index }: Evidence): LaneIndex[] {
-  const { tasks, waits, spans, threads } = trace;
-  if (kind === 'event') return [threads[threadOfEvent(trace, index)].lane];
-  if (kind === 'span') return [spans.lane[index], threads[spans.thread[index]].lane].filter((lane) => lane >= 0);
+/** A thread that was killed, or still runs, may have lived long after its last record. */
+function endOfThread({ threads, header }: Trace, thread: ThreadIndex): Nanoseconds {
+  return threads[thread].exitCode === null ? header.durationNs : threads[thread].endNs;
+}
+
+/** By thread: the first thread of its band. */
+const bandsOf = oncePerTrace((trace) => new Map(foldThreads(trace).flatMap((band) => band.map((thread) => [thread, band[0]] as const))));
+
+function rowKeysOf(trace: Trace, row: Evidence): number[] {
+  const { lane, thread } = ownerOf(trace, row);
+  const own = [lane, trace.threads[thread].lane].filter((each) => each >= 0).map((each) => rowKey('own', each));
+  return [...own, rowKey('band', trace.threads[bandsOf(trace).get(thread) ?? thread].lane)];
+}
+
+/** `lane` is −1 for what is drawn on the thread itself. */
+function ownerOf(trace: Trace, { kind, index }: Evidence): { readonly lane: LaneIndex; readonly thread: ThreadIndex } {
+  const { tasks, waits, spans } = trace;
+  if (kind === 'event') return { lane: -1, thread: threadOfEvent(trace, index) };
+  if (kind === 'span') return { lane: spans.lane[index], thread: spans.thread[index] };
   const task = kind === 'task' ? index : waits.task[index];
-  return [tasks.lane[task], threads[tasks.thread[task]].lane];
+  return { lane: tasks.lane[task], thread: tasks.thread[task] };
 }

@@ -3,7 +3,7 @@
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
-import type { SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
+import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { aggregateOfWait, historyOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -11,15 +11,15 @@ import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.t
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionOf, createActions } from './actions.ts';
 import type { Step } from './steps.ts';
-import { firstUserTask } from './workStart.ts';
+import { isUserTask } from './workStart.ts';
 
 /** Of the time after loading. */
 const minShareOfMain = 0.8;
 
-/** In order of time. Skips launchers such as npm, which have no user code. O(tasks + steps). */
+/** In order of time. O(tasks + steps). */
 export function* programSteps(trace: Trace): Generator<Step> {
   const { tasks, slices } = trace;
-  const first = blocksOf(trace)[tasks.thread[firstUserTask(trace)] ?? 0]?.[0];
+  const first = blocksOf(trace)[programThread(trace)]?.[0];
   if (first === undefined || taskKinds[tasks.kind[slices.task[first]]] !== 'root') return;
   const root = slices.task[first];
   const main = findMain(trace, first);
@@ -28,6 +28,15 @@ export function* programSteps(trace: Trace): Generator<Step> {
   yield* stepsOf(trace, root, 0, fromNs);
   yield* stepsOf(trace, main, fromNs, toNs);
   yield* stepsOf(trace, root, toNs, Infinity);
+}
+
+/** The first main thread with user code, which launchers such as npm don't have. */
+function programThread(trace: Trace): ThreadIndex {
+  const { tasks, threads } = trace;
+  let first = threads.length;
+  for (let task = 0; task < tasks.count && first > 0; task++)
+    if (isUserTask(trace, task) && threads[tasks.thread[task]].threadId === 0) first = Math.min(first, tasks.thread[task]);
+  return first < threads.length ? first : 0;
 }
 
 /** The only long call of the top-level code, which awaits either this call or nothing; −1 if there is none. */

@@ -7,6 +7,7 @@ import type { TimeRange } from '../../model/excerpt.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
+import { unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Traffic, TrafficLink } from '../../protocol/runStory.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -20,19 +21,31 @@ type Flow = Route & { readonly count: number };
 type Group = readonly ThreadIndex[];
 
 const maxNodes = 6;
+/** The receiver of messages that did not arrive. */
+const nobody = -2;
 
 /** A message counts at the time of its send, or else of its receive. O(messages log messages), then O(routes × log messages) per range. */
 export function createTraffic(trace: Trace): (range: TimeRange) => Traffic {
   const routes = routesOf(trace);
   return ({ fromNs, toNs }) => {
-    const flows = routes.flatMap(({ from, to, times }) => {
+    const all = routes.flatMap(({ from, to, times }) => {
       const count = countBefore(times.length, (at) => times[at] <= toNs) - countBefore(times.length, (at) => times[at] < fromNs);
       return count > 0 ? [{ from, to, count }] : [];
     });
+    const flows = all.filter(({ to }) => to !== nobody);
     const groups = groupThreads(trace, flows);
-    const messages = flows.reduce((sum, { count }) => sum + count, 0);
-    return { messages, nodes: groups.map((group) => nodeOf(trace, group)), links: linksOf(groups, flows) };
+    const messages = countOf(all);
+    return {
+      messages,
+      unreceived: messages - countOf(flows),
+      nodes: groups.map((group) => nodeOf(trace, group)),
+      links: linksOf(groups, flows),
+    };
   };
+}
+
+function countOf(flows: readonly Flow[]): number {
+  return flows.reduce((sum, { count }) => sum + count, 0);
 }
 
 function routesOf(trace: Trace): (Route & { readonly times: Float64Array })[] {
@@ -41,8 +54,9 @@ function routesOf(trace: Trace): (Route & { readonly times: Float64Array })[] {
   const threadOf = (event: number): ThreadIndex => (event < 0 ? -1 : threadOfEvent(trace, event));
   for (let message = 0; message < messages.count; message++) {
     const [send, receive] = [messages.send[message], messages.receive[message]];
-    const [from, to] = [threadOf(send), threadOf(receive)];
-    const key = from * (threads.length + 1) + to;
+    const reason = unmatchedReasons[messages.reason[message]];
+    const [from, to] = [threadOf(send), receive < 0 && (reason === 'inFlight' || reason === 'closed') ? nobody : threadOf(receive)];
+    const key = from * (threads.length + 2) + to;
     if (!routes.has(key)) routes.set(key, { from, to, times: [] });
     routes.get(key)!.times.push(events.timeNs.at(send < 0 ? receive : send));
   }

@@ -10,20 +10,16 @@ const maxTasks = 50_000;
 /** Of the run. After the maximum, the work was probably synchronous top-level code, which looks like loading. */
 const [minLoading, maxLoading] = [0.5, 0.97];
 
-/** The earliest task with a location in user code; −1 if there is none. */
-export function firstUserTask({ tasks }: Trace): TaskIndex {
-  let first = -1;
-  for (let task = 0; task < Math.min(tasks.count, maxTasks); task++) {
-    if (tasks.source[task] === 0 || taskKinds[tasks.kind[task]] === 'root') continue;
-    if (first < 0 || tasks.createdNs.at(task) < tasks.createdNs.at(first)) first = task;
-  }
-  return first;
+export function isUserTask({ tasks }: Trace, task: TaskIndex): boolean {
+  return tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root';
 }
 
-/** 0 unless loading takes most of a finished run. */
+/** The creation of the first task of user code, if loading takes most of a finished run; otherwise 0. */
 export function workStartOf(trace: Trace): Nanoseconds {
   const { ended, durationNs } = trace.header;
-  const first = ended === null ? -1 : firstUserTask(trace);
-  const startNs = first < 0 ? 0 : trace.tasks.createdNs.at(first);
+  if (ended === null) return 0;
+  let startNs = Infinity;
+  for (let task = 0; task < Math.min(trace.tasks.count, maxTasks); task++)
+    if (isUserTask(trace, task)) startNs = Math.min(startNs, trace.tasks.createdNs.at(task));
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }

@@ -22,6 +22,7 @@ export interface TrafficLayout {
 const left = nodeSize.width / 2 + 1;
 const top = nodeSize.height / 2 + 1;
 const starStep = 34;
+const ringStep = 66;
 const gap = 3;
 
 export function layoutTraffic({ nodes, links }: Traffic): TrafficLayout {
@@ -40,11 +41,10 @@ function layoutStar(count: number, hub: number): TrafficLayout {
 }
 
 function layoutRing(count: number): TrafficLayout {
-  const height = count * 36;
+  const height = Math.floor(count / 2) * ringStep + 2 * top;
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
   const xs = stretch(angles.map(Math.sin), left, graphWidth - left);
-  const ys = stretch(angles.map(Math.cos), height - top, top);
-  const centers = xs.map((x, at) => ({ x, y: ys[at] }));
+  const centers = xs.map((x, at) => ({ x, y: top + Math.min(at, count - at) * ringStep }));
   return { isStar: false, height, centers, ends: (a, b) => [borderToward(centers[a], centers[b]), borderToward(centers[b], centers[a])] };
 }
 

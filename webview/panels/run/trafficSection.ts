@@ -13,7 +13,7 @@ import { between, graphWidth, layoutTraffic, nodeSize, type Point, type TrafficL
 const maxLabeledLinks = 7;
 
 export function trafficSection(traffic: Traffic): HTMLElement {
-  const { messages, nodes, links } = traffic;
+  const { messages, unreceived, nodes, links } = traffic;
   const inner = links.filter(({ a, b }) => a === b);
   const outer = links.filter(({ a, b }) => a !== b).sort((x, y) => y.forward + y.back - x.forward - x.back);
   const count = (value: number): string => translateCount(value, 'message', 'messages');
@@ -25,6 +25,7 @@ export function trafficSection(traffic: Traffic): HTMLElement {
     count(messages),
     outer.length === 0 ? null : graphOf({ ...traffic, links: outer }),
     ...inner.map(({ a, forward }) => element('p', { class: 'dim' }, t('{0} within {1}', count(forward), nodes[a].name))),
+    unreceived === 0 ? null : element('p', { class: 'dim' }, t('{0} not received', count(unreceived))),
     outer.length === 0 ? null : disclosure('traffic', t('Show as a list'), list),
   );
 }

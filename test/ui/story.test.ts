@@ -1,0 +1,86 @@
+// The story of a run in the view: the page "The run", findings with their flags, and the bands of the minimap.
+
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { type Color, createUiFixture, isNear, themeColor, type UiFixture, waitForPaint } from './support/openPage.ts';
+
+let fixture: UiFixture;
+let page: Page;
+let pageErrors: readonly string[];
+beforeAll(async () => {
+  fixture = await createUiFixture();
+  ({ page, pageErrors } = await fixture.openSample());
+  await page.getByRole('heading', { name: /went into startup/ }).waitFor();
+});
+afterEach(async () => {
+  await page.locator('.timeline').press('Escape');
+  await page.keyboard.press('0');
+  await waitForPaint(page);
+  expect(pageErrors).toEqual([]);
+});
+afterAll(() => fixture.stop());
+
+const waitForCard = (hasText: RegExp): Promise<void> => page.locator('.current-finding', { hasText }).waitFor();
+
+/** Positions on the sample's critical path, as fractions of the minimap's width. */
+const [mainRuns, nodeStarts] = [0.9, 0.03];
+
+function pathColor(fraction: number): Promise<Color> {
+  return page.locator('.minimap canvas').evaluate((canvas: HTMLCanvasElement, x) => {
+    const [red, green, blue] = canvas.getContext('2d')!.getImageData(canvas.width * x, canvas.height * 0.84, 1, 1).data;
+    return [red, green, blue] as const;
+  }, fraction);
+}
+
+it('a finding leads to its evidence and back by keyboard, and keeps its line and advice in sight', async () => {
+  const item = page.getByRole('button', { name: '1. Warning: watchForChanges never settled' });
+  await item.press('Enter');
+  await waitForCard(/never settled.*crawler\.ts:84 Make sure/);
+  await page.keyboard.press('Escape');
+  await item.and(page.locator(':focus')).waitFor();
+});
+
+it('a flag selects the finding with its number, and N and Shift+N continue from there', async () => {
+  await page.locator('.flags').getByText('2').click();
+  await waitForCard(/^2rankPages blocked/);
+  await page.keyboard.press('n');
+  await waitForCard(/^1watchForChanges/);
+  await page.keyboard.press('Shift+N');
+  await waitForCard(/^2rankPages blocked/);
+});
+
+it('the critical path is solid only where code ran, and fades while the pointer is on the bar of another part', async () => {
+  const solid = await themeColor(page, 'hue-0');
+  expect(isNear(await pathColor(mainRuns), solid)).toBe(true);
+  expect(isNear(await pathColor(nodeStarts), solid)).toBe(false);
+  await page.getByRole('button', { name: 'renderPage waited for a timer' }).hover();
+  expect(isNear(await pathColor(mainRuns), solid)).toBe(false);
+});
+
+it('a step of the critical path has a hover card, and is selected by a click or by arrow keys', async () => {
+  const { width, height } = (await page.locator('.minimap').boundingBox())!;
+  const position = { x: width * mainRuns, y: height * 0.75 };
+  await page.locator('.minimap').hover({ position });
+  await page.locator('.step-card', { hasText: /main ran.*crawler\.ts:87/ }).waitFor();
+  await page.locator('.minimap').click({ position });
+  await page.locator('[data-page=selection] .headline', { hasText: /^main/ }).waitFor();
+  await page.keyboard.press('Shift+ArrowDown');
+  await page.locator('[data-page=selection] .headline', { hasText: /top-level|load/i }).waitFor();
+});
+
+it('the graph of messages is also a list', async () => {
+  await page.getByText('Show as a list').press('Enter');
+  await page.getByText('34 messages from crawler.ts to api.ts').waitFor();
+});
+
+it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {
+  const file = join(fixture.folder, 'app.mjs');
+  writeFileSync(file, `console.log('first'); console.log('done'); console.log('---');`);
+  execFileSync(process.execPath, ['dist/cli.cjs', 'run', '--quiet', '--out', `${file}.ctrace`, '--html', `${file}.html`, file]);
+  const opened = await fixture.openFile(`${file}.html`);
+  await opened.page.locator('[role=status]', { hasText: /No problems found in \d+ task/ }).waitFor({ state: 'attached' });
+  expect(await opened.page.locator('.last-output').textContent()).toBe('Last output: “done”');
+});

@@ -1,0 +1,78 @@
+// The story of a run: its headline, bands, findings and messages, also for a time range.
+
+import { describe, expect, it } from 'vitest';
+import { collectFindings } from '../../../../src/analysis/findings.ts';
+import { loadTrace } from '../../../../src/host/loadTrace.ts';
+import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
+import type { RunManifest } from '../../../../src/model/launch.ts';
+import type { Trace } from '../../../../src/model/trace.ts';
+import { type ActivityOutcome, activityOutcomes, codeOf, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
+import { replay } from '../../../../src/replay/replay.ts';
+import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
+import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
+import { segmentOf, testManifest } from '../../../support/recordStream.ts';
+import { traceFromText } from '../../../support/traceFromText.ts';
+
+const storyOf = (trace: Trace): Story => createStory(new TraceIndex(trace), collectFindings(trace));
+const exit = (code: number) => ({ ended: { atNs: 2e9, code, signal: null } });
+const signal = (name: string) => ({ ended: { atNs: 2e9, code: null, signal: name } });
+
+describe('the headline', () => {
+  it.each<[string, SpanKind, ActivityOutcome[], Partial<RunManifest>]>([
+    ['2 tests passed in 2.00 s', 'test', ['succeeded', 'skipped', 'retried', 'succeeded'], exit(0)],
+    ['1 of 2 tests failed', 'test', ['succeeded', 'failed'], exit(1)],
+    ['Failed after 2.00 s: exit code 3', 'test', ['succeeded'], exit(3)],
+    ['Failed after 2.00 s: killed by SIGKILL', 'request', ['succeeded'], signal('SIGKILL')],
+    ['Handled 2 requests in 2.00 s', 'request', ['succeeded', 'failed'], signal('SIGINT')],
+    ['1 request so far', 'request', ['succeeded'], {}],
+    ['1.00 s of a run of 9.00 s', 'test', ['failed'], { excerpt: { fromNs: 0, toNs: 1e9, runNs: 9e9 } }],
+  ])('is "%s" for each %s in %j', (headline, kind, outcomes, manifest) => {
+    const segment = segmentOf({}, (records) => {
+      for (const [id, outcome] of outcomes.entries()) {
+        records.activityStart(id * 1000, id, codeOf(spanKinds, kind), 'a');
+        records.activityEnd(id * 1000 + 500, id, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, outcome), '');
+      }
+    });
+    expect(storyOf(replay({ ...testManifest, ...manifest }, [segment])).ofRun.headline).toBe(headline);
+  });
+});
+
+describe('the story of the sample', () => {
+  const { trace } = loadTrace('test/fixtures/sample.ctrace');
+  const { ofRun, ofRange } = storyOf(trace);
+  const [early, late] = [ofRange({ fromNs: 0, toNs: 8e8 }), ofRange({ fromNs: 8e8, toNs: 2e9 })];
+
+  it('shows what main awaited, instead of one wait for main', () => {
+    const labels = ofRun.program.map(({ largest }) => largest.action.shortLabel);
+    expect(labels.slice(0, 5)).toEqual(['load crawler.ts', 'main', 'startApi()', 'main', 'crawl()']);
+  });
+
+  it('divides its critical path and its messages between adjacent ranges', () => {
+    expect(early.timeSpent.totalNs).toBe(8e8);
+    expect(early.timeSpent.totalNs + late.timeSpent.totalNs).toBe(ofRun.timeSpent.totalNs);
+    expect(early.traffic.messages + late.traffic.messages).toBe(trace.messages.count);
+  });
+
+  it('lists a finding only in ranges with its evidence', () => {
+    expect([early, late].map(({ findings }) => findings.map(({ number }) => number))).toEqual([[1], [1, 2]]);
+  });
+});
+
+it.each([
+  ['workers of one file', (at: number) => `w${at}`, '200 × w'],
+  ['different threads', (at: number) => `w${at}x`, '196 others'],
+])('the graph of messages groups 200 %s and counts every message', (_, nameOf, lastNode) => {
+  const names = Array.from({ length: 200 }, (_, at) => nameOf(at));
+  const main = `A: ${names.map((name) => `spawn(${name}) send(${name})`).join(' ')}`;
+  const lines = names.map((name) => `${name}: ${' '.repeat(main.length)} recv(${name})`);
+  const { nodes, links } = storyOf(traceFromText([main, ...lines].join('\n'))).ofRun.traffic;
+  expect(nodes.at(-1)?.name).toBe(lastNode);
+  expect(links.reduce((sum, { forward }) => sum + forward, 0)).toBe(200);
+});
+
+it('the first window skips loading only if that takes most of a finished run', () => {
+  const drawing = 'A: loading                                enter(f) exit(f) exit';
+  const endingAt = (atNs: number): Trace => traceFromText(drawing, { atNs, code: 0, signal: null });
+  expect(workStartOf(endingAt(70_000))).toBeGreaterThan(35_000);
+  expect([endingAt(700_000), traceFromText(drawing)].map(workStartOf)).toEqual([0, 0]);
+});

@@ -1,0 +1,25 @@
+// Where the flags of findings are placed.
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { flagSize, placeFlags } from '../../../../webview/draw/placeFlags.ts';
+
+const rows = Array.from({ length: 20 }, (_, key) => ({ key, y: key * 16, height: 16, barTop: 2, barHeight: 12 }));
+const scale = { fromNs: 0, nsPerPixel: 1, width: 200, height: 100, scrollTop: 0, rows };
+
+it('flags never overlap, and the first three always have room', () => {
+  const anyFlag = fc.tuple(fc.nat(200), fc.nat(4)).map(([atNs, key]) => ({ fromNs: atNs, toNs: atNs, rowKeys: [key] }));
+  fc.assert(
+    fc.property(fc.array(anyFlag, { size: 'medium' }), (flags) => {
+      const places = placeFlags(flags, rows, scale);
+      expect(places.slice(0, 3)).not.toContain(null);
+      const shown = places.filter((place) => place !== null);
+      expect(shown.filter((a) => shown.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < flagSize))).toEqual([]);
+    }),
+  );
+});
+
+it('a flag is on its first visible row, and hidden if its time is out of sight', () => {
+  const flags = [50, 300].map((fromNs) => ({ fromNs, toNs: 400, rowKeys: [15, 2, 0] }));
+  expect(placeFlags(flags, rows, scale)).toEqual([{ x: 50, y: 40, left: 50, right: 200 }, null]);
+});
