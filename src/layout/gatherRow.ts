@@ -1,10 +1,9 @@
 // Collects the slices and waits of one row of a tile.
 
-import type { LaneIndex, SliceIndex } from '../model/indexes.ts';
+import type { SliceIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, outcomes } from '../model/vocabulary.ts';
 import type { Row } from './geometry.ts';
-import { PixelGrid } from './pixelGrid.ts';
 import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { RowContent } from './rows.ts';
 import { trackKinds } from './taskGroup.ts';
@@ -33,8 +32,6 @@ export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
 export function gatherRow(target: RowTarget): void {
   const { content, index, lane, rowInGroup } = target;
   if (content === 'nothing' || content === 'counter') return;
-  if (content === 'thread') return gatherSlices(target, index.trackOfThread(index.trace.lanes[lane].thread), true);
-  if (content === 'threads') return gatherThreads(target, threadsBelow(index, lane));
   if (content === 'allCode' || content === 'runtime') {
     const { thread } = index.trace.lanes[lane];
     const track = content === 'runtime' ? index.sliceTracks.runtimeOf(index, thread) : index.trackOfThread(thread);
@@ -47,11 +44,6 @@ export function gatherRow(target: RowTarget): void {
     if (slices) gatherSlices(target, slices, false);
     if (waits) gatherWaits(target, waits);
   }
-}
-
-function threadsBelow(index: TraceIndex, lane: LaneIndex): readonly number[] {
-  const { kind, thread } = index.trace.lanes[lane];
-  return kind === 'thread' ? [thread] : index.children[lane].flatMap((child) => threadsBelow(index, child));
 }
 
 function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): void {
@@ -69,16 +61,6 @@ function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): vo
       strips.add(row, hueOf(longest), from, to, weight / (to - from || 1), longest, count);
     },
   });
-}
-
-/** Several threads on one row: strips whose height is the fraction of the threads that ran. */
-function gatherThreads(target: RowTarget, threads: readonly number[]): void {
-  const { index, row, window, strips, hue } = target;
-  const grid = new PixelGrid(window);
-  for (const thread of threads) grid.addTrack(index.trackOfThread(thread));
-  grid.visitStrips((from, to, weight, longest, count) =>
-    strips.add(row, hue, from, to, weight / (to - from) / threads.length, longest, count),
-  );
 }
 
 /**

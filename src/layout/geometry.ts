@@ -30,7 +30,7 @@ export interface Row {
   readonly facts: string;
   readonly collapsible: boolean;
   readonly collapsed: boolean;
-  /** Index of the row's color, 0–5. The same function has the same color in every run. */
+  /** That of its thread, or `grayHue`. */
   readonly hue: number;
   /** The value at the upper edge of a counter row, as text. */
   readonly top?: string;
@@ -80,8 +80,7 @@ export interface Tile {
   };
   /**
    * Merged slices, each narrower than a pixel. `busy`, 1–255, is the fraction of [from, to) in which something ran. Strips are
-   * about a pixel wide and aligned to trace time, so that panning doesn't change them. A collapsed machine or process consists of
-   * strips at every zoom level: `busy` is then the fraction of all its threads' time, and equal neighbors are merged.
+   * about a pixel wide and aligned to trace time, so that panning doesn't change them.
    */
   readonly strips: {
     readonly from: Float32Array;

@@ -1,6 +1,7 @@
 // Draws the background of the lanes: row separators, the time grid, and the texts of rows without slices.
 
 import type { Row } from '../../src/layout/geometry.ts';
+import { grayHue } from '../../src/layout/hue.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fitText } from './drawSlices.ts';
@@ -22,7 +23,10 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   const { first, end } = visibleRowRange(scale);
   const last = Math.min(end, background.rows.length);
   ctx.fillStyle = theme.gridLine;
-  for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), 0, 1, scale.height);
+  // Between the strips of threads, grid lines would look like messages.
+  const lastStrip = background.rows.slice(first, last).findLastIndex(({ kind }) => kind === 'thread');
+  const gridTop = lastStrip < 0 ? 0 : yOf(scale, first + lastStrip + 1);
+  for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), gridTop, 1, scale.height);
   ctx.font = `11px ${theme.font}`;
   ctx.textBaseline = 'middle';
   for (let at = first; at < last; at++) {
@@ -43,6 +47,7 @@ function drawStrengths(ctx: CanvasRenderingContext2D, y: number, scale: Scale, t
     [calling, t('in a call')],
     [waiting, t('waiting')],
     [hatchOf(ctx, theme, 0), t('ready')],
+    [theme.hues[grayHue].fill, t('Node and libraries')],
   ] as const;
   let x = padding;
   for (const [style, text] of entries) {

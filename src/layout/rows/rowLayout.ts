@@ -19,8 +19,8 @@ export interface RowOptions {
   readonly hideIdle: boolean;
 }
 
-/** What a row shows of its lane. `threads`: all threads of a collapsed machine or process; a grouping: one of the rows of a task group. */
-export type RowContent = 'nothing' | 'thread' | 'threads' | 'counter' | 'allCode' | 'runtime' | Grouping;
+/** What a row shows of its lane. A grouping: one of the rows of a task group. */
+export type RowContent = 'nothing' | 'counter' | 'allCode' | 'runtime' | Grouping;
 
 /** Stays valid while the trace grows. Newer lanes then have no rows, and the last row of a group also shows its newer rows. */
 export interface RowLayout {

@@ -1,9 +1,8 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex, MessageIndex } from '../../model/indexes.ts';
+import type { MessageIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';
@@ -24,18 +23,8 @@ function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender'
   if (/^\d{3}$/.test(name)) return t('the response {0}', name);
   if (/^[A-Z]+ \//.test(name)) return t('the request {0}', name);
   if (name !== '') return t('the message {0}', name);
-  const [own, other] = end === 'sender' ? [messages.send, messages.receive] : [messages.receive, messages.send];
-  const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : nameFrom(trace, other[message], own[message]);
+  const other = end === 'sender' ? messages.receive : messages.send;
+  const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : threadTitle(trace, threadOfEvent(trace, other[message]));
   if (otherEnd === '') return t('a message over {0}', transportLabel(messages.transport[message]));
   return end === 'sender' ? t('a message to {0}', otherEnd) : t('a message from {0}', otherEnd);
-}
-
-/** Names the thread of an event for another thread: within a process by its own name, otherwise a main thread by its process. */
-function nameFrom(trace: Trace, event: EventIndex, from: number): string {
-  const { lanes, threads } = trace;
-  const thread = threadOfEvent(trace, event);
-  const lane = lanes[threads[thread].lane];
-  const isSameProcess = from >= 0 && lanes[threads[threadOfEvent(trace, from)].lane].parent === lane.parent;
-  if (isSameProcess) return lane.name;
-  return lane.threadId === 0 && lane.parent >= 0 ? lanes[lane.parent].name : threadTitle(trace, thread);
 }

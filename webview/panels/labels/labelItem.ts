@@ -27,6 +27,7 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
     nameOf(row),
     row.kind === 'cpu' ? cpuLegend() : null,
     element('span', { class: 'facts' }),
+    row.kind === 'thread' ? secondLine() : null,
     ...(row.lane < 0 || row.rowInGroup > 0 ? [] : buttonsOf(row, isPinned, actions)),
   );
   item.classList.toggle('starts-block', row.startsBlock === true);
@@ -40,12 +41,18 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
   return item;
 }
 
-export function showFacts(item: HTMLElement, { label, location, facts, note }: Row): void {
-  const title = [label, location, facts, note].filter(Boolean).join(' · ');
+export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note }: Row): void {
+  const summary = kind === 'thread' ? `${subtitle} · ${facts} ${t('busy')}` : facts;
+  const title = [label, location, summary, note].filter(Boolean).join(' · ');
   if (item.title === title) return;
   item.title = title;
-  if (item.role === 'treeitem') item.ariaLabel = `${label} ${facts}`.trim();
+  if (item.role === 'treeitem') item.ariaLabel = `${label} ${summary}`.trim();
   item.querySelector('.facts')!.textContent = facts;
+  item.querySelector('.subtitle')?.replaceChildren(subtitle ?? '');
+}
+
+function secondLine(): HTMLElement {
+  return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', {}, t('busy')));
 }
 
 /** A number at the end, such as a line, distinguishes similar names. A long name is therefore cut before it. */
@@ -81,7 +88,8 @@ function iconButton(className: string, name: IconName, title: string, run: () =>
 
 function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void {
   const selection: Selection = row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task };
-  const activate = (): void => (row.lane < 0 ? actions.toggleCollapsed(row.key) : actions.select(selection, Number(item.dataset.row)));
+  const isFold = row.lane < 0 || row.key === rowKey('band', row.lane);
+  const activate = (): void => (isFold ? actions.toggleCollapsed(row.key) : actions.select(selection, Number(item.dataset.row)));
   const isOnButton = (event: Event): boolean => (event.target as Element).closest('button') !== null;
   item.addEventListener('click', (event) => isOnButton(event) || activate());
   item.addEventListener('dblclick', (event) => {

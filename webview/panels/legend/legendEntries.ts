@@ -1,0 +1,76 @@
+// The symbols of the timeline and their meanings, by section.
+
+import type { Tile } from '../../../src/layout/geometry.ts';
+import { t } from '../../../src/text/translate.ts';
+import type { Scale } from '../../draw/scale.ts';
+import { bar, counter, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
+
+export interface LegendEntry extends Partial<Tile> {
+  readonly meaning: string;
+  /** By default, one row in the middle. */
+  readonly rows?: Scale['rows'];
+}
+
+const twoRows = [0, 1].map((row) => ({ y: row * 18, height: 18, barTop: row * 10, barHeight: 8 }));
+const twoStrips = [0, 1].map((row) => ({ ...strip(), row, hue: row }));
+const shares = [0, 0.5, 1, 1, 0.25, 0, 0.75, 0];
+const blocked = [0, 1, 1, 0];
+
+export function legendSections(): readonly (readonly [heading: string, entries: readonly LegendEntry[]])[] {
+  return [
+    [t('Threads'), threadEntries()],
+    [t('Messages'), messageEntries()],
+    [t('Your functions'), functionEntries()],
+  ];
+}
+
+function threadEntries(): readonly LegendEntry[] {
+  const loading = { ...strip([1]), labels: [{ from: 10, to: 90, texts: [t('load')], isUserCode: true }] };
+  return [
+    { meaning: t('A thread: the higher a column, the busier it was. Threads of one file share a color.'), threads: [strip(shares)] },
+    { meaning: t('Gray: Node.js, libraries, and untraced callbacks that they call.'), threads: [strip(shares, [0, 0, 0.5, 0])] },
+    { meaning: t('Loading modules, including their top-level code.'), threads: [loading] },
+    { meaning: t('Event loop blocked: nothing else could run on this thread.'), ...span('stall', blocked) },
+    { meaning: t('Garbage collection.'), ...span('gc', blocked) },
+    { meaning: t('Console line, output, signal or performance.mark.'), ...mark('console') },
+    { meaning: t('Interval marked with performance.measure.'), ...span('performance.measure') },
+    { meaning: t('Uncaught error or unhandled rejection.'), ...mark('uncaughtException') },
+    { meaning: t('Gap: records were dropped or lost here.'), ...span('gap') },
+    { meaning: t('Paused in the debugger: not counted as running time.'), ...span('paused') },
+  ];
+}
+
+function messageEntries(): readonly LegendEntry[] {
+  const between = { rows: twoRows, threads: twoStrips };
+  const dense = lines(...[14, 17, 22, 24, 31, 40, 43, 45, 52, 63, 66, 74, 77, 85].map((x) => [x, x % 2, x, 1 - (x % 2)] as const));
+  return [
+    {
+      meaning: t('Message, in the color of its sender. The flatter the line, the longer it took.'),
+      ...between,
+      messages: lines([20, 0, 60, 1], [72, 1, 76, 0]),
+    },
+    { meaning: t('Many messages. If there are too many, the slowest stand for their neighbors.'), ...between, messages: dense },
+    { meaning: t('Message within a thread, or within a group of threads.'), threads: [strip()], messages: lines([25, 0, 75, 0]) },
+    {
+      meaning: t('Unmatched message: only its sender or its receiver is known.'),
+      threads: [strip()],
+      messages: lines([35, -1, 35, 0], [65, 0, 65, -1]),
+    },
+  ];
+}
+
+function functionEntries(): readonly LegendEntry[] {
+  const chart = { row: 0, hue: 0, from: Float32Array.of(10, 30, 50, 70, 90), count: Uint32Array.of(10, 25, 40, 15), peak: 40, label: '' };
+  const belowChart = [{ y: 0, height: 36, barTop: 32, barHeight: 3 }];
+  return [
+    { meaning: t('Running. Paler while a function that it called runs.'), slices: slice(10, 90), calls: bar(40, 75) },
+    { meaning: t('Waiting: for a timer, a response or another task.'), ...wait(0) },
+    { meaning: t('Ready, but its thread was busy.'), ...wait(1) },
+    { meaning: t('Error: the task was rejected.'), slices: slice(10, 90, 1) },
+    { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },
+    {
+      meaning: t('Counter, such as CPU usage. Hatched: waiting for a CPU, or queued.'),
+      counters: counter([0.3, 0.5, 0.6, 0.4], [0.3, 0.8, 1, 0.6]),
+    },
+  ];
+}
