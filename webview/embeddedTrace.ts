@@ -1,5 +1,6 @@
 // Unpacks the trace that is embedded in an exported page: a gzipped .ctrace in base64.
 
+import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { gunzip } from '../src/viewmodel/gunzip.ts';
 
 /** Characters decoded at a time: a multiple of 4, so that each part decodes separately, and small enough to keep the page responsive. */
@@ -30,6 +31,15 @@ export async function unpackTrace(base64: string, progress: (fraction: number) =
   } catch (error) {
     throw new Error(`The trace in this page is damaged: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
   }
+}
+
+/** The trace in a `.ctrace` file or in an exported page. The page is not parsed, and its scripts don't run. */
+export async function readTraceFile(file: File): Promise<ArrayBuffer> {
+  if (!/\.html?$/i.test(file.name)) return file.arrayBuffer();
+  const page = await file.text();
+  // The script of the page comes first, and also contains this text.
+  const at = page.lastIndexOf(traceStartTag);
+  return unpackTrace(at < 0 ? '' : page.slice(at + traceStartTag.length, page.indexOf('<', at + 1)), () => undefined);
 }
 
 /** `Uint8Array.fromBase64`, which not every browser has yet. About ten times as fast as decoding by character. */

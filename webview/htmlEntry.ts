@@ -1,6 +1,7 @@
 // Entry point of the self-contained HTML page: unpacks the embedded trace, starts a worker that reads it, and opens the view.
 
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
+import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
 import { unpackTrace } from './embeddedTrace.ts';
 import { createPageHost } from './pageHost.ts';
@@ -52,14 +53,26 @@ async function open(root: HTMLElement): Promise<void> {
   progress.show('Unpacking', 0);
   const { client, started } = startWorker(takeText('worker'));
   await documentParsed();
-  const bytes = await unpackTrace(takeText('trace'), (fraction) => progress.show('Unpacking', fraction));
+  let packed: string | Blob = takeText('trace');
+  const bytes = await unpackTrace(packed, (fraction) => progress.show('Unpacking', fraction));
   const reading = client.open(bytes);
   // This thread delivers the messages sent to the worker before it started, so it must not be busy until then.
   await Promise.race([started, reading]);
+  const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
-  await Promise.all([reading, setPageTitle(client), startView(root, client, createPageHost())]);
+  await Promise.all([reading, setPageTitle(client), startView(root, client, host)]);
+  await client.whenComplete();
+  // The browser keeps a blob outside the memory of the page.
+  packed = new Blob([packed]);
 }
 
+/** The HTML before the trace. */
+function pageStart(): string {
+  return `<!doctype html>\n${original.outerHTML.replace(/<\/body><\/html>$/, '')}`;
+}
+
+/** The page up to this script, before it changes anything. */
+const original = document.documentElement.cloneNode(true) as HTMLElement;
 const root = document.getElementById('root')!;
 // The theme also applies to the progress and error pages that precede the view.
 followAppearance(document.documentElement, () => undefined);

@@ -1,8 +1,13 @@
 // View host for a plain HTML page. Without an editor, it copies source locations to the clipboard.
 
+import { storedNotes, withRunNotes } from '../src/protocol/notes.ts';
+import { createPageSharing } from './share/pageSharing.ts';
 import type { ViewHost } from './view/host.ts';
 
-export function createPageHost(): ViewHost {
+const notesKey = 'traceConcurrency.notes';
+
+/** @param page - returns the HTML of this page with its trace */
+export function createPageHost(page: () => BlobPart[]): ViewHost {
   return {
     async revealSource({ file, line, column }) {
       const location = `${file}:${line}:${column}`;
@@ -14,8 +19,24 @@ export function createPageHost(): ViewHost {
     doubleClick: 'zoom',
     savedView: null,
     saveView: () => undefined,
+    // A getter, because the first access to the storage is slow, and the view first sends its requests.
+    get savedNotes() {
+      return storedNotes(readStorage());
+    },
+    saveNotes: async (notes) => localStorage.setItem(notesKey, JSON.stringify(withRunNotes(readStorage(), notes))),
+    sharing: createPageSharing(page),
+    compare: null,
     live: null,
   };
+}
+
+function readStorage(): unknown {
+  try {
+    return JSON.parse(localStorage.getItem(notesKey) ?? 'null');
+  } catch {
+    // The browser denies access, or another page has written this key.
+    return null;
+  }
 }
 
 /** Falls back to `execCommand` because some browsers have no `navigator.clipboard` on `file:` pages. */

@@ -67,7 +67,7 @@ async function openChannel(): Promise<Channel> {
   };
 }
 
-function createEditorHost(live: LiveSource | null): ViewHost {
+function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNotes']): ViewHost {
   return {
     async revealSource(location) {
       post({ kind: 'reveal', location });
@@ -83,15 +83,19 @@ function createEditorHost(live: LiveSource | null): ViewHost {
       clearTimeout(saveTimer);
       saveTimer = setTimeout(() => editor.setState({ savedView } satisfies PersistedState), 100);
     },
+    savedNotes,
+    saveNotes: async (notes) => post({ kind: 'saveNotes', notes }),
+    sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
+    compare: () => post({ kind: 'compare' }),
     live,
   };
 }
 
-async function open(live: boolean): Promise<View> {
+async function open({ live, notes }: EditorMessage & { kind: 'opened' }): Promise<View> {
   current?.close();
   current = await openChannel();
   const { client } = current;
-  const parts = await startView(root, client, createEditorHost(live ? client : null));
+  const parts = await startView(root, client, createEditorHost(live ? client : null, notes));
   return { targets: parts.context.showTargets, showDebugState: addDebugView(parts, post) };
 }
 
@@ -117,7 +121,7 @@ function showProgress(): void {
 function handleMessage(message: EditorMessage): void {
   switch (message.kind) {
     case 'opened':
-      view = open(message.live);
+      view = open(message);
       view.catch((error: unknown) =>
         showError({ title: t('The timeline could not be shown'), message: String(error), advice: '', retryLabel: t('Open again') }),
       );

@@ -6,6 +6,7 @@ import { describeSystemError, HostError } from '../host/errors.ts';
 import { packRun } from '../host/packRun.ts';
 import { endOfRun } from '../model/excerpt.ts';
 import type { RecordedRun } from '../model/recordedRun.ts';
+import { traceStartTag } from '../protocol/pageElements.ts';
 
 /** The placeholder for the trace in `dist/timeline.html`. */
 const tracePlaceholder = '<!--trace-->';
@@ -27,7 +28,7 @@ export async function* htmlParts(template: string, trace: Iterable<Uint8Array>):
   const page = readTemplate(template);
   const at = page.indexOf(tracePlaceholder);
   if (at < 0) throw new HostError('TRACER_MISSING', `${template}: expected ${tracePlaceholder} in the timeline page, found none`);
-  yield Buffer.from(`${page.slice(0, at)}<script type="application/octet-stream" id="trace">`);
+  yield Buffer.from(`${page.slice(0, at)}${traceStartTag}`);
   for await (const text of base64(gzip(trace))) yield Buffer.from(text, 'latin1');
   yield Buffer.from(`</script>${page.slice(at + tracePlaceholder.length)}`);
 }

@@ -56,13 +56,9 @@ export function activate(context: vscode.ExtensionContext): void {
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
     vscode.window.registerTreeDataProvider(runsViewId, view),
-    vscode.window.registerCustomEditorProvider(
-      timelineViewType,
-      new TimelineEditor(context.extensionUri, traces, timelines, debugRuns, log),
-      {
-        supportsMultipleEditorsPerDocument: true,
-      },
-    ),
+    vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(context, traces, timelines, debugRuns, log), {
+      supportsMultipleEditorsPerDocument: true,
+    }),
     ...Object.entries(handlers).map(([id, handler]) =>
       vscode.commands.registerCommand(`traceConcurrency.${id}`, (...args: unknown[]) =>
         handler(...args).catch((error) => showError(error, log())),

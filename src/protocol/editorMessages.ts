@@ -4,6 +4,7 @@ import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
+import { isRunNotes, type RunNotes } from './notes.ts';
 import type { SourceRange } from './timelineSource.ts';
 
 /** From the webview. */
@@ -18,6 +19,10 @@ export type ViewMessage =
    * Both are 0 if nothing was found.
    */
   | { readonly kind: 'shown'; readonly id: number; readonly at: number; readonly total: number }
+  | { readonly kind: 'saveNotes'; readonly notes: RunNotes }
+  /** Exports an HTML file that opens with this view, which is JSON. */
+  | { readonly kind: 'share'; readonly view: string }
+  | { readonly kind: 'compare' }
   /** The user chose to try again on the error page. */
   | { readonly kind: 'reopen' }
   /** A request on a channel. The server validates it. Each channel has its own timeline source. */
@@ -34,7 +39,7 @@ export type DebugRequest =
 /** To the webview. */
 export type EditorMessage =
   /** The trace is open and ready for requests. `live`: its program still runs. */
-  | { readonly kind: 'opened'; readonly live: boolean }
+  | { readonly kind: 'opened'; readonly live: boolean; readonly notes: readonly RunNotes[] }
   /** The trace can't be shown: the error and what to do about it. `retryLabel`: the label of the retry button. */
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
@@ -56,6 +61,9 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
+  saveNotes: shape({ notes: isRunNotes }),
+  share: shape({ view: text(10_000_000) }),
+  compare: isRecord,
   reopen: isRecord,
   step: shape({ sessionId: text(), action: oneOf(stepActions) }),
   addBreakpoint: shape({ offers: listOf(isBreakpointOffer) }),

@@ -3,6 +3,7 @@
 //
 // Every call settles: a promise may reject with an Error that describes the problem, but never hangs.
 
+import type { Comparison } from '../analysis/diff/difference.ts';
 import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
@@ -13,6 +14,7 @@ import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import {
   type Check,
   integer,
@@ -52,6 +54,14 @@ export interface TimelineSource {
   search(query: string, limit: number): Promise<SearchResult>;
   /** The row that another reader of the run has found; null if it is not in the loaded part. */
   findEvidence(address: EvidenceAddress): Promise<Selection | null>;
+  bookmark(selection: Selection): Promise<Bookmark>;
+  /** Null if the item is not in the loaded part. */
+  findBookmark(bookmark: Bookmark): Promise<Selection | null>;
+  bookmarkRows(options: RowOptions): Promise<RowsBookmark>;
+  /** Omits the lanes that are not in the loaded part. */
+  findRows(bookmark: RowsBookmark): Promise<RowOptions>;
+  /** Compares this run, A, with the bytes of another `.ctrace` file, B. */
+  compare(bytes: ArrayBuffer): Promise<Comparison>;
   /** The task in which a debugger has stopped; null if there is none, or its records have not arrived yet. */
   findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
   /** The thread and task of an item; for a message, those of its receiver. Null if it has none. */
@@ -86,6 +96,8 @@ const isRowOptions: Check<RowOptions> = shape({
   hideIdle: isBoolean,
 });
 
+export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()) });
+
 /** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
 export const sourceMethods: ParameterChecks<TimelineSource> = {
   whenComplete: [],
@@ -99,6 +111,11 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
   findEvidence: [shape({ kind: oneOf(['task', 'wait', 'event', 'span'] as const), startNs: isNumber, signature: text() })],
+  bookmark: [isSelection],
+  findBookmark: [isBookmark],
+  bookmarkRows: [isRowOptions],
+  findRows: [isRowsBookmark],
+  compare: [(value) => value instanceof ArrayBuffer],
   findTask: [shape({ pid: isNumber, threadId: isNumber, taskId: isNumber, timeNs: isNumber })],
   addressOf: [isSelection],
   asyncStack: [isSelection],

@@ -5,8 +5,10 @@ import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
+import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
 import { checkSelection } from './checkSelection.ts';
+import { compareWithFile } from './compareWithFile.ts';
 import { addressOf, asyncStackOf, findTask, latestStepOf } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
 import { findBySource } from './findBySource.ts';
@@ -42,6 +44,11 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query).list(current().index, limit),
     findEvidence: async (address) => findEvidence(current().index.trace, address),
+    bookmark: async (selection) => bookmarkOf(current().index.trace, checked(selection)),
+    findBookmark: async (bookmark) => findBookmark(current().index.trace, bookmark),
+    bookmarkRows: async (options) => bookmarkRows(current().index.trace, options),
+    findRows: async (bookmark) => findRows(current().index.trace, bookmark),
+    compare: async (bytes) => compareWithFile(current(), bytes),
     findTask: async (position) => findTask(current().index.trace, position),
     addressOf: async (selection) => addressOf(current().index.trace, checked(selection)),
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),

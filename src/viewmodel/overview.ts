@@ -64,14 +64,15 @@ export function describeEnd(trace: Trace): string {
   return error === null ? t('exit code {0}', String(code)) : `${t('exit code {0}', String(code))}: ${error}`;
 }
 
-/** The last uncaught error in the trace; null if there is none. */
+/** The last uncaught error or unhandled rejection in the trace; null if there is none. */
 export function uncaughtError(trace: Trace): string | null {
   const { events, strings } = trace;
   const mark = codeOf(eventKinds, 'mark');
   const uncaught = codeOf(markKinds, 'uncaughtException');
+  const rejection = codeOf(markKinds, 'unhandledRejection');
   let last = -1;
   for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== mark || events.detail[event] !== uncaught) continue;
+    if (events.kind[event] !== mark || (events.detail[event] !== uncaught && events.detail[event] !== rejection)) continue;
     if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
   }
   return last < 0 ? null : strings[events.name[last]];

@@ -1,11 +1,10 @@
 // The timeline source of one view of a recorded run. Changes to the whole trace when it is loaded, and to other excerpts of a long run.
 
-import { laneOfKey } from '../layout/rows/rowKey.ts';
-import type { RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions } from '../layout/rows.ts';
 import type { TimeRange } from '../model/excerpt.ts';
-import type { Lane } from '../model/trace.ts';
+
 import type { TimelineSource } from '../protocol/timelineSource.ts';
+import { bookmarkRows, findRows } from './bookmarks.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
 import type { OpenTrace } from './openTrace.ts';
 
@@ -43,7 +42,7 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       const before = shown.loaded;
       before.views--;
       shown = show(part);
-      rowOptions = convertRowOptions(rowOptions, before.trace.index.trace.lanes, shown.loaded.trace.index.trace.lanes);
+      rowOptions = findRows(shown.loaded.trace.index.trace, bookmarkRows(before.trace.index.trace, rowOptions));
       return rowOptions;
     },
     rows(options) {
@@ -68,18 +67,4 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       return source.findings();
     },
   };
-}
-
-/** Each excerpt numbers its own lanes. */
-function convertRowOptions(options: RowOptions, from: readonly Lane[], to: readonly Lane[]): RowOptions {
-  const keyOf = ({ kind, pid, threadId, name }: Lane): string =>
-    `${kind} ${pid} ${threadId} ${kind === 'process' || kind === 'thread' ? '' : name}`;
-  const indexOf = new Map(to.map((lane, index) => [keyOf(lane), index]));
-  const convertKey = (key: number): number[] => {
-    const lane = laneOfKey(key);
-    const converted = lane in from ? indexOf.get(keyOf(from[lane])) : undefined;
-    return converted === undefined ? [] : [key - lane + converted];
-  };
-  const convert = (keys: readonly number[]): number[] => [...new Set(keys.flatMap(convertKey))];
-  return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow), pinned: convert(options.pinned) };
 }

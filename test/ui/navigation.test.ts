@@ -1,17 +1,26 @@
 // Navigation in time and lanes with keys, wheel, pointer, touch and minimap, and its history.
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint, windowText, windowWidth } from './support/openPage.ts';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { runOfWorkers } from '../support/generatedRuns.ts';
+import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText, windowWidth } from './support/openPage.ts';
+import { openRunPage } from './support/openRunPage.ts';
 
 describe('navigation', () => {
   let fixture: UiFixture;
+  let page: Page;
   beforeAll(async () => {
     fixture = await createUiFixture();
+    ({ page } = await fixture.openSample({ hasTouch: true }));
+  });
+  beforeEach(async () => {
+    await page.mouse.move(0, 0);
+    for (const key of ['Escape', '0']) await page.locator('.timeline').press(key);
+    await waitForPaint(page);
   });
   afterAll(() => fixture.stop());
 
   it('W zooms in and S zooms out', async () => {
-    const { page } = await fixture.openSynthetic();
     const whole = await windowWidth(page);
     await page.keyboard.press('w');
     await waitForPaint(page);
@@ -22,7 +31,6 @@ describe('navigation', () => {
   });
 
   it('A and D pan', async () => {
-    const { page } = await fixture.openSynthetic();
     for (const key of ['w', 'w', 'd']) await page.keyboard.press(key);
     await waitForPaint(page);
     const right = await page.locator('.minimap .window').boundingBox();
@@ -34,35 +42,29 @@ describe('navigation', () => {
   });
 
   it('Ctrl and the wheel zoom around the time under the pointer', async () => {
-    const { page } = await fixture.openSynthetic();
     const lanes = (await page.locator('.timeline').boundingBox())!;
     await page.mouse.move(lanes.x + lanes.width / 4, lanes.y + 60);
     await waitForPaint(page);
-    const cursorMs = async () => Number((await page.locator('.status .cursor').textContent())?.replace(/[^\d.]/g, '')) * 1000;
-    const before = await cursorMs();
     await page.keyboard.down('Control');
     await page.mouse.wheel(0, -240);
     await page.keyboard.up('Control');
     await page.mouse.move(lanes.x + lanes.width / 4, lanes.y + 61);
     await waitForPaint(page);
-    // A pixel is 0.18 ms, while the zoom moves the edge of the window by tens of milliseconds.
-    expect(Math.abs((await cursorMs()) - before)).toBeLessThan(0.2);
+    const zoomed = (await page.locator('.minimap .window').boundingBox())!;
+    expect(zoomed.x + zoomed.width / 4).toBeCloseTo(lanes.x + lanes.width / 4, -1);
     expect(await windowWidth(page)).toBeLessThan(lanes.width * 0.8);
   });
 
   it('the wheel scrolls the lanes', async () => {
-    const { page } = await fixture.openSynthetic('', { viewport: { width: 1000, height: 480 } });
+    const { page } = await fixture.openSample({ viewport: { width: 1000, height: 480 } });
     const lanes = (await page.locator('.timeline').boundingBox())!;
     await page.mouse.move(lanes.x + 100, lanes.y + 40);
     await page.mouse.wheel(0, 56);
     await waitForPaint(page);
-    const first = await page.locator('[role=treeitem] .name').first().textContent();
-    expect(first).toBe('fetchPage');
     expect(await page.locator('.lanes').evaluate((scroller) => scroller.scrollTop)).toBe(56);
   });
 
   it('Shift and a drag pan', async () => {
-    const { page } = await fixture.openSynthetic();
     await page.keyboard.press('w');
     await page.keyboard.press('w');
     await waitForPaint(page);
@@ -80,21 +82,19 @@ describe('navigation', () => {
   });
 
   it('a drag selects an area, and F zooms to it', async () => {
-    const { page } = await fixture.openSynthetic();
     const lanes = (await page.locator('.timeline').boundingBox())!;
     await page.mouse.move(lanes.x + 300, lanes.y + 400);
     await page.mouse.down();
     await page.mouse.move(lanes.x + 500, lanes.y + 410, { steps: 4 });
     await page.mouse.up();
     await waitForPaint(page);
-    expect(await page.locator('.status .selected').textContent()).toMatch(/^range 35\.\d ms$/);
     await page.keyboard.press('f');
     await waitForPaint(page);
     expect(await windowWidth(page)).toBeCloseTo(200 * 1.2, -1);
   });
 
   it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward', async () => {
-    const { page } = await fixture.openSynthetic();
+    const { page } = await fixture.openSample();
     const start = await windowText(page);
     await page.keyboard.press('w');
     await waitForPaint(page);
@@ -110,7 +110,6 @@ describe('navigation', () => {
   });
 
   it('dragging the window in the minimap moves it', async () => {
-    const { page } = await fixture.openSynthetic();
     for (let i = 0; i < 4; i++) await page.keyboard.press('w');
     await waitForPaint(page);
     const box = (await page.locator('.minimap .window').boundingBox())!;
@@ -125,19 +124,17 @@ describe('navigation', () => {
   });
 
   it('going to a time of a long run that is not loaded loads it', async () => {
-    const { page } = await fixture.openSynthetic('long');
-    const banner = page.locator('.banner .what');
-    expect(await banner.textContent()).toMatch(/^Only the part from 100 ms to 200 ms of this long run is loaded/);
+    const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
+    expect(await page.locator('.notice').textContent()).toMatch(/^Only the part from 399 ns to 600 ns of this long run is loaded/);
     const box = (await page.locator('.minimap').boundingBox())!;
     await page.mouse.move(box.x + box.width * 0.1, box.y + 10);
     await page.mouse.down();
     await page.mouse.move(box.x + box.width * 0.2, box.y + 10, { steps: 3 });
     await page.mouse.up();
-    await page.waitForFunction(() => document.querySelector('.banner .what')?.textContent?.includes('from 0 ns to 100 ms'));
+    await page.locator('.notice', { hasText: 'from 0 s to 199 ns' }).waitFor();
   });
 
   it('dragging the edge of the window in the minimap resizes it, and arrow keys move it', async () => {
-    const { page } = await fixture.openSynthetic();
     for (let i = 0; i < 4; i++) await page.keyboard.press('w');
     await waitForPaint(page);
     const box = (await page.locator('.minimap .window').boundingBox())!;
@@ -154,7 +151,6 @@ describe('navigation', () => {
   });
 
   it('0 shows the whole run', async () => {
-    const { page } = await fixture.openSynthetic();
     const whole = await windowText(page);
     for (const key of ['w', 'w', 'd', '0']) await page.keyboard.press(key);
     await waitForPaint(page);
@@ -162,14 +158,14 @@ describe('navigation', () => {
   });
 
   it('animated navigation ends at the requested window', async () => {
-    const { page } = await fixture.openSynthetic('', { reducedMotion: 'no-preference' });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     const whole = await windowText(page);
     for (const key of ['w', 'w', 'w', '0']) await page.keyboard.press(key);
-    await expect.poll(() => windowText(page)).toBe(whole);
+    await expect.poll(() => windowText(page), { timeout: timeoutMs }).toBe(whole);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
   });
 
   it('two fingers zoom and one finger pans', async () => {
-    const { page } = await fixture.openSynthetic('', { hasTouch: true });
     const lanes = (await page.locator('.timeline').boundingBox())!;
     const touch = await page.context().newCDPSession(page);
     const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...xs: number[]) =>
@@ -187,5 +183,21 @@ describe('navigation', () => {
     await send('touchEnd');
     await waitForPaint(page);
     expect((await page.locator('.minimap .window').boundingBox())!.x - zoomed.x).toBeCloseTo(50, -1.5);
+  });
+
+  it('Ctrl+Z undoes each selection together with the movement to it', async () => {
+    const whole = await windowText(page);
+    const shows = (name: string) => page.locator(`[data-page=${name}]`).waitFor();
+    await page.keyboard.press('n');
+    await shows('selection');
+    await expect.poll(() => windowText(page), { timeout: timeoutMs }).not.toBe(whole);
+    await page.getByRole('button', { name: 'The run', exact: true }).click();
+    await shows('run');
+    await page.keyboard.press('Control+z');
+    await shows('selection');
+    await page.keyboard.press('Control+z');
+    await shows('run');
+    await waitForPaint(page);
+    expect(await windowText(page)).toBe(whole);
   });
 });

@@ -1,7 +1,9 @@
-// Opening the timeline page: its lanes, status bar and loading state, and its isolation from network and global scope.
+// Opening the timeline page: its header and loading state, and its isolation from network and global scope.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { longRun } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import { openRunPage, release, sampleRun } from './support/openRunPage.ts';
 
 describe('timeline page', () => {
   let fixture: UiFixture;
@@ -10,30 +12,22 @@ describe('timeline page', () => {
   });
   afterAll(() => fixture.stop());
 
-  it('lists the lanes as a tree', async () => {
-    const { page, pageErrors } = await fixture.openSynthetic();
-    const items = await page
-      .locator('[role=treeitem]')
-      .evaluateAll((all) => all.map((item) => `${item.getAttribute('aria-level')} ${item.querySelector('.name')?.textContent}`));
-    expect(items.slice(0, 7)).toEqual(['1 crawler', '2 main', '3 fetchPage', '3 saveBatch', '3 timers', '2 worker 1 parse', '3 parsePage']);
-    expect(pageErrors).toEqual([]);
-  });
-
-  it('the status bar shows the contents of the trace', async () => {
-    const { page } = await fixture.openSynthetic();
-    expect(await page.locator('.status .counts').textContent()).toBe('2 processes · 3 threads · 1,318 tasks · 8 messages · 81,204 events');
+  it('the header shows the program, how it ended, its duration and its counts', async () => {
+    const { page } = await fixture.openSample();
+    expect(await page.locator('.run-title').innerText()).toBe('crawler.ts');
+    expect(await page.locator('.status').innerText()).toBe('ended normally · 1.44 s · 2 processes · 4 threads · 2,003 tasks');
   });
 
   it('makes no network requests and does not violate its content security policy', async () => {
-    const { page, pageErrors, requests } = await fixture.openSynthetic();
-    await page.keyboard.press('2');
-    await page.waitForSelector('.statistics canvas');
+    const { page, pageErrors, requests } = await fixture.openSample();
+    await page.keyboard.press('ArrowDown');
+    await page.waitForSelector('[data-page=selection]');
     await waitForPaint(page);
     expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
   });
 
   it('the content security policy blocks other scripts', async () => {
-    const { page } = await fixture.openSynthetic();
+    const { page } = await fixture.openSample();
     const ran = await page.evaluate(async () => {
       const script = document.createElement('script');
       script.textContent = 'document.title = "owned"';
@@ -45,7 +39,7 @@ describe('timeline page', () => {
   });
 
   it('adds nothing to the global scope', async () => {
-    const { page } = await fixture.openSynthetic();
+    const { page } = await fixture.openSample();
     const own = await page.evaluate(() => {
       const frame = document.createElement('iframe');
       document.body.append(frame);
@@ -58,27 +52,35 @@ describe('timeline page', () => {
     expect(own).toEqual([]);
   });
 
-  it('shows the whole run initially', async () => {
-    const { page } = await fixture.openSynthetic();
-    expect(await page.locator('.minimap .window').getAttribute('aria-valuetext')).toBe('0 ns to 200 ms');
-  });
-
   it('shows a progress bar and ignores input until the trace has been read', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.evaluate(() => {
-      location.hash = 'held';
-      location.reload();
-    });
+    const page = await openRunPage(fixture, sampleRun, { hold: 'overview' });
     await page.waitForSelector('.view[aria-busy] [data-state=opening]');
     await page.keyboard.press('?');
     expect(await page.locator('dialog[open]').count()).toBe(0);
     expect(await page.getByRole('progressbar', { name: 'Opening the trace' }).count()).toBe(1);
     await page.keyboard.press('Tab');
     expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
-    await page.keyboard.press('Enter');
+    await release(page);
     await page.waitForSelector('.view:not([aria-busy]) [role=treeitem]');
     expect(await page.locator('[data-state=opening]').count()).toBe(0);
     await page.keyboard.press('?');
     expect(await page.locator('dialog[open]').count()).toBe(1);
+  });
+
+  it.each([
+    ['overview', sampleRun],
+    ['rest', longRun(120)],
+  ] as const)('nothing moves when the %s of a trace and its findings arrive', async (hold, run) => {
+    const page = await openRunPage(fixture, run, { hold });
+    await release(page);
+    await page.locator('[data-page=run] .bars').waitFor();
+    await waitForPaint(page);
+    const moved = await page.evaluate(() => {
+      const observer = new PerformanceObserver(() => undefined);
+      observer.observe({ type: 'layout-shift', buffered: true });
+      const shifts = observer.takeRecords() as unknown as { sources: { node: Element | null }[] }[];
+      return shifts.flatMap(({ sources }) => sources.map(({ node }) => node?.className ?? node?.textContent));
+    });
+    expect(moved).toEqual([]);
   });
 });

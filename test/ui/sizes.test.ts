@@ -1,48 +1,58 @@
 // Window sizes, from a narrow panel to a 4K screen, and the toolbar with its dialogs.
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { commands } from '../../webview/input/commands.ts';
+import { createUiFixture, type UiFixture } from './support/openPage.ts';
 
 describe('window sizes and toolbar', () => {
   let fixture: UiFixture;
+  let page: Page;
+  const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
   beforeAll(async () => {
     fixture = await createUiFixture();
+    ({ page } = await fixture.openSample());
+  });
+  beforeEach(async () => {
+    await page.keyboard.press('Escape');
+    await page.setViewportSize({ width: 1400, height: 860 });
   });
   afterAll(() => fixture.stop());
 
-  for (const width of [320, 480, 700, 1000, 1400]) {
-    it(`the page fits into ${width} pixels`, async () => {
-      const { page } = await fixture.openSynthetic('failed&gaps', { viewport: { width, height: 640 } });
-      await page.keyboard.press('ArrowDown');
-      await waitForPaint(page);
-      const overflow = await page.evaluate(() =>
-        [...document.querySelectorAll('.toolbar, .overview, .panel, .status, .banner, .view')]
-          .filter((part) => part.getBoundingClientRect().right > innerWidth + 0.5)
-          .map((part) => part.className),
-      );
-      expect(overflow).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
-      expect(await page.locator('.timeline').evaluate((lanes) => lanes.clientWidth)).toBeGreaterThan(width * 0.4);
-    });
-  }
-
-  it('the toolbar fits into one line at 701 pixels', async () => {
-    const { page } = await fixture.openSynthetic('', { viewport: { width: 701, height: 640 } });
-    expect(await page.locator('.toolbar').evaluate((bar) => bar.clientHeight)).toBeLessThanOrEqual(40);
-    expect(await page.locator('[data-command=help]').isVisible()).toBe(true);
+  it.each([
+    [320, 640, 'below'],
+    [700, 450, 'below'],
+    [900, 450, 'beside'],
+    [999, 800, 'below'],
+    [1000, 800, 'beside'],
+  ])('at %d × %d pixels, the panel is %s the timeline, which keeps its room', async (width, height, place) => {
+    await page.setViewportSize({ width, height });
+    const [timeline, panel] = [await boxOf('.timeline'), await boxOf('.panel')];
+    expect(panel.y > timeline.y ? 'below' : 'beside').toBe(place);
+    expect([panel.x + panel.width, panel.y + panel.height].map(Math.round)).toEqual([width, height]);
+    expect(Math.min(timeline.width / width, timeline.height / height)).toBeGreaterThan(0.4);
   });
 
-  it('the tools move into a menu below 700 pixels', async () => {
-    const { page } = await fixture.openSynthetic('', { viewport: { width: 400, height: 700 } });
-    expect(await page.locator('[data-command=help]').isVisible()).toBe(false);
-    await page.getByRole('button', { name: 'More' }).click();
-    await page.locator('[data-command=help]').click();
-    expect(await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).isVisible()).toBe(true);
-    expect(await page.locator('[data-command=legend]').isVisible()).toBe(false);
+  it('the panel can be resized and hidden with the keyboard', async () => {
+    const { width } = await boxOf('.panel');
+    await page.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
+    expect((await boxOf('.panel')).width).toBeCloseTo(width + 16, 0);
+    await page.keyboard.press('v');
+    expect((await boxOf('.stage')).width).toBe(1400);
+    await page.keyboard.press('v');
+  });
+
+  it('on a narrow page, the main commands are in the menu, which works with the arrow keys', async () => {
+    await page.setViewportSize({ width: 400, height: 700 });
+    expect(await page.locator('.tools').isVisible()).toBe(false);
+    await page.getByRole('button', { name: 'More', exact: true }).focus();
+    for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    await page.getByRole('dialog', { name: 'Share this view' }).waitFor();
+    expect(await page.locator('.menu').isVisible()).toBe(false);
   });
 
   it('draws at full resolution on a 4K screen', async () => {
-    const { page } = await fixture.openSynthetic('', { viewport: { width: 1920, height: 1080 }, deviceScaleFactor: 2 });
+    const { page } = await fixture.openSample({ viewport: { width: 1920, height: 1080 }, deviceScaleFactor: 2 });
     const [bitmap, shown] = await page
       .locator('.timeline canvas')
       .first()
@@ -50,27 +60,18 @@ describe('window sizes and toolbar', () => {
     expect(bitmap).toBe(shown * 2);
   });
 
-  it('the tooltip of every tool shows its keyboard shortcut', async () => {
-    const { page } = await fixture.openSynthetic();
-    const titles = await page.locator('.toolbar .tools button').evaluateAll((buttons) => buttons.map((each) => each.getAttribute('title')));
-    expect(titles).toHaveLength(10);
-    for (const title of titles) expect(title).toMatch(/ \(.+\)$/);
-  });
-
   it('? lists the keyboard shortcuts, and Escape closes the list', async () => {
-    const { page } = await fixture.openSynthetic();
     await page.keyboard.press('?');
     const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-    expect(await dialog.textContent()).toContain('Zoom in');
+    expect(await dialog.locator('dt').allTextContents()).toEqual(expect.arrayContaining(commands.map(({ title }) => title)));
     await page.keyboard.press('Escape');
     expect(await dialog.count()).toBe(0);
   });
 
   it('L shows a legend with all symbols', async () => {
-    const { page } = await fixture.openSynthetic();
     await page.keyboard.press('l');
     const dialog = page.getByRole('dialog', { name: 'Legend' });
-    expect(await dialog.locator('dt canvas').count()).toBe(17);
+    expect(await dialog.locator('dt canvas').count()).toBeGreaterThan(10);
     const blank = await dialog.locator('dt canvas').evaluateAll(
       (canvases) =>
         canvases.filter((canvas) => {

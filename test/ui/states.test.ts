@@ -1,10 +1,14 @@
 // Messages of the page for empty traces, failed programs, traces with gaps, and unreadable traces.
 
+import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { htmlParts } from '../../src/cli/htmlExport.ts';
+import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
+import { openRunPage, sampleRun } from './support/openRunPage.ts';
 
 const trace = (base64: string): string => `<script type="application/octet-stream" id="trace">${base64}</script>`;
 
@@ -27,22 +31,34 @@ describe('messages of the timeline page', () => {
   };
 
   it('an empty trace shows how to record a program', async () => {
-    const { page } = await fixture.openSynthetic('empty');
+    const page = await openRunPage(fixture, { ...sampleRun, threads: [] });
     expect(await page.locator('[data-state=empty]').textContent()).toMatch(/^Nothing was recorded.*NODE_OPTIONS/);
   });
 
-  it('the error of a failed program is shown above the timeline', async () => {
-    const { page } = await fixture.openSynthetic('failed');
-    expect(await page.getByRole('alert').textContent()).toBe('The program failed: exit code 1 after an uncaught TypeError: fetch failed.');
-    expect(await page.locator('[role=treeitem]').count()).toBeGreaterThan(5);
+  it('the header shows the first line of the error that ended the program', async () => {
+    const [program, file] = ['fails.mjs', 'fails.ctrace'].map((name) => join(fixture.folder, name));
+    await writeFile(program, 'await null; throw new TypeError("no user\\nin this table");');
+    await new Promise((done) =>
+      execFile(process.execPath, [resolve('dist/cli.cjs'), 'run', '-o', file, program], { cwd: fixture.folder }, done),
+    );
+    const { page } = await fixture.openTrace(file);
+    expect(await page.locator('.status .failed').textContent()).toBe('exit code 1: TypeError: no user');
+  });
+
+  it('a program that the user has stopped has neither failed nor succeeded', async () => {
+    const run = runOfWorkers(1);
+    const page = await openRunPage(fixture, { ...run, manifest: { ...run.manifest, ended: { atNs: 100, code: null, signal: 'SIGINT' } } });
+    expect(await page.locator('.status .icon-stop + .outcome:not(.failed)').textContent()).toBe('killed by SIGINT');
   });
 
   it('a truncated trace shows what is missing', async () => {
-    const { page } = await fixture.openSynthetic('gaps');
-    expect(await page.getByRole('alert').textContent()).toBe('Thread worker 2 was killed; at most 512 of its last records are missing.');
-    expect(await page.locator('.status .counts').textContent()).toContain('up to 512 records lost');
-    await page.getByRole('button', { name: 'Close notification' }).click();
-    expect(await page.getByRole('alert').count()).toBe(0);
+    const bytes = await readFile('test/fixtures/sample.ctrace');
+    const file = join(fixture.folder, 'truncated.html');
+    await writeFile(file, htmlParts('dist/timeline.html', [bytes.subarray(0, bytes.length / 2)]));
+    const { page } = await fixture.openFile(file);
+    await page.locator('.notice', { hasText: 'The file is damaged' }).click();
+    expect(await page.locator('.status').textContent()).toContain('incomplete trace');
+    expect(await page.getByRole('dialog', { name: 'About this run' }).textContent()).toContain('The file is damaged');
   });
 
   it('a page without a trace shows an error', async () => {

@@ -1,6 +1,8 @@
 // Icons as inline SVG, which doesn't depend on the glyphs of a font.
 
 const paths = {
+  note: 'M2.5 3h11v8H7l-3 2.5V11H2.5z',
+  edit: 'M3 13l.7-3L11 2.7 13.3 5 6 12.3z',
   check: 'M3 8.5l3.5 3.5L13 4',
   stop: 'M4 4h8v8H4z',
   follow: 'M2 8h9M7.5 4.5L11 8l-3.5 3.5M14 3v10',

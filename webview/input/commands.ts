@@ -44,6 +44,10 @@ export type CommandId =
   | 'panel'
   | 'legend'
   | 'theme'
+  | 'measure'
+  | 'note'
+  | 'share'
+  | 'compare'
   | 'help'
   | 'search';
 
@@ -78,6 +82,10 @@ export const commands: readonly Command[] = [
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'], scope: 'page' },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'], scope: 'page' },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['t'], scope: 'page' },
+  { id: 'measure', title: translatable('Measure between two points'), group: 'Select', keys: ['m'], scope: 'page' },
+  { id: 'note', title: translatable('Add a note'), group: 'Select', keys: ['Shift+m'], scope: 'page' },
+  { id: 'share', title: translatable('Share this view'), group: 'View', keys: ['Shift+e'], scope: 'page' },
+  { id: 'compare', title: translatable('Compare with another run'), group: 'View', keys: ['Shift+c'], scope: 'page' },
   { id: 'help', title: translatable('Keyboard shortcuts'), group: 'View', keys: ['?', 'F1'], scope: 'page' },
   { id: 'search', title: translatable('Search'), group: 'Search', keys: ['/', 'Mod+f'], scope: 'page' },
 ];

@@ -42,7 +42,7 @@ export function createHelp(commands: readonly Command[], doubleClick: keyof type
   const body = element('div', { class: 'keys' });
   for (const group of [translatable('Move'), translatable('Select'), translatable('View'), translatable('Search')]) {
     const list = element('dl');
-    for (const command of commands.filter((each) => each.group === group && each.keys.length > 0)) {
+    for (const command of commands.filter((each) => each.group === group)) {
       list.append(element('dt', {}, t(command.title)), element('dd', {}, ...command.keys.map((key) => element('kbd', {}, keyLabel(key)))));
     }
     body.append(element('section', {}, element('h2', {}, t(group)), list));

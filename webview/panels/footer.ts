@@ -8,6 +8,9 @@ const hints: readonly (readonly [action: string, ...CommandId[]])[] = [
   [translatable('zoom'), 'zoomIn', 'zoomOut'],
   [translatable('pan'), 'panLeft', 'panRight'],
   [translatable('follow causes'), 'cause', 'effect'],
+  [translatable('measure'), 'measure'],
+  [translatable('pin'), 'pin'],
+  [translatable('next finding'), 'nextFinding'],
   [translatable('all keys'), 'help'],
 ];
 

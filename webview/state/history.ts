@@ -3,6 +3,8 @@
 export interface History<Step> {
   /** Adds the current state before it changes. Changes less than `mergeMs` apart become one step. */
   record(step: Step, nowMs: number): void;
+  /** Makes the next change a step of its own. */
+  endStep(): void;
   /** Returns the previous state; null if there is none. `present` becomes available to {@link redo}. */
   undo(present: Step): Step | null;
   redo(present: Step): Step | null;
@@ -25,6 +27,9 @@ export function createHistory<Step>(mergeMs: number): History<Step> {
       if (merges && past.length > 0) return;
       past.push(step);
       if (past.length > maxSteps) past.shift();
+    },
+    endStep() {
+      lastMs = Number.NEGATIVE_INFINITY;
     },
     undo(present) {
       const step = past.pop();

@@ -1,18 +1,11 @@
 // Navigation on the timeline: zoom, pan, fit and scroll, with undo.
 
 import type { Nanoseconds } from '../../src/model/units.ts';
-import type { Selection } from '../../src/protocol/timelineSource.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { createHistory } from './history.ts';
 import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
+import { createUndoSteps, type Step } from './undoSteps.ts';
 import type { Store, ViewState } from './viewState.ts';
 import { createWindowAnimation } from './windowAnimation.ts';
-
-interface Step {
-  readonly window: TimeWindow;
-  readonly scrollTop: number;
-  readonly selection: Selection | null;
-}
 
 export interface Navigation {
   /** The time range that can be shown. */
@@ -27,14 +20,16 @@ export interface Navigation {
   show(window: TimeWindow): void;
   /** Shows a time range with a short animation, unless the user prefers reduced motion. */
   goTo(window: TimeWindow): void;
+  /** Like {@link goTo}, as part of the undo step of the selection that has just changed. */
+  goToSelection(window: TimeWindow): void;
   fit(interval: TimeWindow): void;
   fitAll(): void;
   scrollToRow(row: number): void;
-  /** Adds an undo step before a change that is made outside of this module. */
-  recordStep(): void;
-  /** Returns the selection to restore, null for none, or undefined if there is nothing to undo. */
-  undo(): Selection | null | undefined;
-  redo(): Selection | null | undefined;
+  /** Earlier steps no longer restore their selection, because the items have new indexes. */
+  forgetSelections(): void;
+  /** Returns null if there is nothing to undo. The caller loads the details of the restored selection. */
+  undo(): Step | null;
+  redo(): Step | null;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
 }
@@ -45,25 +40,24 @@ export function createNavigation(
   getLaneHeight: () => number,
   onUserMove: () => void,
 ): Navigation {
-  const history = createHistory<Step>(600);
   let bounds = wholeRun(0);
   const { target, jumpTo, animateTo } = createWindowAnimation(store, frames);
 
-  const currentStep = (): Step => ({ window: target(), scrollTop: store.get().scrollTop, selection: store.get().selection });
-  const recordStep = (): void => history.record(currentStep(), performance.now());
+  const steps = createUndoSteps(store, target);
   const move = (window: TimeWindow, moveTo: (window: TimeWindow) => void): void => {
-    recordStep();
+    steps.record();
     onUserMove();
     moveTo(clampWindow(window, bounds));
   };
   const show = (window: TimeWindow): void => move(window, jumpTo);
   const goTo = (window: TimeWindow): void => move(window, animateTo);
-  const restore = (step: Step | null): Selection | null | undefined => {
-    if (step === null) return undefined;
+  const goWithoutStep = (window: TimeWindow): void => {
     onUserMove();
-    animateTo(clampWindow(step.window, bounds));
-    store.update({ scrollTop: step.scrollTop });
-    return step.selection;
+    animateTo(clampWindow(window, bounds));
+  };
+  const restore = (step: Step | null): Step | null => {
+    if (step !== null) goWithoutStep(step.window);
+    return step;
   };
 
   return {
@@ -79,17 +73,18 @@ export function createNavigation(
     panByTime: (byNs) => show(panBy(target(), byNs, bounds)),
     show,
     goTo,
+    goToSelection: goWithoutStep,
     fit: (interval) => goTo(fitInterval(interval, bounds)),
     fitAll: () => goTo(bounds),
     scrollToRow: (row) => scrollToRow(store, row, getLaneHeight()),
-    recordStep,
-    undo: () => restore(history.undo(currentStep())),
-    redo: () => restore(history.redo(currentStep())),
+    forgetSelections: steps.forgetSelections,
+    undo: () => restore(steps.restore('undo')),
+    redo: () => restore(steps.restore('redo')),
     get canUndo() {
-      return history.canUndo;
+      return steps.canRestore('undo');
     },
     get canRedo() {
-      return history.canRedo;
+      return steps.canRestore('redo');
     },
   };
 }

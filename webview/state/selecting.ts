@@ -4,6 +4,7 @@ import type { Selection, TimelinePosition, TimelineSource } from '../../src/prot
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
 import { revealInterval, zoomToInterval } from './timeWindow.ts';
+import { isSameItem } from './undoSteps.ts';
 import type { Store, ViewState } from './viewState.ts';
 
 interface SelectOptions {
@@ -26,10 +27,10 @@ export function createSelectControl(
   navigation: Navigation,
   rowControl: RowControl,
 ): SelectControl {
-  const revealPosition = (position: TimelinePosition, mayZoom: boolean): void => {
+  const revealPosition = (position: TimelinePosition, mayZoom: boolean, goTo: Navigation['goTo']): void => {
     const { window } = store.get();
     const next = (mayZoom ? zoomToInterval : revealInterval)(window, position, navigation.bounds);
-    if (next !== window) navigation.goTo(next);
+    if (next !== window) goTo(next);
     if (position.row >= 0) navigation.scrollToRow(position.row);
   };
   const expandAndLocate = async (selection: Selection): Promise<TimelinePosition> => {
@@ -39,7 +40,7 @@ export function createSelectControl(
     return source.locate(selection);
   };
   const select = async (selection: Selection, { reveal, row }: SelectOptions): Promise<void> => {
-    if (reveal !== 'no') navigation.recordStep();
+    const goTo = isSameItem(selection, store.get().selection) ? navigation.goTo : navigation.goToSelection;
     store.update({ selection, position: null });
     const [detail, found] = await Promise.all([
       source.detail(selection),
@@ -49,7 +50,7 @@ export function createSelectControl(
     if (store.get().selection !== selection) return;
     const position = row === undefined ? found : { ...found, row };
     store.update({ detail, position });
-    if (reveal !== 'no') revealPosition(position, reveal === 'zoom');
+    if (reveal !== 'no') revealPosition(position, reveal === 'zoom', goTo);
   };
 
   return {

@@ -14,6 +14,11 @@ export function spanOf(window: TimeWindow): Nanoseconds {
   return window.toNs - window.fromNs;
 }
 
+/** The position of a time in `window`: 0 at its start, 1 at its end. */
+export function fractionAt(window: TimeWindow, timeNs: Nanoseconds): number {
+  return (timeNs - window.fromNs) / spanOf(window);
+}
+
 /** The whole run, with a margin of 1 % at both ends. */
 export function wholeRun(durationNs: Nanoseconds): TimeWindow {
   const length = Math.max(durationNs, minSpanNs);

@@ -3,6 +3,7 @@
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
+import type { RunNotes } from '../../src/protocol/notes.ts';
 import type { Overview, Selection } from '../../src/protocol/timelineSource.ts';
 import type { KeyBindings } from '../input/commands.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
@@ -17,6 +18,15 @@ export interface SavedView extends Pick<Overview, 'startedAt' | 'numbering'> {
   readonly following: boolean;
 }
 
+/** Each `view` is a `SharedView` as JSON. */
+export interface Sharing {
+  /** Null if the page has no address. */
+  linkTo(view: string): string | null;
+  saveFile(view: string): void;
+  /** Calls `show` with the view that the page was opened with, and with that of each link that is opened later. They are untrusted. */
+  onView(show: (view: string) => void): void;
+}
+
 export interface ViewHost {
   /** Opens a source location, or copies it if there is no editor. Returns a message for the user, or null. */
   revealSource(location: SourceLocation): Promise<string | null>;
@@ -27,6 +37,11 @@ export interface ViewHost {
   /** The view's state before its tab was hidden or the window reloaded; null for a new view. */
   readonly savedView: SavedView | null;
   saveView(savedView: SavedView): void;
+  readonly savedNotes: readonly RunNotes[];
+  saveNotes(notes: RunNotes): Promise<void>;
+  readonly sharing: Sharing;
+  /** Lets the user compare the run with another one. Null if the view has to do this itself. */
+  readonly compare: (() => void) | null;
   /** The source of a live trace; null if the trace is complete, as it always is in an exported page. */
   readonly live: LiveSource | null;
 }

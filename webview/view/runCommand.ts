@@ -15,9 +15,22 @@ import { type Appearance, themeChoices } from '../theme/appearance.ts';
 import type { LanesView } from './lanesView.ts';
 import type { ViewContext } from './viewContext.ts';
 
+export interface ViewTools {
+  measure(): void;
+  /** Returns false if there is none. */
+  clearRuler(): boolean;
+  addNote(): void;
+  /** Returns false unless the user's last action was to delete a note. */
+  restoreNote(): boolean;
+  share(): void;
+  compare(): void;
+}
+
 export interface CommandDependencies extends ViewContext {
   readonly lanes: LanesView;
   readonly tiles: TileStore;
+  /** They exist once the trace is open, and so before the first command. */
+  readonly tools: () => ViewTools;
   readonly togglePanel: () => void;
   readonly appearance: Appearance;
   readonly reveal: (location: SourceLocation) => void;
@@ -37,7 +50,7 @@ const themeNames = {
 } as const;
 
 export function createRunCommand(dependencies: CommandDependencies): (id: CommandId) => void {
-  const { store, navigation, rowControl, selecting, announcer, onError } = dependencies;
+  const { store, navigation, rowControl, selecting, announcer, tools, onError } = dependencies;
   const actions: Readonly<Record<CommandId, () => void>> = {
     zoomIn: () => navigation.zoom(1 / zoomStep, zoomCenter(store.get())),
     zoomOut: () => navigation.zoom(zoomStep, zoomCenter(store.get())),
@@ -47,7 +60,7 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     pageRight: () => navigation.pan(0.9),
     fitAll: () => navigation.fitAll(),
     fitSelection: () => fitSelection(store.get(), navigation),
-    undo: () => restore(dependencies, navigation.undo()),
+    undo: () => tools().restoreNote() || restore(dependencies, navigation.undo()),
     redo: () => restore(dependencies, navigation.redo()),
     previous: () => step(dependencies, 'previous'),
     next: () => step(dependencies, 'next'),
@@ -59,8 +72,8 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     below: () => selectInAdjacentRow(dependencies, 1),
     reveal: () => revealSelection(dependencies),
     copy: () => copyDetails(dependencies),
-    clear: () => selecting.clear(),
-    toggleCollapsed: () => withRow(dependencies, ({ key }) => rowControl.toggleCollapsed(key)),
+    clear: () => tools().clearRuler() || selecting.clear(),
+    toggleCollapsed: () => withRow(dependencies, (key) => rowControl.toggleCollapsed(key)),
     oneTaskPerRow: () => withRow(dependencies, (row) => rowControl.expandCalls(row)),
     pin: () => withRow(dependencies, (row) => togglePinned(dependencies, row)),
     hideIdle: () =>
@@ -72,6 +85,10 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     panel: dependencies.togglePanel,
     legend: dependencies.openLegend,
     theme: () => chooseNextTheme(dependencies),
+    measure: () => tools().measure(),
+    note: () => tools().addNote(),
+    share: () => tools().share(),
+    compare: () => tools().compare(),
     help: dependencies.openHelp,
     search: dependencies.openSearch,
   };
@@ -109,10 +126,9 @@ function fitSelection({ range, position }: ViewState, navigation: Navigation): v
   else navigation.fit(interval);
 }
 
-function restore({ selecting, onError }: CommandDependencies, selection: ReturnType<Navigation['undo']>): void {
-  if (selection === undefined) return;
-  if (selection === null) selecting.clear();
-  else void selecting.select(selection, { reveal: 'no' }).catch(onError);
+/** Loads the details of the selection that undo or redo has restored. */
+function restore({ selecting, onError }: CommandDependencies, step: ReturnType<Navigation['undo']>): void {
+  if (step?.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
 }
 
 const noNeighborTexts = {

@@ -65,12 +65,20 @@ export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<voi
   if (rowOptions === null) return;
   parts.context.selecting.clear();
   parts.context.store.update({ story: null });
+  parts.context.navigation.forgetSelections();
   await showNewLanes(parts, rowOptions);
   showFullTrace(parts).then(() => parts.context.loadStory(false), parts.context.onError);
 }
 
+/** Resolves when all items at this time can be selected. */
+export async function showCompletePart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
+  const { excerpt } = parts.trace.overview;
+  if (excerpt !== null) await showPart(parts, Math.min(Math.max(0, atNs), excerpt.runNs - 1));
+  if (parts.trace.overview.isPartial) await showFullTrace(parts);
+}
+
 /** Replaces everything on the page. */
-async function showNewLanes({ context, area, panels, trace, painter }: ViewParts, rowOptions: RowOptions): Promise<void> {
+export async function showNewLanes({ context, area, panels, trace, painter }: ViewParts, rowOptions: RowOptions): Promise<void> {
   const { source, store, navigation } = context;
   const { overview, minimap, list } = await fetchInitialData(source, rowOptions);
   const { rows, generation } = list;

@@ -10,6 +10,7 @@ import { createPartLoader } from './loadVisiblePart.ts';
 import { onlyPointerMoved, openView } from './openedView.ts';
 import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
+import type { ViewTools } from './runCommand.ts';
 import { captureView } from './savedView.ts';
 import { showSelectionDetails } from './selectionDetails.ts';
 import { showStory } from './showStory.ts';
@@ -18,6 +19,7 @@ import { createTimelineArea } from './timelineArea.ts';
 import { createTimings } from './timings.ts';
 import { createViewContext } from './viewContext.ts';
 import { createViewPanels } from './viewPanels.ts';
+import { addViewTools } from './viewTools.ts';
 
 /**
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
@@ -25,13 +27,14 @@ import { createViewPanels } from './viewPanels.ts';
  */
 export async function startView(root: HTMLElement, source: TimelineSource, host: ViewHost): Promise<ViewParts> {
   const opening = openView(source, host);
-  const parts = buildView(root, source, host);
+  const parts = buildView(root, source, host, () => tools);
   showOpenedTrace(parts, await opening);
+  const tools: ViewTools = addViewTools(parts);
   return parts;
 }
 
 /** Builds the page without data. */
-function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): ViewParts {
+function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, tools: () => ViewTools): ViewParts {
   const live = createLiveMode(() => showLiveState(parts));
   const context = createViewContext(source, host, live, () => area.lanes.scale().height);
   const { store, frames, navigation } = context;
@@ -42,6 +45,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost): V
   });
   const area = createTimelineArea(context, () => frames.request(painter.paintScene));
   const panels = createViewPanels(context, area, theme, {
+    tools,
     toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace.overview.durationNs),
     togglePause: () => live.updates?.togglePause(),
   });

@@ -8,7 +8,7 @@ import { createLegend } from '../panels/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimapPanel.ts';
 import { createSearchBox, type SearchBox } from '../panels/search.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
-import { createRunCommand } from './runCommand.ts';
+import { type CommandDependencies, createRunCommand } from './runCommand.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
 import type { TimelineArea } from './timelineArea.ts';
 import type { ViewContext } from './viewContext.ts';
@@ -26,12 +26,11 @@ export interface ViewPanels {
   applyTheme(): void;
 }
 
-/** @param liveActions - what the buttons for live traces do */
 export function createViewPanels(
   context: ViewContext,
   { lanes, tiles }: TimelineArea,
   theme: CurrentTheme,
-  liveActions: { readonly toggleFollow: () => void; readonly togglePause: () => void },
+  actions: Pick<CommandDependencies, 'tools' | 'toggleFollow' | 'togglePause'>,
 ): ViewPanels {
   const { source, host, navigation, announcer, links } = context;
   const commands = withBindings(host.keys);
@@ -41,7 +40,7 @@ export function createViewPanels(
   const side = createSidePanel(context);
   const runCommand = createRunCommand({
     ...context,
-    ...liveActions,
+    ...actions,
     lanes,
     tiles,
     togglePanel: () => side.element.toggleAttribute('hidden'),

@@ -4,6 +4,8 @@ import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
 import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
+import { storedNotes, withRunNotes } from '../../protocol/notes.ts';
+import { shareView } from '../runs/exportTrace.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
@@ -14,6 +16,7 @@ import { Timeline, type Timelines } from './timelines.ts';
 import { timelineTitle } from './timelineTitle.ts';
 
 export const timelineViewType = 'traceConcurrency.timeline';
+const notesKey = 'notes';
 
 /** Opens the timeline of a trace, which may still be recorded. Without `viewColumn`, reveals an existing tab if there is one. */
 export async function openTimeline(trace: vscode.Uri, options: vscode.TextDocumentShowOptions = {}): Promise<void> {
@@ -53,20 +56,20 @@ export interface TimelineDebugger {
 }
 
 export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<OpenedTrace> {
-  readonly #extension: vscode.Uri;
+  readonly #context: vscode.ExtensionContext;
   readonly #traces: OpenedTraces;
   readonly #timelines: Timelines;
   readonly #debug: TimelineDebugger;
   readonly #log: () => vscode.LogOutputChannel;
 
   constructor(
-    extension: vscode.Uri,
+    context: vscode.ExtensionContext,
     traces: OpenedTraces,
     timelines: Timelines,
     debug: TimelineDebugger,
     log: () => vscode.LogOutputChannel,
   ) {
-    this.#extension = extension;
+    this.#context = context;
     this.#traces = traces;
     this.#timelines = timelines;
     this.#debug = debug;
@@ -79,6 +82,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
 
   resolveCustomEditor(trace: OpenedTrace, panel: vscode.WebviewPanel): void {
     const { webview } = panel;
+    const { extensionUri, globalState } = this.#context;
     const post = (message: EditorMessage): void => void webview.postMessage(message);
     const timeline = new Timeline(trace.uri, panel, post);
     const postDebugState = (): void => post({ kind: 'debug', state: this.#debug.stateOf(trace.uri) });
@@ -89,7 +93,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       if (view !== null) trace.removeView(view);
       view = trace.addView({
         read(live) {
-          post({ kind: 'opened', live });
+          post({ kind: 'opened', live, notes: storedNotes(globalState.get(notesKey)) });
           postDebugState();
           timeline.opened();
           panel.title = timelineTitle(trace.uri);
@@ -118,6 +122,14 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           return timeline.answered(message.id, message);
         case 'copy':
           return void vscode.env.clipboard.writeText(message.text);
+        case 'saveNotes':
+          return void globalState.update(notesKey, withRunNotes(globalState.get(notesKey), message.notes));
+        case 'share':
+          return void shareView(trace.uri, message.view, this.#context.asAbsolutePath('dist')).catch((error: Error) =>
+            vscode.window.showErrorMessage(error.message),
+          );
+        case 'compare':
+          return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
         case 'step':
         case 'addBreakpoint':
           return void this.#debug.handle(trace.uri, message).catch((error: Error) => this.#log().error(error));
@@ -126,7 +138,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       }
     };
 
-    webview.options = { enableScripts: true, localResourceRoots: [webviewFolder(this.#extension)] };
+    webview.options = { enableScripts: true, localResourceRoots: [webviewFolder(extensionUri)] };
     webview.onDidReceiveMessage((message: unknown) => {
       if (isViewMessage(message)) handleMessage(message);
       else this.#log().warn('Ignored an invalid message from the timeline webview.');
@@ -136,6 +148,6 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       debugListener.dispose();
       if (view !== null) trace.removeView(view);
     });
-    webview.html = timelinePage(webview, this.#extension);
+    webview.html = timelinePage(webview, extensionUri);
   }
 }

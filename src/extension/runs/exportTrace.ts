@@ -1,10 +1,11 @@
 // Exports a trace with the bundled command line, showing progress.
 
 import { type ChildProcess, execFile } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { exportFormats } from '../../interchange/exportFormats.ts';
+import { viewElement } from '../../protocol/pageElements.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 
 interface FormatItem extends vscode.QuickPickItem {
@@ -25,11 +26,21 @@ export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void
   });
   if (chosen === undefined || !('format' in chosen)) return;
   const { format, extension } = chosen;
-  const out = await vscode.window.showSaveDialog({
-    defaultUri: trace.with({ path: trace.path.replace(/\.ctrace$/, `.${extension}`) }),
-    filters: { [chosen.label]: [extension] },
-  });
+  const out = await askForFile(trace, chosen.label, extension);
   if (out !== undefined && (await writeExport(trace, format, out, dist))) await showExported(out);
+}
+
+/** Asks for a file, then exports a page that opens with `view`, which is JSON. */
+export async function shareView(trace: vscode.Uri, view: string, dist: string): Promise<void> {
+  const out = await askForFile(trace, 'HTML', 'html');
+  if (out === undefined || !(await writeExport(trace, 'html', out, dist))) return;
+  appendFileSync(out.fsPath, viewElement(view));
+  await showExported(out);
+}
+
+function askForFile(trace: vscode.Uri, label: string, extension: string): Thenable<vscode.Uri | undefined> {
+  const defaultUri = trace.with({ path: trace.path.replace(/\.ctrace$/, `.${extension}`) });
+  return vscode.window.showSaveDialog({ defaultUri, filters: { [label]: [extension] } });
 }
 
 /** Opens the timeline in the default browser. The page replaces the previous one in the folder `storage`. */

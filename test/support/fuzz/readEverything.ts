@@ -57,6 +57,7 @@ async function view(bytes: Uint8Array): Promise<void> {
 async function select(source: TimelineSource, selection: Selection): Promise<void> {
   await source.detail(selection);
   await source.locate(selection);
+  await source.findBookmark(await source.bookmark(selection));
   for (const direction of ['next', 'previous', 'cause', 'effect'] as const) await source.neighbor(selection, direction);
 }
 

@@ -35,6 +35,6 @@ async function overview(): Promise<Overview> {
 async function start(): Promise<void> {
   const source = { ...client, overview };
   await client.open(new ArrayBuffer(0));
-  await startView(document.getElementById('root')!, source, { ...createPageHost(), live: source });
+  await startView(document.getElementById('root')!, source, { ...createPageHost(() => []), live: source });
 }
 void start();

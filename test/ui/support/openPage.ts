@@ -17,6 +17,7 @@ export interface UiFixture {
   /** Temporary folder of the test file. */
   readonly folder: string;
   readonly browser: Browser;
+  openAddress(address: string, options?: BrowserContextOptions): Promise<OpenPage>;
   /** Opens an HTML file. */
   openFile(file: string, options?: BrowserContextOptions): Promise<OpenPage>;
   /** Opens the page of a recording of `media/sample`, and waits until the trace has been read. */
@@ -48,7 +49,7 @@ export async function createUiFixture(): Promise<UiFixture> {
   await buildTimeline({ entry: 'test/ui/support/syntheticEntry.ts', worker: null, outfile: synthetic });
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium', args: launchArguments });
 
-  const openAddress = async (address: string, options: BrowserContextOptions): Promise<OpenPage> => {
+  const openAddress = async (address: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
     const context = await browser.newContext({
       viewport: { width: 1400, height: 860 },
       colorScheme: 'dark',
@@ -83,6 +84,7 @@ export async function createUiFixture(): Promise<UiFixture> {
   return {
     folder,
     browser,
+    openAddress,
     openTrace,
     openSample: (options) => openTrace('test/fixtures/sample.ctrace', options),
     openFile: (file, options = {}) => openAddress(pathToFileURL(file).href, options),

@@ -33,4 +33,8 @@ const load = async (atNs: number): ReturnType<typeof source.load> => {
   loadedHalf = half;
   return defaultRowOptions;
 };
-void startView(document.getElementById('root')!, { ...source, overview, load }, createPageHost());
+void startView(
+  document.getElementById('root')!,
+  { ...source, overview, load },
+  createPageHost(() => []),
+);

@@ -2,7 +2,7 @@
 
 import type { RunExcerpt } from '../../../src/model/launch.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
-import { formatCount, formatDuration } from '../../../src/text/format.ts';
+import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import type { LiveState } from '../../view/followLiveTrace.ts';
 
@@ -37,7 +37,7 @@ export function missingDataTexts({ isPartial, excerpt, ended, gaps }: Overview):
 }
 
 function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): string {
-  const [from, to] = [formatDuration(fromNs), formatDuration(toNs)];
+  const [from, to] = [fromNs, toNs].map((ns) => formatInstant(ns, toNs - fromNs));
   // While the program runs, earlier parts can't be loaded.
   if (!hasEnded && toNs === runNs) return t('Only the part after {0} of this long run is loaded.', from);
   return t(

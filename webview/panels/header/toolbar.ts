@@ -7,9 +7,14 @@ import { type Command, type CommandId, keyLabel } from '../../input/commands.ts'
 import { createMenu } from './menu.ts';
 
 /** On a narrow page, these are in the menu. */
-const mainCommands: readonly (readonly [CommandId, string])[] = [['help', translatable('Keys')]];
+const mainCommands: readonly (readonly [CommandId, string])[] = [
+  ['compare', translatable('Compare…')],
+  ['share', translatable('Share')],
+  ['help', translatable('Keys')],
+];
 
 const menuGroups: readonly (readonly CommandId[])[] = [
+  ['measure', 'note'],
   ['fitAll', 'fitSelection', 'undo', 'redo'],
   ['hideIdle', 'panel', 'legend', 'theme'],
 ];

@@ -1,0 +1,23 @@
+// A reference to an item that is valid in every reader of a run. An index is not: a live trace, its file and an excerpt have their own.
+
+import type { RowOptions } from '../layout/rows.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { type Check, isNumber, oneOf, shape, text } from './checks.ts';
+
+const kinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane', 'counter'] as const;
+
+export interface Bookmark {
+  readonly kind: (typeof kinds)[number];
+  readonly startNs: Nanoseconds;
+  /** Distinguishes items that start at the same time. */
+  readonly signature: string;
+}
+
+export const isBookmark: Check<Bookmark> = shape({ kind: oneOf(kinds), startNs: isNumber, signature: text() });
+
+export interface RowsBookmark {
+  /** Its lanes are indexes into `lanes`. */
+  readonly options: RowOptions;
+  /** Signatures. */
+  readonly lanes: readonly string[];
+}

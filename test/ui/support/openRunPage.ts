@@ -1,0 +1,39 @@
+// Opens the timeline of a run in memory, in any language, and stops its loading at a chosen stage.
+
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { timelinePage } from '../../../src/cli/htmlExport.ts';
+import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import type { RecordedRun } from '../../../src/model/recordedRun.ts';
+import type { Translations } from '../../../src/text/translate.ts';
+import { type UiFixture, waitForPaint } from './openPage.ts';
+
+export interface PageChoices {
+  readonly texts?: Translations;
+  readonly language?: string;
+  /** A run with more records is loaded in excerpts. */
+  readonly maxRecords?: number;
+  /** What waits for {@link release}: the overview, or the rest of a large trace. */
+  readonly hold?: 'overview' | 'rest';
+}
+
+export const sampleRun: RecordedRun = readRecordedRun('test/fixtures/sample.ctrace');
+
+export async function openRunPage(fixture: UiFixture, run: RecordedRun, choices: PageChoices = {}): Promise<Page> {
+  const [template, file] = ['run', randomUUID()].map((name) => join(fixture.folder, `${name}.html`));
+  const { buildTimeline } = await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href);
+  if (!existsSync(template)) await buildTimeline({ entry: 'test/ui/support/runEntry.ts', worker: null, outfile: template });
+  await writeFile(file, timelinePage(template, run));
+  const { page } = await fixture.openAddress(`${pathToFileURL(file)}#${encodeURIComponent(JSON.stringify(choices))}`);
+  await page.waitForSelector(choices.hold === 'overview' ? '.view' : '.view:not([aria-busy])');
+  await waitForPaint(page);
+  return page;
+}
+
+export async function release(page: Page): Promise<void> {
+  await page.evaluate(() => document.dispatchEvent(new Event('release')));
+}

@@ -1,0 +1,64 @@
+// Adds notes to a view: their list, their flags, and the commands that add and restore one.
+
+import { maxNoteLength, maxNotes, type Note } from '../../src/protocol/notes.ts';
+import { formatCount } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
+import { zoomToInterval } from '../state/timeWindow.ts';
+import { showCompletePart, type ViewParts } from '../view/showTrace.ts';
+import type { ViewContext } from '../view/viewContext.ts';
+import { createNotebook, type Notebook } from './notebook.ts';
+import { createNoteFlags } from './noteFlags.ts';
+import { createNoteList, editNote } from './noteList.ts';
+
+interface Notes {
+  readonly notebook: Notebook;
+  add(): Promise<void>;
+  /** Restores a note if deleting it was the user's last action, and returns whether it was. */
+  undoDelete(): boolean;
+}
+
+export function connectNotes(parts: ViewParts): Notes {
+  const { context, area, panels, trace } = parts;
+  const { host, store, announcer, onError } = context;
+  const { startedAt } = trace.overview;
+  const saved = host.savedNotes.find((run) => run.startedAt === startedAt) ?? { startedAt, notes: [], dismissed: [] };
+  const notebook = createNotebook(saved, (notes) => void host.saveNotes(notes).catch(onError));
+  const goTo = (note: Note): void =>
+    void showCompletePart(parts, note.timeNs)
+      .then(() => showNote(context, note))
+      .catch(onError);
+  panels.side.element.append(createNoteList(notebook, goTo));
+  area.lanes.timeline.append(createNoteFlags(notebook, store, goTo));
+  let changedIn = store.get();
+  notebook.subscribe(() => {
+    changedIn = store.get();
+  });
+  return {
+    notebook,
+    async add() {
+      if (notebook.get().notes.length >= maxNotes) announcer.showToast(t('A run can have at most {0} notes', formatCount(maxNotes)));
+      else editNote(await emptyNote(context), (note) => notebook.replace(null, note));
+    },
+    undoDelete() {
+      const { deleted } = notebook.get();
+      if (deleted === null || store.get().window !== changedIn.window || store.get().selection !== changedIn.selection) return false;
+      notebook.replace(null, deleted);
+      return true;
+    },
+  };
+}
+
+/** On the selected item, else on the time under the pointer, at the start of the selected area, or in the middle of the view. */
+async function emptyNote({ store, source }: ViewContext): Promise<Note> {
+  const { selection, position, detail, cursorNs, range, window } = store.get();
+  if (selection === null || position === null || detail === null)
+    return { timeNs: Math.max(0, Math.round(cursorNs ?? range?.fromNs ?? (window.fromNs + window.toNs) / 2)), text: '', item: null };
+  const item = { title: detail.title.slice(0, maxNoteLength), bookmark: await source.bookmark(selection) };
+  return { timeNs: position.fromNs, text: '', item };
+}
+
+async function showNote({ source, store, navigation, links }: ViewContext, { timeNs, item }: Note): Promise<void> {
+  const selection = item === null ? null : await source.findBookmark(item.bookmark);
+  if (selection !== null) links.select(selection);
+  else navigation.goTo(zoomToInterval(store.get().window, { fromNs: timeNs, toNs: timeNs }, navigation.bounds));
+}

@@ -1,0 +1,56 @@
+// Compares the shown run with a file that the user chooses. An editor has its own command for this.
+
+import type { Comparison, Place } from '../../src/analysis/diff/difference.ts';
+import { formatCount } from '../../src/text/format.ts';
+import { t, translateText } from '../../src/text/translate.ts';
+import { button, type Child, element, replaceChildren } from '../dom/element.ts';
+import { readTraceFile } from '../embeddedTrace.ts';
+import { showDialog } from '../panels/dialogs.ts';
+import type { ViewParts } from '../view/showTrace.ts';
+
+/** Returns a function that opens the dialog. It keeps its last result, so that the user can visit one difference after the other. */
+export function createCompareDialog({ context: { source, links }, trace }: ViewParts): () => void {
+  const input = element('input', { type: 'file', accept: '.ctrace,.html', hidden: true });
+  const result = element('div', { class: 'comparison', 'aria-live': 'polite' });
+  let numbering = '';
+  const select = ({ evidence }: Place): void => {
+    result.closest('dialog')?.close();
+    links.select(evidence);
+  };
+  async function compare(file: File): Promise<void> {
+    replaceChildren(result, element('p', {}, t('Comparing with {0}…', file.name)));
+    await source.whenComplete();
+    const comparison = await source.compare(await readTraceFile(file));
+    replaceChildren(result, ...describe(comparison, file.name, select));
+  }
+  input.addEventListener('change', () => {
+    for (const file of input.files ?? [])
+      compare(file).catch((error: Error) => replaceChildren(result, element('h2', {}, t('This trace cannot be read')), error.message));
+    input.value = '';
+  });
+  return () => {
+    if (numbering !== trace.overview.numbering) result.replaceChildren();
+    numbering = trace.overview.numbering;
+    const hint = t('Choose the .ctrace or HTML file of another run of this program. It stays on your computer.');
+    const choose = button({ class: 'outlined', autofocus: true }, () => input.click(), t('Browse…'));
+    showDialog(t('Compare with another run'), element('p', {}, hint), input, choose, result);
+  };
+}
+
+function describe({ headline, differences, omitted, missing }: Comparison, name: string, select: (place: Place) => void): Child[] {
+  const line = (content: Child): HTMLElement => element('p', { class: 'dim' }, content);
+  const placeLine = (place: Place): HTMLElement => {
+    const text = `${place.run}: ${translateText(place.message)}`;
+    return line(place.run === 'A' ? button({ class: 'link' }, () => select(place), text) : text);
+  };
+  const items = differences.map(({ message, count, places }) =>
+    element('li', {}, translateText(message), count > 1 ? ` ×${formatCount(count)}` : null, ...places.map(placeLine)),
+  );
+  return [
+    element('h2', {}, translateText(headline)),
+    line(t('A is this run, and B is {0}.', name)),
+    ...missing.map((text) => line(translateText(text))),
+    element('ol', {}, ...items),
+    omitted > 0 ? line(t('and {0} more', formatCount(omitted))) : null,
+  ];
+}

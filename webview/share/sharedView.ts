@@ -1,0 +1,69 @@
+// The state of a view that a link or a file carries to another person, who may have other indexes for the same items.
+
+import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
+import { type Check, isIndex, isNumber, nullOr, shape, text } from '../../src/protocol/checks.ts';
+import { areNotes, type Note } from '../../src/protocol/notes.ts';
+import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
+import { t } from '../../src/text/translate.ts';
+import type { Notebook } from '../notes/notebook.ts';
+import type { TimeWindow } from '../state/timeWindow.ts';
+import type { ViewState } from '../state/viewState.ts';
+import { showCompletePart, showNewLanes, type ViewParts } from '../view/showTrace.ts';
+
+interface SharedView extends Pick<ViewState, 'window' | 'scrollTop' | 'range'> {
+  readonly startedAt: string;
+  readonly selection: Bookmark | null;
+  readonly rows: RowsBookmark;
+  readonly notes: readonly Note[];
+}
+
+const isTime = (value: unknown): value is number => isNumber(value) && Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+const hasTimes = shape({ fromNs: isTime, toNs: isTime });
+const isWindow = (value: unknown): value is TimeWindow => hasTimes(value) && value.fromNs <= value.toNs;
+const isSharedView: Check<SharedView> = shape({
+  startedAt: text(),
+  window: isWindow,
+  scrollTop: isIndex,
+  range: nullOr(isWindow),
+  selection: nullOr(isBookmark),
+  rows: isRowsBookmark,
+  notes: areNotes,
+});
+
+/** Resolves to JSON. */
+export async function captureSharedView({ context: { store, source }, trace }: ViewParts, notebook: Notebook): Promise<string> {
+  const { window, scrollTop, range, selection, rowOptions } = store.get();
+  return JSON.stringify({
+    startedAt: trace.overview.startedAt,
+    window,
+    scrollTop: Math.max(0, Math.round(scrollTop)),
+    range,
+    selection: selection && (await source.bookmark(selection)),
+    rows: await source.bookmarkRows(rowOptions),
+    notes: notebook.get().notes,
+  } satisfies SharedView);
+}
+
+/** Rejects, and changes nothing, unless `json` is a valid view of this run. */
+export async function showSharedView(parts: ViewParts, notebook: Notebook, json: string): Promise<void> {
+  const { source, store, navigation, selecting } = parts.context;
+  const view = parse(json);
+  if (view?.startedAt !== parts.trace.overview.startedAt) throw new Error(t('The shared view is damaged, or belongs to another run.'));
+  notebook.addShared(view.notes);
+  selecting.clear();
+  navigation.show(view.window);
+  await showCompletePart(parts, (view.window.fromNs + view.window.toNs) / 2);
+  await showNewLanes(parts, await source.findRows(view.rows));
+  store.update({ scrollTop: view.scrollTop, range: view.range });
+  const selection = view.selection && (await source.findBookmark(view.selection));
+  if (selection !== null) await selecting.select(selection, { reveal: 'no' });
+}
+
+function parse(json: string): SharedView | null {
+  try {
+    const view: unknown = JSON.parse(json);
+    return isSharedView(view) ? view : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,59 @@
+// The steps that undo and redo go through: each movement of the view, and each change of what is selected.
+
+import { createHistory } from './history.ts';
+import type { TimeWindow } from './timeWindow.ts';
+import type { Store, ViewState } from './viewState.ts';
+
+type Selected = Pick<ViewState, 'selection' | 'range'>;
+
+export interface Step extends Selected, Pick<ViewState, 'window' | 'scrollTop'> {
+  /** Counts the calls of {@link UndoSteps.forgetSelections}. */
+  readonly numbering: number;
+}
+
+interface UndoSteps {
+  /** Call it before the view moves. */
+  record(): void;
+  /** Puts a step into the store, except for its window and the details of its selection. Null if there is no step. */
+  restore(direction: 'undo' | 'redo'): Step | null;
+  canRestore(direction: 'undo' | 'redo'): boolean;
+  forgetSelections(): void;
+}
+
+const mergeMs = 600;
+const nothingSelected: Selected = { selection: null, range: null };
+
+/** @param target - returns the window at the end of the current animation */
+export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindow): UndoSteps {
+  const history = createHistory<Step>(mergeMs);
+  let numbering = 0;
+  let isRestoring = false;
+  const stepOf = ({ scrollTop, selection, range }: ViewState): Step => ({ window: target(), scrollTop, selection, range, numbering });
+  store.subscribe((now, before) => {
+    const isNew = !isSameItem(now.selection, before.selection) || (now.range === null) !== (before.range === null);
+    if (isRestoring || (!isNew && now.range === before.range)) return;
+    // Dragging the end of an area merges into one step.
+    if (isNew) history.endStep();
+    history.record(stepOf(before), performance.now());
+    if (now.range === null) history.endStep();
+  });
+  return {
+    record: () => history.record(stepOf(store.get()), performance.now()),
+    restore(direction) {
+      const found = history[direction](stepOf(store.get()));
+      if (found === null) return null;
+      const step = found.numbering === numbering ? found : { ...found, ...nothingSelected };
+      const { scrollTop, selection, range } = step;
+      isRestoring = true;
+      store.update({ scrollTop, selection, range, ...(selection === null ? { detail: null, position: null } : {}) });
+      isRestoring = false;
+      return step;
+    },
+    canRestore: (direction) => (direction === 'undo' ? history.canUndo : history.canRedo),
+    forgetSelections: () => void numbering++,
+  };
+}
+
+export function isSameItem(one: ViewState['selection'], other: ViewState['selection']): boolean {
+  return one?.kind === other?.kind && one?.index === other?.index;
+}

@@ -1,0 +1,25 @@
+// The tools of an open view: measuring, notes, sharing and comparing.
+
+import { Measuring } from '../measure/measuring.ts';
+import { connectNotes } from '../notes/connectNotes.ts';
+import { createCompareDialog } from '../share/compareDialog.ts';
+import { showShareDialog } from '../share/shareDialog.ts';
+import { captureSharedView, showSharedView } from '../share/sharedView.ts';
+import type { ViewTools } from './runCommand.ts';
+import type { ViewParts } from './showTrace.ts';
+
+export function addViewTools(parts: ViewParts): ViewTools {
+  const { context, area } = parts;
+  const { host, onError } = context;
+  const measuring = new Measuring(context, area);
+  const { notebook, add, undoDelete } = connectNotes(parts);
+  host.sharing.onView((view) => void showSharedView(parts, notebook, view).catch(onError));
+  return {
+    measure: () => void measuring.setPoint().catch(onError),
+    clearRuler: () => measuring.clear(),
+    addNote: () => void add().catch(onError),
+    restoreNote: undoDelete,
+    share: () => void captureSharedView(parts, notebook).then((view) => showShareDialog(context, view), onError),
+    compare: host.compare ?? createCompareDialog(parts),
+  };
+}
