@@ -2,7 +2,7 @@
 
 import type { RowOptions } from '../layout/rows.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, isNumber, oneOf, shape, text } from './checks.ts';
+import { type Check, isIndex, isNumber, oneOf, shape, text } from './checks.ts';
 
 const kinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane', 'counter'] as const;
 
@@ -11,9 +11,11 @@ export interface Bookmark {
   readonly startNs: Nanoseconds;
   /** Distinguishes items that start at the same time. */
   readonly signature: string;
+  /** Distinguishes items with the same signature, by their order on their thread. */
+  readonly ordinal: number;
 }
 
-export const isBookmark: Check<Bookmark> = shape({ kind: oneOf(kinds), startNs: isNumber, signature: text() });
+export const isBookmark: Check<Bookmark> = shape({ kind: oneOf(kinds), startNs: isNumber, signature: text(), ordinal: isIndex });
 
 export interface RowsBookmark {
   /** Its lanes are indexes into `lanes`. */

@@ -1,56 +1,55 @@
 // Converts selections and row options to bookmarks and back.
 
-import { addressOfEvidence, findEvidence } from '../analysis/evidenceAddress.ts';
+import { addressOfEvidence, timeOfEvidence } from '../analysis/evidenceAddress.ts';
+import type { Evidence } from '../analysis/finding.ts';
 import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import type { EventIndex, LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
+import type { Nanoseconds } from '../model/units.ts';
 import type { Bookmark, RowsBookmark } from '../protocol/bookmark.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 
+type Kind = Bookmark['kind'];
+
+/** O(items of its kind). */
 export function bookmarkOf(trace: Trace, selection: Selection): Bookmark {
   const { kind, index } = selection;
-  switch (kind) {
-    case 'lane':
-    case 'counter':
-      return { kind, startNs: selection.kind === 'counter' ? selection.atNs : 0, signature: laneSignature(trace, index) };
-    case 'slice':
-      return {
-        ...addressOfEvidence(trace, { kind: 'task', index: trace.slices.task[index] }),
-        kind,
-        startNs: trace.slices.startNs.at(index),
-      };
-    case 'message':
-      return { ...addressOfEvidence(trace, { kind: 'event', index: eventOf(trace, index) }), kind };
-    default:
-      return addressOfEvidence(trace, selection as Selection & { kind: typeof kind });
-  }
+  const startNs = selection.kind === 'counter' ? selection.atNs : startOf(trace, kind, index);
+  const address = { kind, startNs, signature: signatureOf(trace, kind, index) };
+  return { ...address, ordinal: itemsAt(trace, address).indexOf(index) };
 }
 
 /** Null if the trace has no such item. O(items of its kind). */
-export function findBookmark(trace: Trace, { kind, startNs, signature }: Bookmark): Selection | null {
-  const { slices, messages, lanes } = trace;
-  const find = (count: number, matches: (index: number) => boolean): Selection | null => {
-    for (let index = 0; index < count; index++)
-      if (matches(index)) return kind === 'counter' ? { kind, index, atNs: startNs } : { kind, index };
-    return null;
-  };
-  switch (kind) {
-    case 'lane':
-    case 'counter':
-      return find(lanes.length, (index) => laneSignature(trace, index) === signature);
-    case 'slice':
-      return find(
-        slices.count,
-        (index) => slices.startNs.at(index) === startNs && bookmarkOf(trace, { kind, index }).signature === signature,
-      );
-    case 'message': {
-      const event = findEvidence(trace, { kind: 'event', startNs, signature })?.index;
-      return find(messages.count, (index) => messages.receive[index] === event || messages.send[index] === event);
-    }
-    default:
-      return findEvidence(trace, { kind, startNs, signature });
-  }
+export function findBookmark(trace: Trace, bookmark: Bookmark): Selection | null {
+  const { kind, startNs, ordinal } = bookmark;
+  const index = itemsAt(trace, bookmark).at(ordinal);
+  if (index === undefined) return null;
+  return kind === 'counter' ? { kind, index, atNs: startNs } : { kind, index };
+}
+
+function itemsAt(trace: Trace, { kind, startNs, signature }: Omit<Bookmark, 'ordinal'>): number[] {
+  const isLane = kind === 'lane' || kind === 'counter';
+  const count = isLane ? trace.lanes.length : trace[`${kind}s`].count;
+  const found: number[] = [];
+  for (let index = 0; index < count; index++)
+    if ((isLane || startOf(trace, kind, index) === startNs) && signatureOf(trace, kind, index) === signature) found.push(index);
+  return found;
+}
+
+function startOf(trace: Trace, kind: Kind, index: number): Nanoseconds {
+  if (kind === 'lane' || kind === 'counter') return 0;
+  return kind === 'slice' ? trace.slices.startNs.at(index) : timeOfEvidence(trace, evidenceOf(trace, kind, index))[0];
+}
+
+function signatureOf(trace: Trace, kind: Kind, index: number): string {
+  if (kind === 'lane' || kind === 'counter') return laneSignature(trace, index);
+  return addressOfEvidence(trace, evidenceOf(trace, kind, index)).signature;
+}
+
+function evidenceOf(trace: Trace, kind: Exclude<Kind, 'lane' | 'counter'>, index: number): Evidence {
+  if (kind === 'slice') return { kind: 'task', index: trace.slices.task[index] };
+  return kind === 'message' ? { kind: 'event', index: eventOf(trace, index) } : { kind, index };
 }
 
 /** Prefers the receive, because the messages of a broadcast share their send. */

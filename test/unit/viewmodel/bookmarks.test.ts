@@ -24,14 +24,14 @@ it.each(['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const)(
     expect((await sources[1].detail(found)).title).toBe((await sources[0].detail({ kind, index })).title);
     expect(findBookmark(atOnce, bookmarkOf(inSteps, found))).toEqual({ kind, index });
   }
-  expect(findBookmark(inSteps, { kind, startNs: 0, signature: 'unknown' })).toBeNull();
+  expect(findBookmark(inSteps, { kind, startNs: 0, signature: 'unknown', ordinal: 0 })).toBeNull();
 });
 
 it('a bookmark of rows keeps their roles, and omits unknown lanes', () => {
   const keyIn = ({ lanes }: Trace): number =>
     rowKey(
       'runtime',
-      lanes.findIndex(({ name }) => name === 'fetchPage'),
+      lanes.findIndex(({ name }) => name === 'renderPage'),
     );
   expect(keyIn(inSteps)).not.toBe(keyIn(atOnce));
   const bookmark = bookmarkRows(atOnce, { ...defaultRowOptions, toggled: [keyIn(atOnce), 99_999] });
