@@ -151,6 +151,8 @@ export interface Tile {
   readonly charts: readonly ConcurrencyChart[];
   /** A tile for each pinned row, wherever it is in the list. */
   readonly pinned?: readonly Tile[];
+  /** Where the matches of the filter are; absent without a filter. A live trace has been searched only up to `untilNs`. */
+  readonly matches?: { readonly from: Float32Array; readonly to: Float32Array; readonly row: Uint32Array; readonly untilNs: Nanoseconds };
   readonly names: readonly string[];
 }
 

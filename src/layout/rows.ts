@@ -12,7 +12,14 @@ import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };
 
-export const defaultRowOptions: RowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
+export const defaultRowOptions: RowOptions = {
+  toggled: [],
+  oneTaskPerRow: [],
+  pinned: [],
+  hideIdle: false,
+  filter: '',
+  hideUnmatched: false,
+};
 
 /**
  * O(lanes + rows), plus packing the visible groups.

@@ -58,14 +58,8 @@ export class TaskPacking {
   }
 }
 
-/** The maximum number of tasks that were alive at the same time. O(tasks log tasks). */
-export function countConcurrent(trace: Trace, tasks: readonly TaskIndex[]): number {
-  const starts = new Float64Array(tasks.length);
-  const ends = new Float64Array(tasks.length);
-  for (let at = 0; at < tasks.length; at++) {
-    starts[at] = trace.tasks.createdNs.at(tasks[at]);
-    ends[at] = taskEnd(trace, tasks[at]);
-  }
+/** The maximum number of intervals that contain the same time. Sorts both arrays. */
+export function countOverlapping(starts: Float64Array, ends: Float64Array): number {
   starts.sort();
   ends.sort();
   let max = 0;

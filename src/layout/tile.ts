@@ -8,6 +8,7 @@ import { gatherMarks } from './gatherMarks.ts';
 import { gatherRow } from './gatherRow.ts';
 import { gatherSpans } from './gatherSpans.ts';
 import type { Tile, TileRequest } from './geometry.ts';
+import type { Highlights } from './highlights.ts';
 import { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
@@ -24,12 +25,14 @@ const maxColumns = 32_768;
  * Slices at least a pixel wide are returned individually; each narrower slice is part of exactly one strip.
  * Rows outside the row list are empty. O(rows × (toNs − fromNs) ∕ nsPerPixel), independent of the number of events in the trace.
  */
-export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRequest): Tile {
-  const pinned = findPinnedRows(layout.rows, layout.options.pinned).map((rows) => gatherTile(index, layout, { ...request, ...rows }));
-  return { ...gatherTile(index, layout, request), pinned };
+export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRequest, matches?: Highlights): Tile {
+  const pinned = findPinnedRows(layout.rows, layout.options.pinned).map((rows) =>
+    gatherTile(index, layout, { ...request, ...rows }, matches),
+  );
+  return { ...gatherTile(index, layout, request, matches), pinned };
 }
 
-function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest): Tile {
+function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, matches?: Highlights): Tile {
   const window = windowOf(layout, request);
   const names = new TileNames();
   const slices = new SliceColumns(window);
@@ -54,6 +57,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest):
     messages: gatherMessages(index, layout, window),
     marks: gatherMarks(index, layout, window, names),
     counters: gatherCounters(index, layout, window),
+    ...(matches && { matches: matches.gather(window) }),
     names: names.list,
   };
 }

@@ -9,8 +9,7 @@ import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
-import type { TimeRange } from '../model/excerpt.ts';
-import type { IndexOf, LaneIndex, MessageIndex } from '../model/indexes.ts';
+import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -30,8 +29,12 @@ import {
   text,
 } from './checks.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
-import type { RangeStory, RunStory } from './runStory.ts';
+import type { RunStory } from './runStory.ts';
+import { isSelection, type Phrase, type Selection } from './selection.ts';
 import type { SiteTiming } from './siteTiming.ts';
+import { type Area, type AreaSummary, isArea, type LaneSummary, type Statistics } from './statistics.ts';
+
+export type { Phrase, Selection };
 
 export interface TimelineSource {
   /** Resolves when the trace is completely loaded: with true if only its first part was available before. */
@@ -72,28 +75,29 @@ export interface TimelineSource {
   latestStep(selection: Selection): Promise<Selection>;
   /** The breakpoints that can be generated for an item. */
   breakpoints(selection: Selection): Promise<readonly BreakpointOffer[]>;
-  statistics(): Promise<Statistics>;
+  /** Null unless the lane is a function, a thread, or has several activities. */
+  laneSummary(lane: LaneIndex): Promise<LaneSummary | null>;
+  areaSummary(area: Area): Promise<AreaSummary>;
+  /** @param area - null for the whole run */
+  statistics(area: Area | null): Promise<Statistics>;
   siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
   runStory(): Promise<RunStory>;
-  rangeStory(range: TimeRange): Promise<RangeStory>;
   /** The tasks and waits at a source location: the first `limit` in order of time. */
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
 }
 
 const directions = ['next', 'previous', 'cause', 'effect'] as const;
-const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const;
 
-const isItem = shape({ kind: oneOf(itemKinds), index: isIndex });
-const isCounter = shape({ kind: oneOf(['counter'] as const), index: isIndex, atNs: isNumber });
 const isLimit = integer(0, 100_000);
-const isSelection: Check<Selection> = (value) => isItem(value) || isCounter(value);
 const isRowOptions: Check<RowOptions> = shape({
   toggled: listOf(isIndex),
   oneTaskPerRow: listOf(isIndex),
   pinned: listOf(isIndex, maxPinnedRows),
   hideIdle: isBoolean,
+  filter: text(10_000),
+  hideUnmatched: isBoolean,
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()) });
@@ -121,23 +125,17 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   asyncStack: [isSelection],
   latestStep: [isSelection],
   breakpoints: [isSelection],
-  statistics: [],
+  laneSummary: [isIndex],
+  areaSummary: [isArea],
+  statistics: [nullOr(isArea)],
   siteTimings: [],
   findings: [],
   runStory: [],
-  rangeStory: [shape({ fromNs: isNumber, toNs: isNumber })],
   findBySource: [
     shape({ files: listOf(text(), 10), line: isIndex, body: nullOr(shape({ firstLine: isIndex, lastLine: isIndex })) }),
     isLimit,
   ],
 };
-
-type ItemKind = (typeof itemKinds)[number];
-
-export type Selection =
-  | { [Kind in ItemKind]: { readonly kind: Kind; readonly index: IndexOf<`${Kind}s`> } }[ItemKind]
-  /** A counter at a point in time. `index` is its lane. */
-  | { readonly kind: 'counter'; readonly index: LaneIndex; readonly atNs: Nanoseconds };
 
 export interface Overview {
   readonly title: string;
@@ -182,13 +180,6 @@ export interface Minimap {
   readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
   /** Where the window of a new view begins: after loading if that takes most of the run, otherwise at 0. */
   readonly workStartNs: Nanoseconds;
-}
-
-/** A text, optionally with a link to a source location or to an item of the timeline. */
-export interface Phrase {
-  readonly text: string;
-  readonly source?: SourceLocation;
-  readonly select?: Selection;
 }
 
 /** A line in an editor. */
@@ -253,43 +244,6 @@ export interface SearchResult {
   }[];
   /** Why the request is invalid; null if it is valid. */
   readonly problem: string | null;
-}
-
-export interface Statistics {
-  readonly runningOverTime: {
-    readonly stepNs: Nanoseconds;
-    readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
-  };
-  /** Longest running time first. `runningNs` is self time. `select` is the function's lane. */
-  readonly functions: readonly {
-    readonly name: string;
-    readonly source: SourceLocation | null;
-    readonly tasks: number;
-    readonly runningNs: Nanoseconds;
-    readonly waitingNs: Nanoseconds;
-    readonly readyNs: Nanoseconds;
-    readonly pending: number;
-    readonly select: Selection;
-  }[];
-  readonly messageLatency: Distribution;
-  readonly eventLoopDelay: Distribution;
-  readonly transports: readonly {
-    readonly transport: string;
-    readonly messages: number;
-    readonly bytes: number;
-    readonly unmatched: number;
-    readonly select: Selection | null;
-  }[];
-}
-
-export interface Distribution {
-  /** Upper bounds of the buckets, each twice the previous one. */
-  readonly boundsNs: readonly Nanoseconds[];
-  readonly counts: readonly number[];
-  readonly medianNs: Nanoseconds;
-  readonly p95Ns: Nanoseconds;
-  readonly p99Ns: Nanoseconds;
-  readonly maxNs: Nanoseconds;
-  /** An example from each bucket, to select on the timeline; null for empty buckets. */
-  readonly examples: readonly (Selection | null)[];
+  /** Says how the matches differ from what was asked. */
+  readonly note?: string;
 }

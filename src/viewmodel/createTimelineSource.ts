@@ -1,9 +1,11 @@
 // Answers the requests of one timeline view.
 
 import { findEvidence } from '../analysis/evidenceAddress.ts';
+import { keepRows } from '../layout/rows/keepRows.ts';
 import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
+import type { Area } from '../protocol/statistics.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
@@ -17,7 +19,11 @@ import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
 import { overviewOf } from './overview.ts';
+import { summarizeArea } from './statistics/areaSummary.ts';
+import { summarizeLane } from './statistics/laneSummary.ts';
+import { scopeOf, wholeScope } from './statistics/scope.ts';
 import { siteTimings } from './statistics/siteTimings.ts';
+import { statisticsOf } from './statistics/statisticsOf.ts';
 
 /** @param current - returns the trace to answer from. The view's row list stays as it is while the trace grows. */
 export function createTimelineSource(current: () => OpenTrace): TimelineSource {
@@ -25,18 +31,21 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
   let generation = 0;
   const showRows = (options: RowOptions): RowLayout => {
     const earlier = shown?.numbering === current().origin.numbering ? shown.layout : undefined;
-    shown = { numbering: current().origin.numbering, layout: layoutRows(current().index, options, earlier) };
+    shown = { numbering: current().origin.numbering, layout: filterRows(current(), layoutRows(current().index, options, earlier)) };
     return shown.layout;
   };
   const layout = (): RowLayout => (shown?.numbering === current().origin.numbering ? shown.layout : showRows(defaultRowOptions));
   const checked = (selection: Selection): Selection => checkSelection(current().index.trace, selection);
+  const matches = () =>
+    shown?.layout.options.filter ? current().search(shown.layout.options.filter).highlights(current().index, shown.layout) : undefined;
+  const scope = (area: Area | null) => (area === null ? wholeScope(current().index.trace) : scopeOf(current().index.trace, layout(), area));
   // All methods are async, so that errors reject the promise and are never thrown synchronously.
   return {
     whenComplete: async () => false,
     load: async () => null,
     overview: async () => overviewOf(current().index.trace, current().origin),
     rows: async (options) => ({ rows: showRows(options).rows, generation: ++generation }),
-    tile: async (request) => layoutTile(current().index, layout(), request),
+    tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     minimap: async (columns) => minimapOf(current().index, columns),
     detail: async (selection) => describe(current(), checked(selection)),
     locate: async (selection) => locateSelection(current().index, layout(), checked(selection)),
@@ -54,10 +63,16 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => current().findings.list(),
     runStory: async () => current().story.ofRun,
-    rangeStory: async (range) => current().story.ofRange(range),
     findBySource: async (range, limit) => findBySource(current().index.trace, range, limit),
     latestStep: async (selection) => latestStepOf(current().index.trace, checked(selection)),
     breakpoints: async (selection) => breakpointOffers(current().index, checked(selection)),
-    statistics: async () => current().statistics,
+    laneSummary: async (lane) => summarizeLane(current().index, current().laneTimes, lane),
+    areaSummary: async (area) => summarizeArea(current(), scope(area)),
+    statistics: async (area) => statisticsOf(current().index, scope(area)),
   };
+}
+
+function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {
+  const { options } = layout;
+  return options.hideUnmatched && options.filter !== '' ? keepRows(layout, open.search(options.filter).lanes(open.index)) : layout;
 }

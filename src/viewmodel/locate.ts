@@ -112,7 +112,7 @@ function eventOfMessage(index: TraceIndex, message: MessageIndex): EventIndex {
   return send[message] >= 0 ? send[message] : receive[message];
 }
 
-function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
+export function rowAnchorOf(index: TraceIndex, selection: Selection): RowAnchor {
   const { trace } = index;
   if (selection.kind === 'lane' || selection.kind === 'counter') return { lane: selection.index, task: -1 };
   if (selection.kind === 'span' && trace.spans.lane[selection.index] >= 0) return { lane: trace.spans.lane[selection.index], task: -1 };

@@ -4,26 +4,25 @@ import type { ClockIndex } from '../analysis/clocks.ts';
 import { indexClocks } from '../analysis/clocks.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
 import type { Trace } from '../model/trace.ts';
-import type { Statistics } from '../protocol/timelineSource.ts';
 import type { Findings } from './findings.ts';
 import { createFindings } from './findings.ts';
 import type { TraceOrigin } from './overview.ts';
 import { createStory, type Story } from './run/createStory.ts';
 import { Search } from './search/search.ts';
-import { statisticsOf } from './statistics/statisticsOf.ts';
+import { allTime, type LaneTimes, laneTimes } from './statistics/laneTimes.ts';
 
 interface Analyses {
   findings?: Findings;
   story?: Story;
   clocks?: ClockIndex;
-  statistics?: Statistics;
-  search?: Search;
+  searches?: readonly Search[];
 }
 
 export class OpenTrace {
   readonly index: TraceIndex;
   readonly origin: TraceOrigin;
   readonly #analyses: Analyses;
+  #laneTimes: LaneTimes | undefined;
 
   /** @param earlier - an earlier snapshot of the same trace, which can't be used afterwards */
   constructor(trace: Trace, origin: TraceOrigin, earlier?: OpenTrace) {
@@ -48,14 +47,16 @@ export class OpenTrace {
     return { ...this.#analyses.clocks, trace: this.index.trace };
   }
 
-  get statistics(): Statistics {
-    this.#analyses.statistics ??= statisticsOf(this.index);
-    return this.#analyses.statistics;
+  get laneTimes(): LaneTimes {
+    this.#laneTimes ??= laneTimes(this.index, allTime);
+    return this.#laneTimes;
   }
 
-  /** Keeps the result of the last query. */
+  /** Keeps the last two results: that of the filter, and that of the query being typed. */
   search(query: string): Search {
-    if (this.#analyses.search?.text !== query) this.#analyses.search = new Search(this.index, query);
-    return this.#analyses.search;
+    const { searches = [] } = this.#analyses;
+    const search = searches.find(({ text }) => text === query) ?? new Search(this.index, query);
+    this.#analyses.searches = [search, ...searches.filter((other) => other !== search)].slice(0, 2);
+    return search;
   }
 }

@@ -57,9 +57,9 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       await shown.complete;
       return source.runStory();
     },
-    async rangeStory(range) {
+    async areaSummary(area) {
       await shown.complete;
-      return source.rangeStory(range);
+      return source.areaSummary(area);
     },
     async findings() {
       // Tasks that never settled are known only when the whole trace is loaded.

@@ -29,8 +29,8 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
     const before = residentBytes(host);
     await showTrace(workbench, 'large.ctrace');
     // Opening the statistics indexes the whole trace.
-    await (await workbench.timeline()).getByRole('tab', { name: 'Statistics' }).click();
-    await (await workbench.timeline()).locator('figure').first().waitFor();
+    await (await workbench.timeline()).locator('[data-page=run] .statistics summary').click();
+    await (await workbench.timeline()).locator('.statistics table').first().waitFor();
     const during = residentBytes(host);
     await workbench.command('View: Close All Editors');
     await waitFor(() => residentBytes(host) < during, 'the worker to exit', 20_000).catch(() => null);

@@ -55,7 +55,7 @@ interface Opened {
 async function measureOpening(timeline: TimelinePage): Promise<Opened> {
   await timeline.ask('whenComplete');
   await timeline.ask('search', 'order', 100);
-  const { sinceOpeningMs } = await timeline.ask('statistics');
+  const { sinceOpeningMs } = await timeline.ask('statistics', null);
   const { page, worker } = await timeline.memory();
   await timeline.close();
   return { firstFrameMs: timeline.firstFrameMs, indexedMs: sinceOpeningMs, workerMb: worker / 1e6, pageMb: page / 1e6 };

@@ -1,77 +1,97 @@
-// Statistics: charts and their tables, which select functions and times on the timeline.
+// The pages of a function and of an area, the filter, and the statistics.
 
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint, windowWidth } from './support/openPage.ts';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture } from './support/openPage.ts';
 
-async function openStatistics(page: Page): Promise<void> {
-  await page.getByRole('tab', { name: 'Statistics' }).click();
-  await page.waitForSelector('.statistics canvas');
-  await waitForPaint(page);
+let fixture: UiFixture;
+let page: Page;
+let pageErrors: readonly string[];
+
+beforeAll(async () => {
+  fixture = await createUiFixture();
+  ({ page, pageErrors } = await fixture.openSample({ viewport: { width: 1400, height: 1100 } }));
+});
+afterEach(async () => {
+  await page.getByRole('combobox').fill('');
+  await page.locator('.timeline').press('Escape');
+  expect(pageErrors).toEqual([]);
+});
+afterAll(() => fixture.stop());
+
+const eventually = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
+const label = (name: string) => page.locator('.labels').getByText(name, { exact: true }).first();
+const areaTitle = () => page.locator('[data-page=area] .headline').textContent();
+
+async function middleOf(name: string): Promise<number> {
+  const [row, timeline] = [await label(name).boundingBox(), await page.locator('.timeline').boundingBox()];
+  return Math.round(row!.y + row!.height / 2 - timeline!.y);
 }
 
-describe('statistics', () => {
-  let fixture: UiFixture;
-  beforeAll(async () => {
-    fixture = await createUiFixture();
-  });
-  afterAll(() => fixture.stop());
+async function countPixels(layer: 0 | 1, name: string, variable: string): Promise<number> {
+  const color = await themeColor(page, variable);
+  return (await pixelRow(page, layer, await middleOf(name), 0, 900)).filter((pixel) => isNear(pixel, color)).length;
+}
 
-  const tallViewport = { viewport: { width: 1400, height: 1800 } };
+it('a bar of a function’s histogram filters by its durations, also by keyboard, until it is pressed again', async () => {
+  await label('fetchPage').click();
+  const bars = page.getByRole('toolbar', { name: 'Duration' }).getByRole('button');
+  await bars.first().press('End');
+  await page.keyboard.press('Enter');
+  await eventually(() => bars.last().getAttribute('aria-pressed')).toBe('true');
+  expect(await page.getByRole('combobox').inputValue()).toMatch(/^lane:fetchPage\S* >= .+ < /);
+  expect(await bars.last().getAttribute('aria-label')).toContain(`: ${await page.locator('.search .count').textContent()}`);
+  await page.keyboard.press('Enter');
+  await eventually(() => page.getByRole('combobox').inputValue()).toBe('');
+});
 
-  it('draws five charts', async () => {
-    const { page } = await fixture.openSynthetic('', tallViewport);
-    await openStatistics(page);
-    const colors = await page.locator('.statistics canvas').evaluateAll((canvases) =>
-      canvases.map((canvas) => {
-        const { width, height } = canvas as HTMLCanvasElement;
-        return new Set(new Uint32Array((canvas as HTMLCanvasElement).getContext('2d')!.getImageData(0, 0, width, height).data.buffer)).size;
-      }),
-    );
-    expect(colors).toHaveLength(5);
-    for (const count of colors) expect(count).toBeGreaterThan(10);
-  });
+it('a filter dims everything but its matches, and can hide the other rows until it is cleared', async () => {
+  await page.getByRole('combobox').fill('watchForChanges');
+  await eventually(() => countPixels(0, 'main', 'hue-0')).toBe(0);
+  await page.getByRole('combobox').fill('kind:task main');
+  await eventually(() => countPixels(0, 'main', 'hue-0')).toBeGreaterThan(5);
+  await page.getByRole('button', { name: 'Hide rows without matches' }).click();
+  await label('fetchPage').waitFor({ state: 'hidden' });
+  await page.getByRole('button', { name: 'Clear the filter' }).click();
+  await label('fetchPage').waitFor();
+});
 
-  it.each(['bar', 'name'])('a click on the %s of a function selects it', async (part) => {
-    const { page } = await fixture.openSynthetic('', tallViewport);
-    await openStatistics(page);
-    const canvas = page.locator('[data-figure=functions] canvas');
-    const { width } = (await canvas.boundingBox())!;
-    // The first bar is the function that waited longest. Where the bars start depends on the installed fonts.
-    await canvas.click({ position: { x: part === 'bar' ? width * 0.7 : 20, y: 20 } });
-    await waitForPaint(page);
-    expect(await page.locator('[role=treeitem][aria-selected=true] .name').textContent()).toBe('fetchPage');
-  });
+it('a drag selects an area, which is outlined on its rows only', async () => {
+  const { x, y } = (await page.locator('.timeline').boundingBox())!;
+  await page.mouse.move(x + 400, y + (await middleOf('crawlPage')));
+  await page.mouse.down();
+  await page.mouse.move(x + 600, y + (await middleOf('fetchPage')), { steps: 2 });
+  await page.mouse.up();
+  await page.mouse.move(0, 0);
+  await eventually(areaTitle).toMatch(/ms of crawlPage, fetchPage$/);
+  await eventually(() => countPixels(1, 'fetchPage', 'accent')).toBeGreaterThan(190);
+  expect(await countPixels(1, 'main', 'accent')).toBeLessThan(5);
+});
 
-  it('a click on a time in a chart zooms to it', async () => {
-    const { page } = await fixture.openSynthetic('', tallViewport);
-    await openStatistics(page);
-    const box = (await page.locator('[data-figure=running] canvas').boundingBox())!;
-    const before = await windowWidth(page);
-    await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-    await waitForPaint(page);
-    expect(await windowWidth(page)).toBeLessThan(before / 20);
-  });
+it('keys select and resize an area, and its statistics follow', async () => {
+  await label('crawlPage').click();
+  await page.locator('[data-page=selection] .histogram').waitFor();
+  await page.locator('.timeline').press('r');
+  await page.locator('[data-page=area]').getByText('Statistics').click();
+  const functions = async () => (await page.getByRole('region', { name: 'Functions' }).getByRole('rowheader').allTextContents()).sort();
+  await eventually(functions).toEqual(['crawlPage']);
+  await page.locator('.timeline').press('Shift+ArrowDown');
+  await eventually(functions).toEqual(['crawlPage', 'fetchPage']);
+  const before = await areaTitle();
+  await page.keyboard.press('Shift+ArrowLeft');
+  await eventually(areaTitle).not.toBe(before);
+});
 
-  it('each chart has a table whose rows can be selected with the keyboard', async () => {
-    const { page } = await fixture.openSynthetic('', tallViewport);
-    await openStatistics(page);
-    const summary = page.locator('[data-figure=latency] summary');
-    await summary.focus();
-    await page.keyboard.press('Enter');
-    const rows = page.locator('[data-figure=latency] tbody tr');
-    await rows.first().waitFor();
-    expect(await rows.count()).toBe(8);
-    await rows.nth(1).getByRole('button').press('Enter');
-    await waitForPaint(page);
-    expect(await page.locator('#panel-detail .headline').textContent()).toBe('main #3 ');
-  });
-
-  it('the caption shows median, percentiles and maximum', async () => {
-    const { page } = await fixture.openSynthetic('', tallViewport);
-    await openStatistics(page);
-    expect(await page.locator('[data-figure=latency] figcaption').textContent()).toBe(
-      'Message latencymedian 812 µs · p95 9.40 ms · p99 26.0 ms · max 38.4 ms',
-    );
-  });
+it('the statistics of the run are drawn when they are opened, and a bar selects an example', async () => {
+  const latency = page.locator('[data-page=run] [aria-label="Message latency"]');
+  expect(await latency.count()).toBe(0);
+  await page.locator('[data-page=run]').getByText('Statistics').click();
+  const countOpaque = (canvas: HTMLCanvasElement): number =>
+    canvas
+      .getContext('2d')!
+      .getImageData(0, 0, canvas.width, canvas.height)
+      .data.filter((value, at) => at % 4 === 3 && value === 255).length;
+  await eventually(() => latency.locator('canvas').evaluate(countOpaque)).toBeGreaterThan(2000);
+  await latency.getByRole('button').last().click();
+  await page.locator('[data-page=selection]').waitFor();
 });

@@ -1,30 +1,23 @@
-// Draws the pointer layer: the outline of the selection, the selected time range and the crosshair.
+// Draws the pointer layer: the outline of the selection, the selected area and the crosshair.
 
+import type { Row } from '../../src/layout/geometry.ts';
+import type { Area } from '../../src/protocol/statistics.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { Theme } from '../theme/theme.ts';
+import { drawArea } from './drawArea.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
 export interface Focus {
   readonly selected: { readonly interval: TimeWindow; readonly row: number } | null;
-  readonly range: TimeWindow | null;
+  readonly range: { readonly area: Area; readonly rows: readonly Row[] } | null;
   readonly cursorNs: number | null;
 }
 
 export function drawFocus(ctx: CanvasRenderingContext2D, focus: Focus, scale: Scale, theme: Theme): void {
   ctx.clearRect(0, 0, scale.width, scale.height);
-  if (focus.range !== null) drawRange(ctx, focus.range, scale, theme);
+  if (focus.range !== null) drawArea(ctx, focus.range.area, focus.range.rows, scale, theme);
   if (focus.cursorNs !== null) drawCrosshair(ctx, xOf(scale, focus.cursorNs), scale, theme);
   if (focus.selected !== null && focus.selected.row >= 0) drawRing(ctx, focus.selected.interval, focus.selected.row, scale, theme);
-}
-
-function drawRange(ctx: CanvasRenderingContext2D, range: TimeWindow, scale: Scale, theme: Theme): void {
-  const left = xOf(scale, range.fromNs);
-  const right = xOf(scale, range.toNs);
-  ctx.fillStyle = theme.rangeTint;
-  ctx.fillRect(left, 0, right - left, scale.height);
-  ctx.fillStyle = theme.accent;
-  ctx.fillRect(left, 0, 1, scale.height);
-  ctx.fillRect(right - 1, 0, 1, scale.height);
 }
 
 function drawCrosshair(ctx: CanvasRenderingContext2D, x: number, scale: Scale, theme: Theme): void {

@@ -7,6 +7,7 @@ import { drawCounterScales, drawCounters } from './drawCounters.ts';
 import { drawFocus, type Focus } from './drawFocus.ts';
 import { drawLabels } from './drawLabels.ts';
 import { drawMarks } from './drawMarks.ts';
+import { drawMatches } from './drawMatches.ts';
 import { drawPinned } from './drawPinned.ts';
 import { drawRows, type RowBackground } from './drawRows.ts';
 import { drawSlices } from './drawSlices.ts';
@@ -59,6 +60,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawSelectedMessages(sceneContext, messages, selectedMessages, theme);
       drawMessageLabels(sceneContext, messages, drawLabels(sceneContext, tile, scale, theme), scale, theme);
       drawMarks(sceneContext, tile, scale, theme);
+      drawMatches(sceneContext, tile, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme),

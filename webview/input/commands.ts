@@ -34,6 +34,11 @@ export type CommandId =
   | 'previousFinding'
   | 'reveal'
   | 'copy'
+  | 'area'
+  | 'areaLeft'
+  | 'areaRight'
+  | 'areaUp'
+  | 'areaDown'
   | 'clear'
   | 'toggleCollapsed'
   | 'oneTaskPerRow'
@@ -72,7 +77,24 @@ export const commands: readonly Command[] = [
   { id: 'previousFinding', title: translatable('Previous finding'), group: 'Select', keys: ['Shift+n'], scope: 'page' },
   { id: 'reveal', title: translatable('Go to source'), group: 'Select', keys: ['Enter'], scope: 'timeline' },
   { id: 'copy', title: translatable('Copy details'), group: 'Select', keys: ['c'], scope: 'page' },
-  { id: 'clear', title: translatable('Clear selection'), group: 'Select', keys: ['Escape'], scope: 'page' },
+  { id: 'area', title: translatable('Select an area'), group: 'Select', keys: ['r'], scope: 'page' },
+  { id: 'areaLeft', title: translatable('Move the end of the area left'), group: 'Select', keys: ['Shift+ArrowLeft'], scope: 'timeline' },
+  {
+    id: 'areaRight',
+    title: translatable('Move the end of the area right'),
+    group: 'Select',
+    keys: ['Shift+ArrowRight'],
+    scope: 'timeline',
+  },
+  { id: 'areaUp', title: translatable('Move the bottom of the area up'), group: 'Select', keys: ['Shift+ArrowUp'], scope: 'timeline' },
+  {
+    id: 'areaDown',
+    title: translatable('Move the bottom of the area down'),
+    group: 'Select',
+    keys: ['Shift+ArrowDown'],
+    scope: 'timeline',
+  },
+  { id: 'clear', title: translatable('Clear the selection, then the filter'), group: 'Select', keys: ['Escape'], scope: 'page' },
   { id: 'toggleCollapsed', title: translatable('Expand or collapse the selected lane'), group: 'View', keys: ['x'], scope: 'page' },
   { id: 'oneTaskPerRow', title: translatable('Show calls on tracks, or one per row'), group: 'View', keys: ['e'], scope: 'page' },
   { id: 'pin', title: translatable('Pin or unpin the row'), group: 'View', keys: ['p'], scope: 'page' },

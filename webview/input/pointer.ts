@@ -1,4 +1,9 @@
-// Pointer gestures on the timeline: click selects, drag selects a time range, Shift+drag pans, wheel scrolls, Ctrl+wheel and pinch zoom.
+// Pointer gestures on the timeline: click selects, drag selects an area, Shift+drag pans, wheel scrolls, Ctrl+wheel and pinch zoom.
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
 
 export interface PointerActions {
   hover(x: number, y: number): void;
@@ -7,7 +12,7 @@ export interface PointerActions {
   /** Follows the two clicks. */
   doubleClick(): void;
   /** `done`: the button was released. */
-  selectRange(fromX: number, toX: number, done: boolean): void;
+  selectRange(from: Point, to: Point, done: boolean): void;
   pan(byX: number, byY: number): void;
   /** Factor below 1 zooms in. */
   zoom(x: number, factor: number): void;
@@ -19,7 +24,7 @@ const clickTolerance = 4;
 
 type Gesture =
   | { readonly kind: 'press'; readonly x: number; readonly y: number; readonly pans: boolean }
-  | { readonly kind: 'range'; readonly x: number }
+  | { readonly kind: 'range'; readonly x: number; readonly y: number }
   | { readonly kind: 'pan'; x: number; y: number }
   | { readonly kind: 'pinch'; distance: number };
 
@@ -55,9 +60,9 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
     }
     if (gesture.kind === 'press' && Math.hypot(point.x - gesture.x, point.y - gesture.y) >= clickTolerance) {
       actions.leave();
-      setGesture(gesture.pans ? { kind: 'pan', x: gesture.x, y: gesture.y } : { kind: 'range', x: gesture.x });
+      setGesture({ kind: gesture.pans ? 'pan' : 'range', x: gesture.x, y: gesture.y });
     }
-    if (gesture.kind === 'range') actions.selectRange(gesture.x, point.x, false);
+    if (gesture.kind === 'range') actions.selectRange(gesture, point, false);
     else if (gesture.kind === 'pan') {
       actions.pan(gesture.x - point.x, gesture.y - point.y);
       gesture.x = point.x;
@@ -72,7 +77,7 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
     const point = at(event);
     down.delete(event.pointerId);
     if (gesture?.kind === 'press' && event.type === 'pointerup') actions.click(point.x, point.y);
-    if (gesture?.kind === 'range') actions.selectRange(gesture.x, point.x, true);
+    if (gesture?.kind === 'range') actions.selectRange(gesture, point, true);
     setGesture(null);
   };
   surface.addEventListener('pointerup', finish);

@@ -35,7 +35,7 @@ const pointerActions: readonly (readonly [string, string])[] = [
   [translatable('Zoom at the pointer'), translatable('Ctrl+wheel, pinch')],
   [translatable('Scroll lanes'), translatable('wheel')],
   [translatable('Pan'), translatable('Shift+drag, Shift+wheel')],
-  [translatable('Select a time range'), translatable('drag')],
+  [translatable('Select an area'), translatable('drag')],
 ];
 
 export function createHelp(commands: readonly Command[], doubleClick: keyof typeof doubleClickActions): HTMLDialogElement {

@@ -1,63 +1,118 @@
-// The search box, which searches while the user types.
+// The field that finds items and filters the timeline while the user types.
 
+import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SearchResult, Selection } from '../../src/protocol/timelineSource.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
-import { element } from '../dom/element.ts';
-import { icon } from '../dom/icons.ts';
+import { button, element } from '../dom/element.ts';
+import { type IconName, icon } from '../dom/icons.ts';
 import { noMatches, SearchResults } from './searchResults.ts';
 
 const maxMatches = 50;
-const typingDelayMs = 80;
+const typingDelayMs = 120;
 
-export interface SearchBox {
-  readonly element: HTMLElement;
-  focus(): void;
-  /** Repeats the search after a live update, because the indexes of the matches have changed. */
-  refresh(): void;
+interface SearchActions {
+  search(query: string, limit: number): Promise<SearchResult>;
+  filter(query: string): Promise<void>;
+  /** Hides or shows the rows without matches. */
+  toggleRows(): void;
+  select(selection: Selection): void;
+  announce(text: string): void;
+  leave(): void;
+  onError(error: unknown): void;
 }
 
-export function createSearchBox(
-  search: (query: string, limit: number) => Promise<SearchResult>,
-  select: (selection: Selection) => void,
-  announce: (text: string) => void,
-  onLeave: () => void,
-): SearchBox {
-  const input = createInput();
-  const results = new SearchResults(input, select);
-  const box = element('div', { class: 'search', role: 'search' }, icon('search'), input, results.count, results.list);
-  const announceError = (error: unknown): void => announce(error instanceof Error ? error.message : String(error));
-  let typingTimer: ReturnType<typeof setTimeout> | undefined;
+export class SearchBox {
+  readonly element: HTMLElement;
+  readonly #actions: SearchActions;
+  readonly #input = createInput();
+  readonly #results: SearchResults;
+  readonly #rowsButton: HTMLElement;
+  #typingTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The last valid query. */
+  #filter = '';
+  #pendingFilters = 0;
 
-  async function searchNow(): Promise<void> {
-    const query = input.value.trim();
-    clearTimeout(typingTimer);
-    const answer = query === '' ? noMatches : await search(query, maxMatches);
-    if (input.value.trim() !== query) return;
-    results.show(query, answer);
-    results.setOpen(query !== '');
-    if (query !== '') announce(answer.problem ?? translateCount(answer.total, 'match', 'matches'));
+  constructor(actions: SearchActions) {
+    const input = this.#input;
+    const results = new SearchResults(input, actions.select);
+    this.#actions = actions;
+    this.#results = results;
+    this.#rowsButton = iconButton('filter', t('Hide rows without matches'), actions.toggleRows);
+    const clear = iconButton('close', t('Clear the filter'), () => {
+      this.setQuery('');
+      actions.leave();
+    });
+    const key = element('kbd', { 'aria-hidden': 'true' }, '/');
+    this.element = element(
+      'div',
+      { class: 'search', role: 'search' },
+      icon('search'),
+      input,
+      key,
+      results.count,
+      this.#rowsButton,
+      clear,
+      results.list,
+    );
+    input.addEventListener('input', () => {
+      clearTimeout(this.#typingTimer);
+      this.#typingTimer = setTimeout(() => void this.#searchNow().catch(actions.onError), typingDelayMs);
+    });
+    input.addEventListener('focus', () => results.setOpen(results.hasMatches));
+    input.addEventListener('blur', () => results.setOpen(false));
+    listenToKeys(input, results, (backwards) => void this.#selectMatch(backwards).catch(actions.onError), actions.leave);
   }
-  async function selectMatch(backwards: boolean): Promise<void> {
-    if (input.value.trim() !== results.query) await searchNow();
-    results.selectMatch(backwards);
+
+  focus(): void {
+    this.#input.select();
   }
-  async function refresh(): Promise<void> {
-    const { query } = results;
+
+  /** As if the user had typed it. */
+  setQuery(query: string): void {
+    this.#input.value = query;
+    this.#searchNow().catch(this.#actions.onError);
+  }
+
+  /** Shows the filter of the view, which may have been restored. */
+  show({ filter, hideUnmatched }: RowOptions): void {
+    this.#rowsButton.setAttribute('aria-pressed', String(hideUnmatched));
+    if (this.#pendingFilters > 0 || filter === this.#filter) return;
+    this.#filter = filter;
+    this.setQuery(filter);
+  }
+
+  /** Repeats the search after the trace has changed. */
+  refresh(): void {
+    const { query } = this.#results;
     if (query === '') return;
-    const answer = await search(query, maxMatches);
-    if (results.query === query) results.update(answer);
+    this.#actions
+      .search(query, maxMatches)
+      .then((answer) => this.#results.query === query && this.#results.update(answer), this.#actions.onError);
   }
 
-  input.addEventListener('input', () => {
-    clearTimeout(typingTimer);
-    typingTimer = setTimeout(() => void searchNow().catch(announceError), typingDelayMs);
-  });
-  input.addEventListener('focus', () => results.setOpen(results.hasMatches));
-  box.addEventListener('focusout', (event) => {
-    if (!box.contains(event.relatedTarget as Node | null)) results.setOpen(false);
-  });
-  listenToKeys(input, results, (backwards) => void selectMatch(backwards).catch(announceError), onLeave);
-  return { element: box, focus: () => input.select(), refresh: () => void refresh().catch(announceError) };
+  async #searchNow(): Promise<void> {
+    const query = this.#input.value.trim();
+    clearTimeout(this.#typingTimer);
+    const answer = query === '' ? noMatches : await this.#actions.search(query, maxMatches);
+    if (this.#input.value.trim() !== query) return;
+    this.#results.show(query, answer);
+    this.#results.setOpen(query !== '' && document.activeElement === this.#input);
+    if (query !== '')
+      this.#actions.announce(answer.problem ?? `${answer.note ?? ''} ${translateCount(answer.total, 'match', 'matches')}`.trim());
+    if (answer.problem !== null || query === this.#filter) return;
+    this.#filter = query;
+    this.#pendingFilters++;
+    await this.#actions.filter(query).finally(() => this.#pendingFilters--);
+  }
+
+  async #selectMatch(backwards: boolean): Promise<void> {
+    if (this.#input.value.trim() !== this.#results.query) await this.#searchNow();
+    this.#results.selectMatch(backwards);
+  }
+}
+
+function iconButton(name: IconName, label: string, run: () => void): HTMLElement {
+  return button({ title: label, 'aria-label': label }, run, icon(name));
 }
 
 function listenToKeys(input: HTMLElement, results: SearchResults, onEnter: (backwards: boolean) => void, onLeave: () => void): void {
@@ -80,12 +135,13 @@ function createInput(): HTMLInputElement {
   return element('input', {
     type: 'text',
     role: 'combobox',
-    placeholder: t('Search names'),
+    placeholder: t('Find or filter: name > 50 ms, “503”, app.ts:12'),
     'aria-label': t('Search'),
     'aria-expanded': 'false',
     'aria-controls': 'search-results',
     'aria-autocomplete': 'list',
-    title: t('Search by name (/)'),
+    title: t('Find by name, duration or source line. Narrow it down with lane:name or kind:wait.'),
+    maxlength: 1000,
     spellcheck: 'false',
     autocomplete: 'off',
   });

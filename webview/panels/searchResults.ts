@@ -14,6 +14,7 @@ export class SearchResults {
     role: 'listbox',
     id: 'search-results',
     'aria-label': t('Search results'),
+    tabindex: -1,
     hidden: true,
   });
   readonly #input: HTMLElement;
@@ -25,6 +26,8 @@ export class SearchResults {
   constructor(input: HTMLElement, select: (selection: Selection) => void) {
     this.#input = input;
     this.#select = select;
+    // Keeps the focus in the input while the scroll bar is dragged.
+    this.list.addEventListener('mousedown', (event) => event.preventDefault());
   }
 
   /** The query of the matches, which may be older than the text in the input. */
@@ -86,7 +89,7 @@ export class SearchResults {
     this.#input.setAttribute('aria-activedescendant', index < 0 ? '' : `match-${index}`);
     const { total } = this.#answer;
     const count = index < 0 ? formatCount(total) : t('{0} of {1}', formatCount(index + 1), formatCount(total));
-    this.count.textContent = total === 0 ? '' : count;
+    this.count.textContent = this.#query === '' || this.#answer.problem !== null ? '' : count;
   }
 }
 
@@ -112,5 +115,7 @@ function fill(list: HTMLElement, answer: SearchResult, query: string, choose: (i
       : answer.total > answer.matches.length
         ? t('Showing the first {0} of {1} results.', String(answer.matches.length), formatCount(answer.total))
         : null);
-  replaceChildren(list, ...options, note === null ? null : element('li', { class: 'note', role: 'presentation' }, note));
+  const noteItem = (text?: string | null): HTMLElement | null =>
+    text ? element('li', { class: 'note', role: 'presentation' }, text) : null;
+  replaceChildren(list, noteItem(answer.note), ...options, noteItem(note));
 }

@@ -1,5 +1,6 @@
 // The state of a view that a link or a file carries to another person, who may have other indexes for the same items.
 
+import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
 import { type Check, isIndex, isNumber, nullOr, shape, text } from '../../src/protocol/checks.ts';
 import { areNotes, type Note } from '../../src/protocol/notes.ts';
@@ -10,7 +11,10 @@ import type { TimeWindow } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import { showCompletePart, showNewLanes, type ViewParts } from '../view/showTrace.ts';
 
-interface SharedView extends Pick<ViewState, 'window' | 'scrollTop' | 'range'> {
+interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
+  readonly range: TimeWindow | null;
+  /** The rows of the selected area, as the `toggled` ones; null for all rows. */
+  readonly areaRows: RowsBookmark | null;
   readonly startedAt: string;
   readonly selection: Bookmark | null;
   readonly rows: RowsBookmark;
@@ -25,6 +29,7 @@ const isSharedView: Check<SharedView> = shape({
   window: isWindow,
   scrollTop: isIndex,
   range: nullOr(isWindow),
+  areaRows: nullOr(isRowsBookmark),
   selection: nullOr(isBookmark),
   rows: isRowsBookmark,
   notes: areNotes,
@@ -37,7 +42,8 @@ export async function captureSharedView({ context: { store, source }, trace }: V
     startedAt: trace.overview.startedAt,
     window,
     scrollTop: Math.max(0, Math.round(scrollTop)),
-    range,
+    range: range && { fromNs: range.fromNs, toNs: range.toNs },
+    areaRows: range?.rows ? await source.bookmarkRows({ ...defaultRowOptions, toggled: range.rows }) : null,
     selection: selection && (await source.bookmark(selection)),
     rows: await source.bookmarkRows(rowOptions),
     notes: notebook.get().notes,
@@ -54,7 +60,8 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   navigation.show(view.window);
   await showCompletePart(parts, (view.window.fromNs + view.window.toNs) / 2);
   await showNewLanes(parts, await source.findRows(view.rows));
-  store.update({ scrollTop: view.scrollTop, range: view.range });
+  const rows = view.areaRows && (await source.findRows(view.areaRows)).toggled;
+  store.update({ scrollTop: view.scrollTop, range: view.range && { ...view.range, rows } });
   const selection = view.selection && (await source.findBookmark(view.selection));
   if (selection !== null) await selecting.select(selection, { reveal: 'no' });
 }

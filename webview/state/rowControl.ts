@@ -6,6 +6,9 @@ import { maxPinnedRows, type RowOptions } from '../../src/layout/rows/rowLayout.
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Store, selectedRowOf, type ViewState } from './viewState.ts';
 
+/** Loads what new rows show, so that they don't flicker. Resolves to a function that activates it. */
+type PrepareRows = (list: Pick<ViewState, 'rows' | 'generation'>) => Promise<() => void>;
+
 export interface RowControl {
   toggleCollapsed(key: number): Promise<void>;
   /** If too many rows are pinned, unpins the oldest. */
@@ -13,6 +16,7 @@ export interface RowControl {
   /** Changes from a chart to tracks, from tracks to one row per task, and from there to the default. */
   expandCalls(row: Row): Promise<void>;
   toggleIdle(): Promise<void>;
+  setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare: PrepareRows): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[]): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */
@@ -21,12 +25,16 @@ export interface RowControl {
 
 export function createRowControl(store: Store<ViewState>, source: TimelineSource): RowControl {
   let pending = 0;
-  const apply = async (rowOptions: RowOptions): Promise<void> => {
+  const apply = async (rowOptions: RowOptions, prepare?: PrepareRows): Promise<void> => {
     const selectedKey = store.get().rows[selectedRowOf(store.get())]?.key;
     pending++;
     store.update({ rowOptions });
     try {
       const { rows, generation } = await source.rows(rowOptions);
+      const activate = await prepare?.({ rows, generation });
+      // The rows of a later change replace these.
+      if (store.get().rowOptions !== rowOptions) return;
+      activate?.();
       store.update({ rows, generation });
     } finally {
       pending--;
@@ -46,6 +54,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     togglePinned: (key) => apply({ ...options(), pinned: toggled(options().pinned, key).slice(-maxPinnedRows) }),
     expandCalls: (row) => apply(expandCalls(options(), row)),
     toggleIdle: () => apply({ ...store.get().rowOptions, hideIdle: !store.get().rowOptions.hideIdle }),
+    setFilter: (change, prepare) => apply({ ...store.get().rowOptions, ...change }, prepare),
     expand: (lanes) =>
       apply({ ...store.get().rowOptions, toggled: lanes.reduce(toggled, store.get().rowOptions.toggled), hideIdle: false }),
     get pending() {

@@ -4,6 +4,7 @@ import type { Row } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
+import type { Area } from '../../src/protocol/statistics.ts';
 import type { Detail, Selection, TimelinePosition } from '../../src/protocol/timelineSource.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
@@ -25,8 +26,8 @@ export interface ViewState {
   readonly visitedFinding: string | null;
   /** The id of the action that is emphasized on the critical path. */
   readonly highlightedAction: string | null;
-  /** The time range selected by dragging. */
-  readonly range: TimeWindow | null;
+  /** The selected area. */
+  readonly range: Area | null;
   /** Time under the pointer. */
   readonly cursorNs: Nanoseconds | null;
 }

@@ -3,6 +3,7 @@
 import { rowAt, timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
 import { listenToPointer } from '../input/pointer.ts';
+import { keysBetween } from '../state/area.ts';
 import type { Navigation } from '../state/navigation.ts';
 import type { SelectControl } from '../state/selecting.ts';
 import type { TileStore } from '../state/tileStore.ts';
@@ -56,10 +57,12 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     },
     // Doesn't look for the item again: since the click, a new tile may show another one at this point.
     doubleClick: () => void selected?.then(doubleClick, () => undefined),
-    selectRange(fromX, toX, done) {
+    selectRange(from, to, done) {
       const scale = lanes.scale();
-      const [fromNs, toNs] = [timeAt(scale, Math.min(fromX, toX)), timeAt(scale, Math.max(fromX, toX))];
-      store.update({ range: { fromNs, toNs }, cursorNs: done ? timeAt(scale, toX) : null });
+      const [fromNs, toNs] = [Math.min(from.x, to.x), Math.max(from.x, to.x)].map((x) => Math.max(0, timeAt(scale, x)));
+      const rows = keysBetween(store.get().rows, rowAt(scale, from.y), rowAt(scale, to.y));
+      if (store.get().selection !== null) selecting.clear();
+      store.update({ range: { fromNs, toNs, rows }, cursorNs: done ? timeAt(scale, to.x) : null });
     },
     pan(byX, byY) {
       if (byX !== 0) navigation.panByTime(byX * lanes.scale().nsPerPixel);

@@ -77,7 +77,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
     paintFocus(theme) {
       const { position, range, cursorNs, selection } = store.get();
       const selected = position === null || selection?.kind === 'lane' ? null : { interval: position, row: position.row };
-      renderer.drawFocus({ selected, range, cursorNs }, scale(), theme);
+      renderer.drawFocus({ selected, range: range && { area: range, rows: store.get().rows }, cursorNs }, scale(), theme);
       axis.paint(store.get(), scale(), theme);
     },
   };

@@ -12,6 +12,7 @@ import type { Navigation } from '../state/navigation.ts';
 import type { TileStore } from '../state/tileStore.ts';
 import { selectedRowOf, type ViewState } from '../state/viewState.ts';
 import { type Appearance, themeChoices } from '../theme/appearance.ts';
+import { areaCommands } from './areaCommands.ts';
 import type { LanesView } from './lanesView.ts';
 import type { ViewContext } from './viewContext.ts';
 
@@ -38,6 +39,7 @@ export interface CommandDependencies extends ViewContext {
   readonly togglePause: () => void;
   readonly openHelp: () => void;
   readonly openLegend: () => void;
+  readonly clearFilter: () => void;
   readonly openSearch: () => void;
 }
 
@@ -72,8 +74,9 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     below: () => selectInAdjacentRow(dependencies, 1),
     reveal: () => revealSelection(dependencies),
     copy: () => copyDetails(dependencies),
-    clear: () => tools().clearRuler() || selecting.clear(),
-    toggleCollapsed: () => withRow(dependencies, (key) => rowControl.toggleCollapsed(key)),
+    ...areaCommands(dependencies),
+    clear: () => tools().clearRuler() || (store.get().selection || store.get().range ? selecting.clear() : dependencies.clearFilter()),
+    toggleCollapsed: () => withRow(dependencies, ({ key }) => rowControl.toggleCollapsed(key)),
     oneTaskPerRow: () => withRow(dependencies, (row) => rowControl.expandCalls(row)),
     pin: () => withRow(dependencies, (row) => togglePinned(dependencies, row)),
     hideIdle: () =>
@@ -121,7 +124,7 @@ function zoomCenter({ cursorNs, position, window }: ViewState): number {
 }
 
 function fitSelection({ range, position }: ViewState, navigation: Navigation): void {
-  const interval = range ?? position;
+  const interval = position ?? range;
   if (interval === null) navigation.fitAll();
   else navigation.fit(interval);
 }

@@ -87,6 +87,8 @@ export async function showNewLanes({ context, area, panels, trace, painter }: Vi
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();
   store.update({ rowOptions, rows, generation });
+  panels.search.refresh();
+  panels.summaries.refresh(false);
   painter.paintAll();
 }
 
@@ -106,6 +108,7 @@ function startLiveUpdates({ context, area, panels, trace, live, painter, frame }
       trace.show(overview, minimap);
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
+      panels.summaries.refresh(isLive);
       context.loadStory(isLive);
       // Not `paintAll`: resizing the canvases would leave the lanes blank until the next frame.
       painter.paintMinimap();

@@ -10,7 +10,7 @@ type PageName = 'run' | 'area' | 'selection';
 export interface SidePanel {
   /** Scrolls, and can have the focus. */
   readonly element: HTMLElement;
-  /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. A hidden page keeps its content. */
+  /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. Their siblings are on the same page. */
   readonly pages: Readonly<Record<PageName, HTMLElement>>;
 }
 
@@ -20,23 +20,24 @@ function pageOf({ detail, range }: ViewState): PageName {
 }
 
 export function createSidePanel({ store, selecting }: ViewContext): SidePanel {
-  const page = (name: PageName): HTMLElement => element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' });
-  const pages = { run: page('run'), area: page('area'), selection: page('selection') };
+  const pages = { run: element('div'), area: element('div'), selection: element('div') };
+  const page = (name: PageName): HTMLElement => element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' }, pages[name]);
+  const frames = { run: page('run'), area: page('area'), selection: page('selection') };
   const arrow = element('span', { 'aria-hidden': 'true' }, '‹ ');
   const back = button({ class: 'link back', hidden: true }, () => selecting.clear(), arrow, t('The run'));
-  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, back, ...Object.values(pages));
+  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, back, ...Object.values(frames));
   /** Where the user left the page of the run. */
   let left: { readonly scrollTop: number; readonly focused: HTMLElement | null } = { scrollTop: 0, focused: null };
 
   store.subscribe((now, before) => {
     const name = pageOf(now);
-    if (pages[name].hidden) turnTo(name);
+    if (frames[name].hidden) turnTo(name);
     else if (name === 'selection' && now.selection !== before.selection) panel.scrollTop = 0;
   });
   function turnTo(name: PageName): void {
     const hadFocus = panel.contains(document.activeElement);
-    if (!pages.run.hidden) left = { scrollTop: panel.scrollTop, focused: pages.run.querySelector(':focus') };
-    for (const each of Object.values(pages)) each.hidden = each !== pages[name];
+    if (!frames.run.hidden) left = { scrollTop: panel.scrollTop, focused: frames.run.querySelector(':focus') };
+    for (const each of Object.values(frames)) each.hidden = each !== frames[name];
     back.hidden = name === 'run';
     panel.scrollTop = name === 'run' ? left.scrollTop : 0;
     if (hadFocus) (name === 'run' && left.focused?.isConnected ? left.focused : panel).focus({ preventScroll: true });

@@ -6,8 +6,10 @@ import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
 import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
 import { createLegend } from '../panels/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimapPanel.ts';
-import { createSearchBox, type SearchBox } from '../panels/search.ts';
+import type { SearchBox } from '../panels/search.ts';
+import { type Summaries, showSummaries } from '../statistics/summaries.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
+import { connectSearch } from './connectSearch.ts';
 import { type CommandDependencies, createRunCommand } from './runCommand.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
 import type { TimelineArea } from './timelineArea.ts';
@@ -21,6 +23,7 @@ export interface ViewPanels {
   readonly status: RunStatus;
   readonly minimap: MinimapPanel;
   readonly side: SidePanel;
+  readonly summaries: Summaries;
   readonly dialogs: readonly HTMLDialogElement[];
   /** Repaints everything that was drawn in the previous theme. */
   applyTheme(): void;
@@ -32,7 +35,7 @@ export function createViewPanels(
   theme: CurrentTheme,
   actions: Pick<CommandDependencies, 'tools' | 'toggleFollow' | 'togglePause'>,
 ): ViewPanels {
-  const { source, host, navigation, announcer, links } = context;
+  const { host, navigation, links } = context;
   const commands = withBindings(host.keys);
   const legend = createLegend();
   const status = createRunStatus();
@@ -51,14 +54,11 @@ export function createViewPanels(
       legend.dialog.showModal();
       legend.paint(theme.colors);
     },
+    clearFilter: () => search.setQuery(''),
     openSearch: () => search.focus(),
   });
-  const search = createSearchBox(
-    (query, limit) => source.search(query, limit),
-    links.select,
-    announcer.announce,
-    () => lanes.timeline.focus(),
-  );
+  const search = connectSearch(context, { lanes, tiles });
+  const summaries = showSummaries({ ...context, theme }, side, (query) => search.setQuery(query));
   return {
     commands,
     runCommand,
@@ -67,8 +67,10 @@ export function createViewPanels(
     status,
     minimap: createMinimapPanel((window) => navigation.show(window), links.select),
     side,
+    summaries,
     dialogs: [help, legend.dialog],
     applyTheme() {
+      summaries.applyTheme();
       if (legend.dialog.open) legend.paint(theme.colors);
     },
   };

@@ -17,6 +17,10 @@ export interface RowOptions {
   readonly pinned: readonly number[];
   /** Whether to hide lanes in which nothing ran. */
   readonly hideIdle: boolean;
+  /** The query whose matches stand out; empty for none. */
+  readonly filter: string;
+  /** Whether to hide the rows without matches. */
+  readonly hideUnmatched: boolean;
 }
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */

@@ -1,7 +1,6 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
 import { activityFacts } from '../../layout/activityRows.ts';
-import { countConcurrent } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -33,8 +32,7 @@ export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
 function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   const { trace } = index;
   const lane = trace.lanes[at];
-  const group = index.groups.get(at);
-  if (group !== undefined) return groupFacts(index, at, group.tasks.length, countConcurrent(index.trace, group.tasks));
+  if (lane.kind === 'taskGroup') return groupFacts(index, at);
   if (lane.kind === 'activity') return [{ name: t('outcome'), value: [{ text: activityFacts(index, at) }] }];
   if (lane.kind === 'thread') return threadFacts(index, lane.thread);
   if (lane.kind === 'process')
@@ -49,11 +47,10 @@ function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   return lane.kind === 'machine' ? machineFacts(index) : [];
 }
 
-function groupFacts(index: TraceIndex, at: number, tasks: number, maxConcurrent: number): Detail['facts'] {
+function groupFacts(index: TraceIndex, at: number): Detail['facts'] {
   const { trace } = index;
   const source = sourcePhrases(trace, trace.lanes[at].source, '');
   return [
-    { name: t('tasks'), value: [{ text: t('{0}, up to {1} at once', formatCount(tasks), formatCount(maxConcurrent)) }] },
     ...(source.length > 0 ? [{ name: t('source'), value: source }] : []),
     ...(trace.lanes[at].thread >= 0 ? [{ name: t('thread'), value: [threadPhrase(trace, trace.lanes[at].thread)] }] : []),
   ];

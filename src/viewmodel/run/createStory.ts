@@ -3,20 +3,22 @@
 import type { Finding } from '../../analysis/finding.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/excerpt.ts';
+import type { LaneIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { criticalSteps } from './criticalSteps.ts';
 import { headlineOf } from './headline.ts';
-import { numberFindings } from './numberFindings.ts';
+import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { binSteps, sumOf, totalsByAction } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
   readonly ofRun: RunStory;
-  ofRange(range: TimeRange): RangeStory;
+  /** @param lanes - only these functions and threads, and the messages of their threads */
+  ofRange(range: TimeRange, lanes?: ReadonlySet<LaneIndex>): RangeStory;
 }
 
 const allTime: TimeRange = { fromNs: 0, toNs: Infinity };
@@ -30,13 +32,13 @@ export function createStory(index: TraceIndex, findings: readonly Finding[]): St
   const { trace } = index;
   const path = criticalSteps(trace);
   const trafficIn = createTraffic(trace);
-  const ofRange = (range: TimeRange): RangeStory => {
-    const totals = totalsByAction(path, range);
+  const ofRange: Story['ofRange'] = (range, lanes) => {
+    const totals = totalsByAction(path, range, ({ select }) => isOnLanes(trace, select, lanes));
     const totalNs = sumOf(totals);
     const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
     const isCut = path.length > 0 && path[0].fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
     const timeSpent = { totalNs, parts, knownFromNs: isCut ? path[0].fromNs : null };
-    return { ...numberFindings(trace, findings, range), timeSpent, traffic: trafficIn(range) };
+    return { ...numberFindings(trace, findings, range, lanes), timeSpent, traffic: trafficIn(range, lanes) };
   };
   const binNs = runDuration(trace.header) / binsPerBand;
   const ofRun = {

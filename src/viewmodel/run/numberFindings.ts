@@ -10,16 +10,21 @@ import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import type { RangeStory } from '../../protocol/runStory.ts';
+import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';
 
 /** A flag has room for two digits. */
 const maxFindings = 99;
 
 /** Keeps only the evidence in the range. A finding has the same number in every range. O(evidence). */
-export function numberFindings(trace: Trace, all: readonly Finding[], range: TimeRange): Pick<RangeStory, 'findings' | 'findingCount'> {
+export function numberFindings(
+  trace: Trace,
+  all: readonly Finding[],
+  range: TimeRange,
+  lanes?: ReadonlySet<LaneIndex>,
+): Pick<RangeStory, 'findings' | 'findingCount'> {
   const overlaps = ({ fromNs, toNs }: TimeRange): boolean => fromNs <= range.toNs && toNs >= range.fromNs;
   const inRange = all.flatMap((finding, at) => {
-    const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)));
+    const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes));
     if (evidence.length === 0) return [];
     return [{ ...finding, evidence, number: at + 1, flag: { ...rangeOf(trace, evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) } }];
   });
@@ -53,4 +58,15 @@ function ownerOf(trace: Trace, { kind, index }: Evidence): { readonly lane: Lane
   if (kind === 'span') return { lane: spans.lane[index], thread: spans.thread[index] };
   const task = kind === 'task' ? index : waits.task[index];
   return { lane: tasks.lane[task], thread: tasks.thread[task] };
+}
+
+/** Whether the item's function or thread is one of `lanes`. Without them, it always is. */
+export function isOnLanes(trace: Trace, { kind, index }: Evidence | StoryItem, lanes?: ReadonlySet<LaneIndex>): boolean {
+  if (lanes === undefined) return true;
+  const row: number = index;
+  if (kind === 'lane') return lanes.has(row);
+  const task = kind === 'task' ? row : (trace[`${kind}s`].task as ArrayLike<number>)[row];
+  return (
+    lanes.has(trace.tasks.lane[task]) || (kind !== 'slice' && lanes.has(trace.threads[ownerOf(trace, { kind, index: row }).thread].lane))
+  );
 }

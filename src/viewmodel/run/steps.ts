@@ -12,10 +12,11 @@ export interface Step extends TimeRange {
 }
 
 /** The largest first. `steps` are in order of time. O(steps in the range). */
-export function totalsByAction(steps: readonly Step[], { fromNs, toNs }: TimeRange): ActionTotal[] {
+export function totalsByAction(steps: readonly Step[], { fromNs, toNs }: TimeRange, counts?: (step: Step) => boolean): ActionTotal[] {
   const totals = new Map<string, { ns: Nanoseconds; longestNs: Nanoseconds; longest: Step }>();
   for (let at = countBefore(steps.length, (each) => steps[each].toNs <= fromNs); at < steps.length && steps[at].fromNs < toNs; at++) {
     const step = steps[at];
+    if (counts?.(step) === false) continue;
     const ns = Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs);
     const total = totals.get(step.action.id) ?? { ns: 0, longestNs: 0, longest: step };
     if (ns > total.longestNs) totals.set(step.action.id, { ns: total.ns + ns, longestNs: ns, longest: step });

@@ -4,7 +4,7 @@ import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { familyKey, familyName, shortThreadName } from '../../layout/threadNames.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { unmatchedReasons } from '../../model/vocabulary.ts';
@@ -25,10 +25,12 @@ const maxNodes = 6;
 const nobody = -2;
 
 /** A message counts at the time of its send, or else of its receive. O(messages log messages), then O(routes × log messages) per range. */
-export function createTraffic(trace: Trace): (range: TimeRange) => Traffic {
+export function createTraffic(trace: Trace): (range: TimeRange, lanes?: ReadonlySet<LaneIndex>) => Traffic {
   const routes = routesOf(trace);
-  return ({ fromNs, toNs }) => {
+  return ({ fromNs, toNs }, lanes) => {
+    const threads = lanes && new Set(Array.from(lanes, (lane) => trace.lanes[lane]?.thread));
     const all = routes.flatMap(({ from, to, times }) => {
+      if (threads !== undefined && !threads.has(from) && !threads.has(to)) return [];
       const count = countBefore(times.length, (at) => times[at] <= toNs) - countBefore(times.length, (at) => times[at] < fromNs);
       return count > 0 ? [{ from, to, count }] : [];
     });

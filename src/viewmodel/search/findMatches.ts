@@ -50,7 +50,7 @@ export function findMatches(index: TraceIndex, query: Query): readonly MatchList
 }
 
 function matchesDuration({ minNs, maxNs }: Query, ns: number): boolean {
-  return Math.ceil(ns) >= minNs && ns <= maxNs;
+  return ns >= minNs && Math.floor(ns) <= maxNs;
 }
 
 function matchesTask({ index, names, lanes }: Scan, task: TaskIndex): boolean {

@@ -17,13 +17,25 @@ export function matchNames(trace: Trace, words: readonly string[]): Uint8Array {
 
 /** By source: 1 if it is at the location, or if there is no location. */
 export function matchSources(trace: Trace, location: Query['location']): Uint8Array {
-  const { count, file, line } = trace.sources;
-  if (location === null) return new Uint8Array(count).fill(1);
-  const normalize = (path: string): string => `/${path}`.replace(/[\\/]+/g, '/');
-  const ending = normalize(location.file);
-  return new Uint8Array(count).map((_, source) =>
-    Number(line[source] === location.line && normalize(lowerCaseStrings(trace)[file[source]]).endsWith(ending)),
-  );
+  const matches = new Uint8Array(trace.sources.count).fill(location === null ? 1 : 0);
+  if (location !== null)
+    for (const source of sourcesIn(trace, location.file)) matches[source] = Number(trace.sources.line[source] === location.line);
+  return matches;
+}
+
+/** Only some lines have a probe. Returns the nearest of them in the file; null if the line itself is one, or there is none. */
+export function nearestLocation(trace: Trace, location: Query['location']): Query['location'] {
+  if (location === null) return null;
+  const lines = sourcesIn(trace, location.file).map((source) => trace.sources.line[source]);
+  const [line = location.line] = lines.sort((a, b) => Math.abs(a - location.line) - Math.abs(b - location.line) || b - a);
+  return line === location.line ? null : { ...location, line };
+}
+
+function sourcesIn(trace: Trace, ending: string): number[] {
+  const { count, file } = trace.sources;
+  const normalize = (path: string): string => `/${path.toLowerCase()}`.replace(/[\\/]+/g, '/');
+  const files = new Set([...new Set(file)].filter((path) => normalize(trace.strings[path]).endsWith(normalize(ending))));
+  return Array.from({ length: count }, (_, source) => source).filter((source) => files.has(file[source]));
 }
 
 /** By lane: 1 if every filter matches the lane or an ancestor. A filter is a part of a name, or `name#index` for one lane. */

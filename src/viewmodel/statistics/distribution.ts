@@ -1,48 +1,43 @@
-// Computes distributions of durations: a histogram with doubling buckets, exact percentiles, and an example for each bucket.
+// Computes distributions of durations: a histogram and exact percentiles.
 
 import type { Nanoseconds } from '../../model/units.ts';
-import type { Distribution, Selection } from '../../protocol/timelineSource.ts';
+import type { Selection } from '../../protocol/selection.ts';
+import type { Bucket, Distribution } from '../../protocol/statistics.ts';
 import { selectRank } from './selectRank.ts';
 
-const firstBoundNs = 1_000;
-const maxBuckets = 40;
+const maxBuckets = 14;
+/** The limits of buckets from 100 ns on, finest first. The steps within a decade are about equal on a logarithmic scale. */
+const scales = [[10, 12, 15, 20, 25, 30, 40, 50, 60, 80], [10, 15, 20, 30, 50, 70], [10, 20, 50], [10, 30], [10]].map((steps) => [
+  0,
+  ...Array.from({ length: 18 }, (_, decade) => steps.map((step) => step * 10 ** (decade + 1))).flat(),
+]);
 
-/** @param durations - by index; NaN values are skipped. O(n) on average */
-export function distributionOf(durations: Float64Array, select: (index: number) => Selection): Distribution {
-  const counts = new Array<number>(maxBuckets).fill(0);
-  const examples = new Array<Selection | null>(maxBuckets).fill(null);
-  const known = new Float64Array(durations.length);
-  let length = 0;
-  for (let index = 0; index < durations.length; index++) {
-    const duration = durations[index];
-    if (Number.isNaN(duration)) continue;
-    known[length++] = duration;
-    const bucket = bucketOf(duration);
-    counts[bucket]++;
-    examples[bucket] ??= select(index);
-  }
-  const [medianNs, p95Ns, p99Ns, maxNs] = percentiles(known.subarray(0, length), [0.5, 0.95, 0.99, 1]);
-  const first = Math.max(
-    0,
-    counts.findIndex((count) => count > 0),
-  );
-  const end = counts.findLastIndex((count) => count > 0) + 1;
-  const bounds = counts.map((_, bucket): Nanoseconds => firstBoundNs * 2 ** bucket);
-  return {
-    boundsNs: bounds.slice(first, end),
-    counts: counts.slice(first, end),
-    examples: examples.slice(first, end),
-    medianNs,
-    p95Ns,
-    p99Ns,
-    maxNs,
-  };
+/** @param durations - none is negative or NaN. O(n) on average */
+export function distributionOf(durations: Float64Array, select: (position: number) => Selection): Distribution {
+  const [minNs, medianNs, p99Ns, maxNs] = percentiles(durations.slice(), [0, 0.5, 0.99, 1]);
+  const buckets = durations.length === 0 ? [] : fillBuckets(limitsFor(minNs, maxNs), durations, select);
+  return { count: durations.length, buckets, medianNs, p99Ns, maxNs };
 }
 
-/** The first bucket whose upper bound is at least the duration. */
-function bucketOf(duration: Nanoseconds): number {
-  if (duration <= firstBoundNs) return 0;
-  return Math.min(maxBuckets - 1, Math.ceil(Math.log2(duration / firstBoundNs)));
+function limitsFor(minNs: Nanoseconds, maxNs: Nanoseconds): readonly Nanoseconds[] {
+  const candidates = scales.map((limits) => limits.filter((_, at) => !(limits[at + 1] <= minNs || limits[at - 1] > maxNs)));
+  return candidates.find(({ length }) => length - 1 <= maxBuckets) ?? candidates.at(-1)!;
+}
+
+function fillBuckets(limits: readonly Nanoseconds[], durations: Float64Array, select: (position: number) => Selection): Bucket[] {
+  const counts = new Uint32Array(limits.length - 1);
+  const longest = new Uint32Array(counts.length);
+  for (let at = 0; at < durations.length; at++) {
+    let bucket = 0;
+    while (bucket < counts.length - 1 && durations[at] >= limits[bucket + 1]) bucket++;
+    if (counts[bucket]++ === 0 || durations[at] > durations[longest[bucket]]) longest[bucket] = at;
+  }
+  return Array.from(counts, (count, at) => ({
+    fromNs: limits[at],
+    toNs: limits[at + 1],
+    count,
+    longest: count === 0 ? null : select(longest[at]),
+  }));
 }
 
 /** Percentiles by the nearest-rank method. `parts` must be ascending. NaN if there are no values. Reorders `values`. */

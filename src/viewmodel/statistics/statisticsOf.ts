@@ -1,58 +1,62 @@
-// The statistics of a trace: functions, message latencies, event loop delays and transports.
+// The statistics of a scope: functions, message latencies, event loop delays and transports.
 
+import { IntegerColumn } from '../../layout/columns.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { runDuration } from '../../model/excerpt.ts';
-import { transports } from '../../model/vocabulary.ts';
-import type { Selection, Statistics } from '../../protocol/timelineSource.ts';
+import type { MessageIndex } from '../../model/indexes.ts';
+import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
-import { busyByProcess } from '../minimap.ts';
 import { distributionOf } from './distribution.ts';
 import { functionStatistics } from './functionStatistics.ts';
+import { sumOf } from './rankings.ts';
+import { type Scope, threadsOf } from './scope.ts';
+import { visitOverlapping } from './visitOverlapping.ts';
 
-const runningSteps = 240;
-
-/** O(slices log slices + waits log waits + messages). */
-export function statisticsOf(index: TraceIndex): Statistics {
-  const { header } = index.trace;
+/** O(tasks and messages of the scope's lanes + slices and waits near its time range). */
+export function statisticsOf(index: TraceIndex, scope: Scope): Statistics {
+  const messages = messagesIn(index, scope);
   return {
-    runningOverTime: { stepNs: Math.max(1, runDuration(header)) / runningSteps, series: busyByProcess(index, runningSteps) },
-    functions: functionStatistics(index),
-    messageLatency: distributionOf(latencies(index), (message) => ({ kind: 'message', index: message })),
-    eventLoopDelay: distributionOf(readyTimes(index), (wait) => ({ kind: 'wait', index: wait })),
-    transports: transportStatistics(index),
+    ...functionStatistics(index, scope),
+    messageLatency: latencies(index, messages),
+    eventLoopDelay: readyTimes(index, scope),
+    transports: transportStatistics(index, messages),
   };
 }
 
-function latencies(index: TraceIndex): Float64Array {
-  const { sentNs, receivedNs } = index.messages;
-  const times = new Float64Array(sentNs.length);
-  for (let message = 0; message < times.length; message++) times[message] = receivedNs.at(message) - sentNs.at(message);
-  return times;
+/** The messages that start in the time range, from or to one of the threads. */
+function messagesIn({ trace, messages }: TraceIndex, scope: Scope): readonly MessageIndex[] {
+  const threads = threadsOf(trace, scope);
+  const startsInside = (message: MessageIndex): boolean =>
+    messages.startOf(message) >= scope.fromNs && messages.startOf(message) <= scope.toNs;
+  return messages.pairs
+    .filter(({ from, to }) => threads.has(from) || threads.has(to))
+    .flatMap(({ from, bySend, byReceive }) => Array.from((from < 0 ? byReceive : bySend).filter(startsInside)));
 }
 
-/** The time that each ready task waited for its thread. */
-function readyTimes(index: TraceIndex): Float64Array {
-  const { readyNs, endNs } = index.trace.waits;
-  const times = new Float64Array(endNs.length);
-  for (let wait = 0; wait < times.length; wait++) times[wait] = endNs.at(wait) - readyNs.at(wait);
-  return times;
+function latencies(index: TraceIndex, messages: readonly MessageIndex[]): Distribution {
+  const latencyOf = (message: MessageIndex): number =>
+    Math.max(0, index.messages.receivedNs.at(message) - index.messages.sentNs.at(message));
+  const matched = messages.filter((message) => !Number.isNaN(latencyOf(message)));
+  return distributionOf(new Float64Array(matched).map(latencyOf), (at) => ({ kind: 'message', index: matched[at] }));
 }
 
-function transportStatistics(index: TraceIndex): Statistics['transports'] {
-  const { messages } = index.trace;
-  const rows = transports.map((_, code) => ({
-    transport: transportLabel(code),
-    messages: 0,
-    bytes: 0,
-    unmatched: 0,
-    select: null as Selection | null,
-  }));
-  for (let message = 0; message < messages.count; message++) {
-    const row = rows[messages.transport[message]];
-    row.messages++;
-    row.bytes += Math.max(0, messages.bytes[message]);
-    if (messages.send[message] < 0 || messages.receive[message] < 0) row.unmatched++;
-    row.select ??= { kind: 'message', index: message };
-  }
-  return rows.filter((row) => row.messages > 0).sort((a, b) => b.messages - a.messages);
+/** The time that each task that resumed in the time range had waited for its thread. */
+function readyTimes(index: TraceIndex, scope: Scope): Distribution {
+  const { waits, tasks } = index.trace;
+  const delayOf = (wait: number): number => waits.endNs.at(wait) - waits.readyNs.at(wait);
+  const found = new IntegerColumn();
+  visitOverlapping(index.waits, waits.count, scope, (wait) => {
+    if (waits.endNs.at(wait) <= scope.toNs && delayOf(wait) >= 0 && scope.lanes.has(tasks.lane[waits.task[wait]])) found.push(wait);
+  });
+  return distributionOf(new Float64Array(found.take()).map(delayOf), (at) => ({ kind: 'wait', index: found.at(at) }));
+}
+
+function transportStatistics(index: TraceIndex, messages: readonly MessageIndex[]): Statistics['transports'] {
+  const { transport, bytes, send, receive } = index.trace.messages;
+  const byTransport = Map.groupBy(messages, (message) => transport[message]);
+  return Array.from(byTransport, ([code, own]) => ({
+    name: { text: transportLabel(code), select: { kind: 'message', index: own[0] } as const },
+    messages: own.length,
+    bytes: own.some((message) => bytes[message] >= 0) ? sumOf(own, (message) => Math.max(0, bytes[message])) : -1,
+    unmatched: sumOf(own, (message) => Number(send[message] < 0 || receive[message] < 0)),
+  })).sort((a, b) => b.messages - a.messages);
 }

@@ -7,6 +7,7 @@ import { checkLines } from '../../../src/cli/checkText.ts';
 import { styleFor } from '../../../src/cli/style.ts';
 import { summaryLines } from '../../../src/cli/summaryText.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { endOfRun, maxLoadedRecords } from '../../../src/model/excerpt.ts';
 import { readRun } from '../../../src/model/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace.ts';
@@ -27,9 +28,15 @@ async function view(bytes: Uint8Array): Promise<void> {
   const source = (await openBytes(new Uint8Array(bytes).buffer, pause))();
   await source.whenComplete();
   const { durationNs, counts } = await source.overview();
-  const { rows } = await source.rows({ toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
-  await source.rows({ toggled: rows.map(({ lane }) => lane), oneTaskPerRow: [], pinned: [], hideIdle: true });
-  const all = await source.rows({ toggled: [], oneTaskPerRow: rows.map(({ lane }) => lane), pinned: [], hideIdle: false });
+  const { rows } = await source.rows({ ...defaultRowOptions, toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+  await source.rows({ ...defaultRowOptions, toggled: rows.map(({ lane }) => lane), oneTaskPerRow: [], pinned: [], hideIdle: true });
+  const all = await source.rows({
+    ...defaultRowOptions,
+    toggled: [],
+    oneTaskPerRow: rows.map(({ lane }) => lane),
+    pinned: [],
+    hideIdle: false,
+  });
   for (const [fromNs, toNs] of [
     [0, durationNs],
     [durationNs / 3, durationNs / 2],
@@ -43,15 +50,25 @@ async function view(bytes: Uint8Array): Promise<void> {
       nsPerPixel: Math.max(1e-3, (toNs - fromNs) / 1200),
     });
   await source.minimap(800);
-  await source.statistics();
+  await summarizeAndFilter(source, durationNs);
   await source.findings();
   await source.runStory();
-  await source.rangeStory({ fromNs: durationNs / 3, toNs: durationNs / 2 });
   await source.search('a', 50);
   await source.findBySource({ files: ['/app/app.ts'], line: 1, body: null }, 50);
   for (const [kind, count] of Object.entries({ task: counts.tasks, slice: counts.slices, event: counts.events, message: counts.messages }))
     for (const index of new Set([0, count >> 1, count - 1]))
       if (index >= 0 && index < count) await select(source, { kind: kind as 'task', index });
+}
+
+async function summarizeAndFilter(source: TimelineSource, durationNs: number): Promise<void> {
+  const rows = (await source.rows(defaultRowOptions)).rows.filter(({ lane, rowInGroup }) => lane >= 0 && rowInGroup === 0).slice(0, 12);
+  for (const { lane } of rows) await source.laneSummary(lane);
+  await source.areaSummary({ fromNs: durationNs / 3, toNs: durationNs / 2, rows: rows.map(({ key }) => key) });
+  await source.statistics(null);
+  for (const filter of ['e', '> 1 us', 'app.ts:1']) {
+    await source.rows({ ...defaultRowOptions, filter, hideUnmatched: true });
+    await source.tile({ fromNs: 0, toNs: durationNs, firstRow: 0, endRow: 50, nsPerPixel: Math.max(1, durationNs / 400) });
+  }
 }
 
 async function select(source: TimelineSource, selection: Selection): Promise<void> {

@@ -3,7 +3,7 @@
 import type { Row, Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import type { RowOptions } from '../../../src/layout/rows.ts';
 import { forwardSource } from '../../../src/protocol/forward.ts';
-import type { Detail, Selection, Statistics, TimelinePosition, TimelineSource } from '../../../src/protocol/timelineSource.ts';
+import type { Detail, Selection, TimelinePosition, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 
 const millisecond = 1_000_000;
 const durationNs = 200 * millisecond;
@@ -190,7 +190,6 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
       );
       return { total: found.length, matches: found.slice(0, limit), problem: null };
     },
-    statistics: async () => statisticsOf(),
     findings: async () => [],
   };
 }
@@ -332,46 +331,5 @@ function detailOf(selection: Selection, name: string, message: number): Detail {
     ],
     messages: message >= 0 ? [message] : [],
     plain: `${name} #${selection.index}\nsource src/crawler.ts:48:11`,
-  };
-}
-
-function statisticsOf(): Statistics {
-  const bounds = Array.from({ length: 12 }, (_, i) => 1000 * 4 ** i);
-  const counts = [0, 0, 3, 14, 40, 61, 33, 9, 4, 1, 0, 0, 0];
-  const distribution = {
-    boundsNs: bounds,
-    counts,
-    medianNs: 812_000,
-    p95Ns: 9_400_000,
-    p99Ns: 26_000_000,
-    maxNs: 38_400_000,
-    examples: counts.map((count, index) => (count > 0 ? ({ kind: 'slice', index } as const) : null)),
-  };
-  return {
-    runningOverTime: {
-      stepNs: durationNs / 60,
-      series: [
-        { name: 'crawler', hue: 0, values: Float32Array.from({ length: 60 }, (_, i) => 0.6 + 0.4 * Math.sin(i / 6)) },
-        { name: 'api', hue: 3, values: Float32Array.from({ length: 60 }, (_, i) => 0.3 + 0.3 * Math.cos(i / 4)) },
-      ],
-    },
-    functions: lanes
-      .filter(({ kind }) => kind === 'tasks')
-      .map(({ label, lane }, i) => ({
-        name: label,
-        source: null,
-        tasks: 24 - i,
-        runningNs: 4e6 * (i + 1),
-        waitingNs: 62e6 / (i + 1),
-        readyNs: 2e6,
-        pending: i % 2,
-        select: { kind: 'lane', index: lane } as const,
-      })),
-    messageLatency: distribution,
-    eventLoopDelay: { ...distribution, counts: counts.toReversed(), examples: distribution.examples.toReversed() },
-    transports: [
-      { transport: 'http', messages: 214, bytes: 48_211, unmatched: 3, select: { kind: 'message', index: 0 } },
-      { transport: 'messagePort', messages: 96, bytes: -1, unmatched: 0, select: { kind: 'message', index: 1 } },
-    ],
   };
 }

@@ -44,13 +44,13 @@ describe('connect and serve', () => {
     expect(await client.overview()).toEqual(await direct.overview());
     expect(await client.tile(request)).toEqual(await direct.tile(request));
     expect(await client.search('fetch', 10)).toEqual(await direct.search('fetch', 10));
-    expect(await client.statistics()).toEqual(await direct.statistics());
+    expect(await client.statistics(null)).toEqual(await direct.statistics(null));
   });
   it('return the same result again, although its buffers were transferred', async () => {
     const { client } = clientOf(async () => sourceOfTrace(trace));
     await client.open(new ArrayBuffer(1));
-    const first = await client.statistics();
-    expect(await client.statistics()).toEqual(first);
+    const first = await client.statistics(null);
+    expect(await client.statistics(null)).toEqual(first);
     expect((await client.minimap(50)).series[0].values).toHaveLength(50);
   });
   it('delay calls until the trace is open', async () => {

@@ -4,19 +4,23 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { distributionOf } from '../../../src/viewmodel/statistics/distribution.ts';
 
-/** Durations with many equal values, as clocks return them. NaN is an unknown duration. */
-const durations = fc.array(fc.oneof(fc.nat(5), fc.nat(1e9), fc.double({ min: 0, max: 1e12, noNaN: true }), fc.constant(Number.NaN)), {
+/** Durations with many equal values, as clocks return them. */
+const durations = fc.array(fc.oneof(fc.nat(5), fc.nat(1e9), fc.double({ min: 0, max: 1e12, noNaN: true })), {
   maxLength: 300,
 });
 
-it('property: distributionOf returns the nearest-rank percentiles of the known durations', () => {
+it('property: distributionOf returns the nearest-rank percentiles and counts each duration in its bucket', () => {
   fc.assert(
     fc.property(durations, (given) => {
-      const sorted = given.filter((duration) => !Number.isNaN(duration)).toSorted((a, b) => a - b);
+      const sorted = given.toSorted((a, b) => a - b);
       const rank = (part: number): number => sorted[Math.max(0, Math.ceil(part * sorted.length) - 1)] ?? Number.NaN;
       const found = distributionOf(Float64Array.from(given), (index) => ({ kind: 'wait', index }));
-      expect(found).toMatchObject({ medianNs: rank(0.5), p95Ns: rank(0.95), p99Ns: rank(0.99), maxNs: rank(1) });
-      expect(found.counts.reduce((sum, count) => sum + count, 0)).toBe(sorted.length);
+      expect(found).toMatchObject({ medianNs: rank(0.5), p99Ns: rank(0.99), maxNs: rank(1) });
+      expect(found.buckets.reduce((sum, { count }) => sum + count, 0)).toBe(sorted.length);
+      for (const { fromNs, toNs, count, longest } of found.buckets) {
+        const inside = sorted.filter((ns) => ns >= fromNs && ns < toNs);
+        expect([count, given[longest?.index ?? -1]]).toEqual([inside.length, inside.at(-1)]);
+      }
     }),
     { numRuns: 500 },
   );

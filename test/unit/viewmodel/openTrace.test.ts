@@ -187,23 +187,17 @@ describe('search', () => {
 
 describe('statistics', () => {
   it('attributes the running time of all threads to functions', async () => {
-    const { functions } = await source.statistics();
+    const { functions } = await source.statistics(null);
     const ran = trace.slices.endNs.toArray().reduce((sum, end, slice) => sum + end - trace.slices.startNs.at(slice), 0);
     expect(functions.reduce((sum, { runningNs }) => sum + runningNs, 0)).toBeCloseTo(ran, -3);
-    expect(functions.reduce((sum, { tasks }) => sum + tasks, 0)).toBe(trace.tasks.count);
+    expect(functions.reduce((sum, { calls }) => sum + calls, 0)).toBe(trace.tasks.count);
     expect(functions.map(({ runningNs }) => runningNs)).toEqual(functions.map(({ runningNs }) => runningNs).sort((a, b) => b - a));
   });
   it('counts each matched message in one latency bucket, with an example from that bucket', async () => {
-    const { messageLatency: latency } = await source.statistics();
-    expect(latency.counts.reduce((sum, count) => sum + count, 0)).toBe([...trace.messages.receive].filter((event) => event >= 0).length);
-    for (const [bucket, example] of latency.examples.entries()) {
-      if (example?.kind !== 'message') continue;
-      const ns = trace.events.timeNs.at(trace.messages.receive[example.index]) - trace.events.timeNs.at(trace.messages.send[example.index]);
-      expect(ns).toBeLessThanOrEqual(latency.boundsNs[bucket]);
-      expect(ns).toBeGreaterThan(latency.boundsNs[bucket] / 2);
-    }
-    expect(latency.medianNs).toBeLessThanOrEqual(latency.p95Ns);
-    expect(latency.p99Ns).toBeLessThanOrEqual(latency.maxNs);
+    const { messageLatency: latency } = await source.statistics(null);
+    expect(latency.count).toBe([...trace.messages.receive].filter((event) => event >= 0).length);
+    const { fromNs, toNs } = await source.locate(latency.buckets.at(-1)!.longest!);
+    expect(toNs - fromNs).toBe(latency.maxNs);
   });
   it('minimap adds up to the running time of all processes', async () => {
     const { series } = await source.minimap(100);
