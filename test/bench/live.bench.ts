@@ -137,20 +137,18 @@ async function measureSustained(workbench: Workbench, folder: string): Promise<{
   };
 }
 
-/** Runs in the page. Logs the caption, which shows the duration of the run, in the frame after each change. */
+/** Runs in the page. Logs the visible time range, which ends with the run, whenever it is painted. */
 function notePaints(): void {
-  const caption = document.querySelector<HTMLElement>('.overview .caption')!;
+  const range = document.querySelector<HTMLElement>('.minimap .window')!;
   const paints: [string, number][] = [];
   Object.assign(window, { benchPaints: paints });
-  new MutationObserver(() => {
-    const text = caption.lastChild?.textContent ?? '';
-    requestAnimationFrame(() => paints.push([text, performance.timeOrigin + performance.now()]));
-  }).observe(caption, { childList: true, characterData: true, subtree: true });
+  const note = (): unknown => paints.push([range.getAttribute('aria-valuetext') ?? '', performance.timeOrigin + performance.now()]);
+  new MutationObserver(note).observe(range, { attributeFilter: ['aria-valuetext'] });
 }
 
 async function readPaints(timeline: Frame): Promise<readonly Paint[]> {
-  const captions = await timeline.evaluate(() => (window as unknown as { benchPaints: [string, number][] }).benchPaints);
-  return captions.flatMap(([text, atMs]): Paint[] => {
+  const ranges = await timeline.evaluate(() => (window as unknown as { benchPaints: [string, number][] }).benchPaints);
+  return ranges.flatMap(([text, atMs]): Paint[] => {
     const match = /([\d.]+) (ms|s)$/.exec(text);
     return match === null ? [] : [[Number(match[1]) * (match[2] === 's' ? 1e9 : 1e6), atMs]];
   });

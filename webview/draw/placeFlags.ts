@@ -14,6 +14,7 @@ export interface FlagPlace {
   readonly x: CssPixels;
   readonly y: CssPixels;
   /** The visible part of the evidence. */
+  readonly top: CssPixels;
   readonly left: CssPixels;
   readonly right: CssPixels;
 }
@@ -41,7 +42,7 @@ export function placeFlags(
       .map((shift) => wanted + shift * flagSize)
       .find((each) => each >= radius && each <= scale.width - radius && isFree(each));
     if (x === undefined) return null;
-    const place = { x, y, left, right };
+    const place = { x, y, top: barTopOf(scale, row), left, right };
     placed.push(place);
     return place;
   });

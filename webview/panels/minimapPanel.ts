@@ -60,7 +60,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     paint(data, theme) {
       story = data.story;
       card.hidden = true;
-      pathLength.textContent = story === null ? '' : formatDuration(story.timeSpent.totalNs);
+      pathLength.textContent = story?.timeSpent.knownFromNs === null ? formatDuration(story.timeSpent.totalNs) : '';
       resizeCanvas(canvas, context, panel.clientWidth, panel.clientHeight, devicePixelRatio);
       drawMinimap(context, data, scale(), theme);
     },

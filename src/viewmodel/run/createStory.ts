@@ -54,6 +54,7 @@ export function createStory(index: TraceIndex, findings: readonly Finding[]): St
 
 function describeNoFindings({ header, tasks }: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
+  if (header.level === 'light') return t('No problems found. Some can be found only at the recording level "full".');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

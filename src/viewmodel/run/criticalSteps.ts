@@ -12,13 +12,16 @@ import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
 import type { Step } from './steps.ts';
 
+/** Tiles and live updates wait while the path is computed. */
+const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
 export function criticalSteps(trace: Trace): readonly Step[] {
+  const isLive = trace.header.ended === null && trace.header.excerpt === null;
   const actionOf = createActions();
-  return criticalPath(trace).map((step) => ({
+  return criticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks).map((step) => ({
     fromNs: step.startNs,
     toNs: step.endNs,
     action: actionOfStep(trace, step, actionOf),

@@ -10,6 +10,7 @@ import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { outcomes } from '../../model/vocabulary.ts';
 import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';
 
 /** A flag has room for two digits. */
@@ -26,9 +27,15 @@ export function numberFindings(
   const inRange = all.flatMap((finding, at) => {
     const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes));
     if (evidence.length === 0) return [];
-    return [{ ...finding, evidence, number: at + 1, flag: { ...rangeOf(trace, evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) } }];
+    return [{ ...finding, evidence, number: at + 1, flag: { ...flaggedTime(trace, evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) } }];
   });
   return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
+}
+
+/** The problem of a rejected task is at its end. */
+function flaggedTime(trace: Trace, row: Evidence): TimeRange {
+  const range = rangeOf(trace, row);
+  return row.kind === 'task' && outcomes[trace.tasks.outcome[row.index]] === 'rejected' ? { ...range, fromNs: range.toNs } : range;
 }
 
 function rangeOf(trace: Trace, row: Evidence): TimeRange {

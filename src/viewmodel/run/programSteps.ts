@@ -5,7 +5,7 @@ import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import { aggregateOfWait, historyOf, taskEnd } from '../../model/taskHistory.ts';
+import { aggregateOfWait, historyOf, slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
@@ -13,6 +13,8 @@ import { type ActionOf, createActions } from './actions.ts';
 import type { Step } from './steps.ts';
 import { isUserTask } from './workStart.ts';
 
+/** So many steps look like the activity that the minimap shows in their place. */
+const maxSlices = 20_000;
 /** Of the time after loading. */
 const minShareOfMain = 0.8;
 
@@ -47,7 +49,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
     if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;
-    const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1;
+    const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1 || trace.header.level === 'light';
     if (isAwaited && taskEnd(trace, task) - tasks.createdNs.at(task) >= minNs) calls.push(task);
   }
   return calls.length === 1 ? calls[0] : -1;
@@ -55,6 +57,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
 
 function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: number): Generator<Step> {
   const { tasks, slices, waits, strings, header } = trace;
+  if (slicesOf(trace, task).length > maxSlices) return;
   const actionOf = createActions();
   const hue = hueOfThread(trace, tasks.thread[task]);
   const run = isUserFunction(trace, task) ? actionOf('run', strings[tasks.name[task]], sourceLocation(trace, tasks.source[task])) : null;

@@ -85,7 +85,7 @@ function nodeOf(trace: Trace, group: Group): Traffic['nodes'][number] {
   if (first < 0) return { name: t('unknown peers'), hue: grayHue };
   const count = formatCount(group.length);
   if (group.some((thread) => familyKey(trace, thread) !== familyKey(trace, first))) return { name: t('{0} others', count), hue: grayHue };
-  const name = group.length === 1 ? shortThreadName(trace, first) : `${count} × ${familyName(trace, first)}`;
+  const name = group.length === 1 ? shortThreadName(trace, first) : `${count} × ${familyName(trace, first).replace(/\.\w+$/, '')}`;
   return { name, hue: hueOfThread(trace, first) };
 }
 

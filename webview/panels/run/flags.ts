@@ -35,8 +35,8 @@ export function createFlags(showFinding: (finding: NumberedFinding) => void): Fl
       for (const [at, place] of places.entries()) {
         flags[at].hidden = place === null;
         if (place === null) continue;
-        Object.assign(flags[at].style, { left: `${place.left}px`, top: `${place.y}px`, width: `${place.right - place.left}px` });
-        flags[at].style.setProperty('--shift', `${place.x - place.left}px`);
+        Object.assign(flags[at].style, { left: `${place.left}px`, top: `${place.top}px`, width: `${place.right - place.left}px` });
+        flags[at].style.setProperty('--shift', `${place.x - place.left}px ${place.y - place.top}px`);
       }
     },
   };

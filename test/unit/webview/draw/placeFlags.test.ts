@@ -21,5 +21,5 @@ it('flags never overlap, and the first three always have room', () => {
 
 it('a flag is on its first visible row, and hidden if its time is out of sight', () => {
   const flags = [50, 300].map((fromNs) => ({ fromNs, toNs: 400, rowKeys: [15, 2, 0] }));
-  expect(placeFlags(flags, rows, scale)).toEqual([{ x: 50, y: 40, left: 50, right: 200 }, null]);
+  expect(placeFlags(flags, rows, scale)).toEqual([{ x: 50, y: 40, top: 34, left: 50, right: 200 }, null]);
 });
