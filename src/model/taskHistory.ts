@@ -22,18 +22,38 @@ export function waitsOf({ tasks, waits }: Trace, task: TaskIndex): readonly Wait
 
 export type TaskStep = { readonly kind: 'slice'; readonly index: SliceIndex } | { readonly kind: 'wait'; readonly index: WaitIndex };
 
-/** The task's slices and waits in order of time. O(slices and waits of the task). */
-export function historyOf({ tasks, slices, waits }: Trace, task: TaskIndex): readonly TaskStep[] {
-  const steps: TaskStep[] = [];
-  let slice = tasks.lastSlice[task]!;
-  let wait = tasks.lastWait[task]!;
-  while (slice >= 0 || wait >= 0) {
-    const isSliceLast = wait < 0 || (slice >= 0 && slices.endNs.at(slice) > waits.startNs.at(wait));
-    steps.push(isSliceLast ? { kind: 'slice', index: slice } : { kind: 'wait', index: wait });
-    if (isSliceLast) slice = slices.previous[slice]!;
-    else wait = waits.previous[wait]!;
-  }
-  return steps.reverse();
+/** The slices and waits of a task in order of time. `at` and `positionOf` are binary searches. */
+export interface TaskHistory extends Iterable<TaskStep> {
+  readonly length: number;
+  /** Undefined outside of the history. */
+  at(position: number): TaskStep | undefined;
+  positionOf(step: TaskStep): number;
+}
+
+export function historyOf(trace: Trace, task: TaskIndex): TaskHistory {
+  const [slices, waits] = [slicesOf(trace, task), waitsOf(trace, task)];
+  const isBefore = (slice: number, wait: number): boolean => trace.slices.endNs.at(slices[slice]!) <= trace.waits.startNs.at(waits[wait]!);
+  const slicesBefore = (wait: number): number => countBefore(slices.length, (at) => isBefore(at, wait));
+  return {
+    length: slices.length + waits.length,
+    *[Symbol.iterator]() {
+      for (let slice = 0, wait = 0; slice < slices.length || wait < waits.length; ) {
+        const isSlice = wait === waits.length || (slice < slices.length && isBefore(slice, wait));
+        yield isSlice ? { kind: 'slice', index: slices[slice++]! } : { kind: 'wait', index: waits[wait++]! };
+      }
+    },
+    at(position) {
+      const wait = countBefore(waits.length, (at) => at + slicesBefore(at) < position);
+      if (wait < waits.length && wait + slicesBefore(wait) === position) return { kind: 'wait', index: waits[wait]! };
+      const index = slices[position - wait];
+      return index === undefined ? undefined : { kind: 'slice', index };
+    },
+    positionOf({ kind, index }) {
+      const rows = kind === 'slice' ? slices : waits;
+      const own = countBefore(rows.length, (at) => rows[at]! < index);
+      return own + (kind === 'wait' ? slicesBefore(own) : countBefore(waits.length, (at) => slicesBefore(at) <= own));
+    },
+  };
 }
 
 /** The wait that has not ended; −1 if there is none. */
@@ -46,6 +66,12 @@ export function openWaitOf({ tasks, waits }: Trace, task: TaskIndex): WaitIndex 
 export function lastSliceBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
   const own = slicesOf(trace, task);
   return own[countBefore(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs) - 1] ?? -1;
+}
+
+/** The task's first slice that started after `atNs`; −1 if there is none. */
+export function firstSliceAfter(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
+  const own = slicesOf(trace, task);
+  return own[countBefore(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs)] ?? -1;
 }
 
 /** The task's last wait that ended at or before `atNs`; −1 if there is none. */

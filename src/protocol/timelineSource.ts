@@ -14,6 +14,7 @@ import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
+import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import {
   type Check,
   integer,
@@ -50,9 +51,15 @@ export interface TimelineSource {
   tile(request: TileRequest): Promise<Tile>;
   minimap(columns: number): Promise<Minimap>;
   detail(selection: Selection): Promise<Detail>;
+  /** Null for items without causes, such as lanes. The first call for a trace or a snapshot reads all its rows. */
+  causes(selection: Selection): Promise<Causes | null>;
+  /** Null unless both items have causes. */
+  order(a: Selection, b: Selection): Promise<PairOrder | null>;
+  /** The children in the tree of events: threads for null, the events from `fromNs` on for a thread's lane, otherwise effects. */
+  outline(parent: Selection | null, fromNs: Nanoseconds, skipped: number): Promise<OutlinePage>;
   /** The time range and row of an item. The caller expands the lanes that hide it. */
   locate(selection: Selection): Promise<TimelinePosition>;
-  /** The target of keyboard navigation: the next or previous item of the same task, the item's cause or its effect. */
+  /** The target of keyboard navigation: the next or previous item of the same task. */
   neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
   /** The row that another reader of the run has found; null if it is not in the loaded part. */
@@ -88,7 +95,7 @@ export interface TimelineSource {
   findBySource(range: SourceRange, limit: number): Promise<SourceMatches>;
 }
 
-const directions = ['next', 'previous', 'cause', 'effect'] as const;
+const directions = ['next', 'previous'] as const;
 
 const isLimit = integer(0, 100_000);
 const isRowOptions: Check<RowOptions> = shape({
@@ -111,6 +118,9 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   tile: [shape({ fromNs: isNumber, toNs: isNumber, firstRow: isNumber, endRow: isNumber, nsPerPixel: isPositive })],
   minimap: [integer(1, 100_000)],
   detail: [isSelection],
+  causes: [isSelection],
+  order: [isSelection, isSelection],
+  outline: [nullOr(isSelection), isNumber, isIndex],
   locate: [isSelection],
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
@@ -208,17 +218,19 @@ export interface AsyncFrame {
 
 export interface Detail {
   readonly title: string;
-  /** `selected · slice of task` */
+  /** `slice 2 of 5` */
   readonly kind: string;
   /** The line of the item itself, as opposed to links in its facts. Null if unknown. */
   readonly source: SourceLocation | null;
+  /** Sentences to read first: the item's finding, and what a wait was for. */
+  readonly lead: readonly (readonly Phrase[])[];
   readonly facts: readonly { readonly name: string; readonly value: readonly Phrase[] }[];
-  /** The history of the task or the causes of its wait, one line per step. `indent` is the nesting level; `time` is formatted. */
+  /** The history of the task or the causes of its wait, one line per step. `time` is formatted. */
   readonly story: {
     readonly title: string;
-    readonly lines: readonly { readonly time: string; readonly indent: number; readonly text: readonly Phrase[] }[];
+    readonly lines: readonly { readonly time: string; readonly text: readonly Phrase[] }[];
   };
-  /** Vector clock of the selected event or of the first event of a slice: an entry for each thread, the event's own thread first. */
+  /** Vector clock of the event that represents the item: an entry for each thread, the event's own thread first. */
   readonly vectorClock: readonly { readonly thread: string; readonly value: number; readonly own: boolean }[];
   /** Messages whose arrows are highlighted. */
   readonly messages: readonly MessageIndex[];

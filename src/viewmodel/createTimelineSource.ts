@@ -9,6 +9,9 @@ import type { Area } from '../protocol/statistics.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
+import { causesOf } from './causes/causesOf.ts';
+import { orderOfPair } from './causes/orderOfPair.ts';
+import { outlineOf } from './causes/outline.ts';
 import { checkSelection } from './checkSelection.ts';
 import { compareWithFile } from './compareWithFile.ts';
 import { addressOf, asyncStackOf, findTask, latestStepOf } from './debugTasks.ts';
@@ -48,6 +51,9 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     minimap: async (columns) => minimapOf(current().index, columns),
     detail: async (selection) => describe(current(), checked(selection)),
+    causes: async (selection) => causesOf(current(), checked(selection)),
+    order: async (a, b) => orderOfPair(current(), checked(a), checked(b)),
+    outline: async (parent, fromNs, skipped) => outlineOf(current().index, parent && checked(parent), fromNs, skipped),
     locate: async (selection) => locateSelection(current().index, layout(), checked(selection)),
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
     siteTimings: async () => siteTimings(current().index.trace),

@@ -3,7 +3,7 @@
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { Column, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
-import { aggregateOfWait, historyOf } from '../model/taskHistory.ts';
+import { aggregateOfWait, historyOf, waitsOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, spanKinds, waitReasons } from '../model/vocabulary.ts';
 import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
@@ -36,8 +36,9 @@ function taskPausedAt({ spans }: Trace, thread: number, timeNs: number): TaskInd
 export function latestStepOf(trace: Trace, selection: Selection): Selection {
   if (selection.kind !== 'task') return selection;
   const steps = historyOf(trace, selection.index);
-  const lastWait = steps.findLastIndex(({ kind, index }) => kind === 'wait' && waitReasons[trace.waits.reason[index]] !== 'debugger');
-  return steps[lastWait + 1] ?? steps[lastWait] ?? selection;
+  const index = waitsOf(trace, selection.index).findLast((wait) => waitReasons[trace.waits.reason[wait]] !== 'debugger');
+  const lastWait = index === undefined ? -1 : steps.positionOf({ kind: 'wait', index });
+  return steps.at(lastWait + 1) ?? steps.at(lastWait) ?? selection;
 }
 
 export function addressOf(trace: Trace, selection: Selection): TaskAddress | null {

@@ -1,13 +1,16 @@
-// Draws the pointer layer: the outline of the selection, the selected area and the crosshair.
+// Draws the pointer layer: the outline of the selection, its causes, the selected area and the crosshair.
 
 import type { Row } from '../../src/layout/geometry.ts';
 import type { Area } from '../../src/protocol/statistics.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { Theme } from '../theme/theme.ts';
+import type { CauseShapes } from './causeShapes.ts';
 import { drawArea } from './drawArea.ts';
+import { drawCauses } from './drawCauses.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
 export interface Focus {
+  readonly causes: CauseShapes;
   readonly selected: { readonly interval: TimeWindow; readonly row: number } | null;
   readonly range: { readonly area: Area; readonly rows: readonly Row[] } | null;
   readonly cursorNs: number | null;
@@ -18,6 +21,7 @@ export function drawFocus(ctx: CanvasRenderingContext2D, focus: Focus, scale: Sc
   if (focus.range !== null) drawArea(ctx, focus.range.area, focus.range.rows, scale, theme);
   if (focus.cursorNs !== null) drawCrosshair(ctx, xOf(scale, focus.cursorNs), scale, theme);
   if (focus.selected !== null && focus.selected.row >= 0) drawRing(ctx, focus.selected.interval, focus.selected.row, scale, theme);
+  drawCauses(ctx, focus.causes, scale, theme);
 }
 
 function drawCrosshair(ctx: CanvasRenderingContext2D, x: number, scale: Scale, theme: Theme): void {

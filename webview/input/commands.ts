@@ -30,6 +30,7 @@ export type CommandId =
   | 'below'
   | 'cause'
   | 'effect'
+  | 'order'
   | 'nextFinding'
   | 'previousFinding'
   | 'reveal'
@@ -75,6 +76,7 @@ export const commands: readonly Command[] = [
   { id: 'effect', title: translatable('Go to effect'), group: 'Select', keys: [']'], scope: 'page' },
   { id: 'nextFinding', title: translatable('Next finding'), group: 'Select', keys: ['n'], scope: 'page' },
   { id: 'previousFinding', title: translatable('Previous finding'), group: 'Select', keys: ['Shift+n'], scope: 'page' },
+  { id: 'order', title: translatable('Compare its order with another item'), group: 'Select', keys: ['o'], scope: 'page' },
   { id: 'reveal', title: translatable('Go to source'), group: 'Select', keys: ['Enter'], scope: 'timeline' },
   { id: 'copy', title: translatable('Copy details'), group: 'Select', keys: ['c'], scope: 'page' },
   { id: 'area', title: translatable('Select an area'), group: 'Select', keys: ['r'], scope: 'page' },

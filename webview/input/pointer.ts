@@ -8,7 +8,7 @@ interface Point {
 export interface PointerActions {
   hover(x: number, y: number): void;
   leave(): void;
-  click(x: number, y: number): void;
+  click(x: number, y: number, withShift: boolean): void;
   /** Follows the two clicks. */
   doubleClick(): void;
   /** `done`: the button was released. */
@@ -76,7 +76,7 @@ export function listenToPointer(surface: HTMLElement, actions: PointerActions): 
   const finish = (event: PointerEvent): void => {
     const point = at(event);
     down.delete(event.pointerId);
-    if (gesture?.kind === 'press' && event.type === 'pointerup') actions.click(point.x, point.y);
+    if (gesture?.kind === 'press' && event.type === 'pointerup') actions.click(point.x, point.y, event.shiftKey);
     if (gesture?.kind === 'range') actions.selectRange(gesture, point, true);
     setGesture(null);
   };

@@ -1,24 +1,30 @@
 // Selects timeline items: fetches their details and position, expands lanes that hide them, and scrolls to them.
 
 import type { Selection, TimelinePosition, TimelineSource } from '../../src/protocol/timelineSource.ts';
+import { type Direction, type Move, nextMove, noTrail, stripOf } from './causeTrail.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
+import { createSerialQueue } from './serialQueue.ts';
 import { revealInterval, zoomToInterval } from './timeWindow.ts';
 import { isSameItem } from './undoSteps.ts';
-import type { Store, ViewState } from './viewState.ts';
+import { nothingSelected, type Store, type ViewState } from './viewState.ts';
 
 interface SelectOptions {
   /** `pan` scrolls to the item; `zoom` also zooms until it is easy to see, for jumps from a list or a link. */
   readonly reveal: 'no' | 'pan' | 'zoom';
   /** The row that was clicked, for items on several rows: a slice is on the row of its task and on that of its thread. */
   readonly row?: number;
+  /** A step along causes. It is revealed on the strips of the threads, and not in the row of its task. */
+  readonly move?: Move;
+  /** Replaces {@link ViewState.reference}. */
+  readonly reference?: Selection | null;
 }
 
 export interface SelectControl {
   select(selection: Selection, options: SelectOptions): Promise<void>;
   clear(): void;
   /** Selects a neighbor of the selection. Resolves to false if there is none. */
-  step(direction: 'next' | 'previous' | 'cause' | 'effect'): Promise<boolean>;
+  step(direction: 'next' | 'previous' | Direction): Promise<boolean>;
 }
 
 export function createSelectControl(
@@ -39,30 +45,47 @@ export function createSelectControl(
     await rowControl.expand(position.lanes);
     return source.locate(selection);
   };
-  const select = async (selection: Selection, { reveal, row }: SelectOptions): Promise<void> => {
+  const select = async (selection: Selection, { reveal, row, move, reference = store.get().reference }: SelectOptions): Promise<void> => {
     const goTo = isSameItem(selection, store.get().selection) ? navigation.goTo : navigation.goToSelection;
     store.update({ selection, position: null });
-    const [detail, found] = await Promise.all([
+    const [detail, causes, pair, found] = await Promise.all([
       source.detail(selection),
-      reveal !== 'no' && row === undefined ? expandAndLocate(selection) : source.locate(selection),
+      source.causes(selection),
+      reference && source.order(reference, selection),
+      reveal !== 'no' && row === undefined && move === undefined ? expandAndLocate(selection) : source.locate(selection),
     ]);
     // Something else was selected in the meantime.
     if (store.get().selection !== selection) return;
     const position = row === undefined ? found : { ...found, row };
-    store.update({ detail, position });
-    if (reveal !== 'no') revealPosition(position, reveal === 'zoom', goTo);
+    store.update({ detail, causes, pair, reference, position, trail: move?.trail ?? noTrail });
+    if (reveal !== 'no') revealPosition(move === undefined ? position : positionOfStep(store.get(), move), reveal === 'zoom', goTo);
   };
+  // A key can be pressed again before the causes of the last step have arrived.
+  const steps = createSerialQueue();
 
   return {
     select,
-    clear: () => store.update({ selection: null, detail: null, position: null, range: null }),
-    async step(direction) {
-      const { selection } = store.get();
-      if (selection === null) return false;
-      const neighbor = await source.neighbor(selection, direction);
-      if (neighbor === null) return false;
-      await select(neighbor, { reveal: 'pan' });
-      return true;
-    },
+    clear: () => store.update({ ...nothingSelected, range: null }),
+    step: (direction) => steps.enqueue(() => step(store.get(), source, select, direction)),
   };
+}
+
+async function step(
+  { selection, causes, trail }: ViewState,
+  source: TimelineSource,
+  select: SelectControl['select'],
+  direction: 'next' | 'previous' | Direction,
+): Promise<boolean> {
+  if (direction === 'cause' || direction === 'effect') {
+    const move = causes === null ? undefined : nextMove(causes, trail, direction);
+    if (move !== undefined) await select(move.step.select, { reveal: 'pan', move });
+    return move !== undefined;
+  }
+  const neighbor = selection && (await source.neighbor(selection, direction));
+  if (neighbor !== null) await select(neighbor, { reveal: 'pan' });
+  return neighbor !== null;
+}
+
+function positionOfStep({ rows }: ViewState, { step: { from, to } }: Move): TimelinePosition {
+  return { fromNs: Math.min(from.atNs, to.atNs), toNs: to.atNs, row: stripOf(rows, to), lanes: [] };
 }

@@ -3,9 +3,11 @@
 import type { Row } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
+import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
 import type { Area } from '../../src/protocol/statistics.ts';
 import type { Detail, Selection, TimelinePosition } from '../../src/protocol/timelineSource.ts';
+import { noTrail, type Trail } from './causeTrail.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
 export interface ViewState {
@@ -20,6 +22,12 @@ export interface ViewState {
   /** Position of the selection; null until it has been fetched. */
   readonly position: TimelinePosition | null;
   readonly detail: Detail | null;
+  /** Of the selection. Live updates don't reload them until the program has ended. */
+  readonly causes: Causes | null;
+  readonly trail: Trail;
+  /** The item A, whose order with each further selection is shown. */
+  readonly reference: Selection | null;
+  readonly pair: PairOrder | null;
   /** Null until the trace has been analyzed. */
   readonly story: RunStory | null;
   /** The id of the finding that the user went to last. */
@@ -36,6 +44,18 @@ export interface ViewState {
 export function selectedRowOf({ position }: ViewState): number {
   return position?.row ?? -1;
 }
+
+export type Selected = Pick<ViewState, 'selection' | 'position' | 'detail' | 'causes' | 'trail' | 'reference' | 'pair'>;
+
+export const nothingSelected: Selected = {
+  selection: null,
+  position: null,
+  detail: null,
+  causes: null,
+  trail: noTrail,
+  reference: null,
+  pair: null,
+};
 
 export interface Store<State> {
   get(): State;

@@ -32,6 +32,10 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
   };
 
+  // Another item is under the pointer when the view has moved.
+  store.subscribe((now, before) => {
+    if (now.window !== before.window || now.scrollTop !== before.scrollTop || now.rows !== before.rows) hovering.leave();
+  });
   listenToPointer(lanes.timeline, {
     hover(x, y) {
       const pick = pickNow(x, y);
@@ -43,15 +47,15 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
       hovering.leave();
       store.update({ cursorNs: null });
     },
-    click(x, y) {
+    click(x, y, withShift) {
       hovering.leave();
       const pick = pickNow(x, y);
       selected = null;
-      if (pick === null) selecting.clear();
-      else {
+      if (pick === null && !withShift) selecting.clear();
+      else if (pick !== null) {
         // An arrow spans several rows; everything else belongs to the row that was clicked.
         const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
-        selected = selecting.select(pick, { reveal: 'no', ...row });
+        selected = selecting.select(pick, { reveal: 'no', ...row, reference: referenceOfClick(store.get(), withShift) });
         selected.catch(onError);
       }
     },
@@ -71,4 +75,10 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     zoom: (x, factor) => navigation.zoom(factor, timeAt(lanes.scale(), x)),
     scroll: (byY) => lanes.scrollBy(byY),
   });
+}
+
+/** A click without Shift ends a comparison, unless that still lacks its second item. */
+function referenceOfClick({ reference, selection, causes, pair }: ViewState, withShift: boolean): ViewState['reference'] {
+  if (withShift) return reference ?? (causes === null ? null : selection);
+  return pair === null ? reference : null;
 }

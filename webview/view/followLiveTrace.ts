@@ -8,7 +8,7 @@ import type { Following } from '../state/following.ts';
 import type { Navigation } from '../state/navigation.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import type { TileStore, Viewport } from '../state/tileStore.ts';
-import type { Store, ViewState } from '../state/viewState.ts';
+import { nothingSelected, type Selected, type Store, type ViewState } from '../state/viewState.ts';
 import { fetchInitialData } from './openedView.ts';
 
 /** State of a live trace, as the toolbar and the status bar show it. */
@@ -96,7 +96,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   const viewport = { ...dependencies.viewport(), rowCount: list.rows.length, generation: list.generation };
   const [activateTile, selected] = await Promise.all([
     tiles.prepare({ ...viewport, endRow: Math.max(viewport.endRow, Math.min(list.rows.length, 40)) }),
-    reloadSelection(live, store.get()),
+    reloadSelection(live, store.get(), overview.ended !== null),
   ]);
   shown.generation = generation;
   navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);
@@ -105,21 +105,20 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     ...list,
     ...selected,
     scrollTop: store.get().scrollTop + insertedHeight(rows, list.rows, scrollTop),
-    detail: keepIfEqual(store.get().detail, selected.detail),
+    detail: keepIfEqual(store.get().detail, selected.detail ?? null),
   });
   dependencies.onUpdate(overview, minimap);
 }
 
-type Selected = Pick<ViewState, 'selection' | 'detail' | 'position'>;
-
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */
-async function reloadSelection(live: LiveSource, { selection, position: before }: Selected): Promise<Selected> {
-  const none = { selection: null, detail: null, position: null };
-  if (selection === null) return none;
+async function reloadSelection(live: LiveSource, selected: Selected, hasEnded: boolean): Promise<Partial<Selected>> {
+  const { selection, position: before } = selected;
+  if (selection === null) return nothingSelected;
   const [detail, position] = await Promise.all([live.detail(selection), live.locate(selection)]).catch(() => [null, null] as const);
   // Another item may have taken its index.
   const isSame = position !== null && (before === null || (position.fromNs <= before.toNs && position.toNs >= before.fromNs));
-  return isSame ? { selection, detail, position } : none;
+  if (!isSame) return nothingSelected;
+  return { selection, detail, position, causes: hasEnded ? await live.causes(selection) : selected.causes };
 }
 
 /** The height of the new rows above the top visible lane, which should stay in place. */

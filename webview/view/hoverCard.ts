@@ -1,7 +1,6 @@
 // The hover card: a short version of the details of the item under the pointer.
 
 import type { Detail } from '../../src/protocol/timelineSource.ts';
-import { t } from '../../src/text/translate.ts';
 import { element, replaceChildren } from '../dom/element.ts';
 
 export interface HoverCard {
@@ -24,16 +23,7 @@ export function createHoverCard(): HoverCard {
       const list = element('dl');
       for (const { name, value } of detail.facts.slice(0, maxFacts))
         list.append(element('dt', {}, name), element('dd', {}, value.map(({ text }) => text).join('')));
-      replaceChildren(
-        card,
-        element('div', { class: 'title' }, detail.title),
-        element(
-          'div',
-          { class: 'dim' }, // `kind` describes a selected item, but this one is only hovered.
-          detail.kind.replace(t('selected · {0}', ''), ''),
-        ),
-        list,
-      );
+      replaceChildren(card, element('div', { class: 'title' }, detail.title), element('div', { class: 'dim' }, detail.kind), list);
       card.hidden = false;
       const available = card.parentElement!.getBoundingClientRect();
       const left = x + distance + card.offsetWidth > available.width ? x - distance - card.offsetWidth : x + distance;

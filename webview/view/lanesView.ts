@@ -3,6 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import { causeShapes } from '../draw/causeShapes.ts';
 import { createCanvasRenderer } from '../draw/renderer.ts';
 import { type Scale, totalHeight, visibleRowRange } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
@@ -77,7 +78,8 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
     paintFocus(theme) {
       const { position, range, cursorNs, selection } = store.get();
       const selected = position === null || selection?.kind === 'lane' ? null : { interval: position, row: position.row };
-      renderer.drawFocus({ selected, range: range && { area: range, rows: store.get().rows }, cursorNs }, scale(), theme);
+      const causes = causeShapes(store.get(), scale());
+      renderer.drawFocus({ causes, selected, range: range && { area: range, rows: store.get().rows }, cursorNs }, scale(), theme);
       axis.paint(store.get(), scale(), theme);
     },
   };

@@ -4,7 +4,7 @@ import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { fitInterval, windowFrom } from '../state/timeWindow.ts';
-import type { ViewState } from '../state/viewState.ts';
+import { nothingSelected, type ViewState } from '../state/viewState.ts';
 import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
 
@@ -82,9 +82,7 @@ export function initialState(
     rowOptions,
     rows: list.rows,
     generation: list.generation,
-    selection: null,
-    position: null,
-    detail: null,
+    ...nothingSelected,
     story: null,
     visitedFinding: null,
     highlightedAction: null,

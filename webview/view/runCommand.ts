@@ -7,6 +7,7 @@ import { visibleRowRange } from '../draw/scale.ts';
 import type { CommandId } from '../input/commands.ts';
 import { nearestInRow } from '../input/pick.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
+import { clipboardText } from '../panels/selection/selectionText.ts';
 import { adjacentFinding } from '../state/currentFinding.ts';
 import type { Navigation } from '../state/navigation.ts';
 import type { TileStore } from '../state/tileStore.ts';
@@ -70,6 +71,7 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     effect: () => step(dependencies, 'effect'),
     nextFinding: () => stepToFinding(dependencies, 1),
     previousFinding: () => stepToFinding(dependencies, -1),
+    order: () => toggleReference(dependencies),
     above: () => selectInAdjacentRow(dependencies, -1),
     below: () => selectInAdjacentRow(dependencies, 1),
     reveal: () => revealSelection(dependencies),
@@ -106,9 +108,9 @@ function stepToFinding(context: ViewContext, by: 1 | -1): void {
 }
 
 function copyDetails({ store, announcer, copy }: CommandDependencies): void {
-  const { detail } = store.get();
+  const { detail, causes, pair } = store.get();
   if (detail === null) announcer.showToast(t('Select an item to copy its details'));
-  else copy(detail.plain);
+  else copy(clipboardText(detail, causes, pair));
 }
 
 function chooseNextTheme({ appearance, announcer }: CommandDependencies): void {
@@ -134,6 +136,12 @@ function restore({ selecting, onError }: CommandDependencies, step: ReturnType<N
   if (step?.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
 }
 
+function toggleReference({ store, announcer }: CommandDependencies): void {
+  const { reference, selection, causes } = store.get();
+  store.update({ reference: reference === null && causes !== null ? selection : null, pair: null });
+  if (reference === null) announcer.showToast(causes === null ? t('Select an event first') : t('This is A. Select a second item.'));
+}
+
 const noNeighborTexts = {
   next: translatable('No next item in this task'),
   previous: translatable('No previous item in this task'),
@@ -147,7 +155,8 @@ function step(dependencies: CommandDependencies, direction: keyof typeof noNeigh
     return;
   }
   void dependencies.selecting.step(direction).then((moved) => {
-    if (!moved) dependencies.announcer.announce(t(noNeighborTexts[direction]));
+    const end = direction === 'cause' || direction === 'effect' ? dependencies.store.get().causes?.[direction].end : undefined;
+    if (!moved) dependencies.announcer.showToast(end ?? t(noNeighborTexts[direction]));
   }, dependencies.onError);
 }
 

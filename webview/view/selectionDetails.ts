@@ -1,24 +1,42 @@
 // Shows the details of the selection in the side panel, and announces them to screen readers.
 
 import { t } from '../../src/text/translate.ts';
-import { element } from '../dom/element.ts';
-import { showDetail } from '../panels/detail.ts';
-import { screenReaderText } from '../panels/screenReaderText.ts';
+import { type Child, element, replaceChildren } from '../dom/element.ts';
+import { keyLabel } from '../input/commands.ts';
+import type { SelectionActions } from '../panels/selection/causeSections.ts';
+import { selectionPage } from '../panels/selection/selectionPage.ts';
+import { screenReaderText } from '../panels/selection/selectionText.ts';
 import type { LiveMode } from './liveMode.ts';
-import type { SidePanel } from './sidePanel.ts';
 import type { ViewContext } from './viewContext.ts';
+import type { ViewPanels } from './viewPanels.ts';
 
-/** Keeps `pages` up to date. Returns the element that describes the timeline to screen readers. */
-export function showSelectionDetails(context: ViewContext, pages: SidePanel['pages'], live: LiveMode): HTMLElement {
-  const { store, links, copy, announcer } = context;
+/** Keeps the page up to date. Returns the element that describes the timeline to screen readers. */
+export function showSelectionDetails(context: ViewContext, { side, commands, runCommand }: ViewPanels, live: LiveMode): HTMLElement {
+  const { store, links, selecting, announcer, onError } = context;
   const description = element('p', { class: 'visually-hidden', id: 'selection-text' });
-  store.subscribe(({ detail }, before) => {
-    if (detail === before.detail) return;
-    if (detail !== null) showDetail(pages.selection, detail, links, copy);
-    const announcement = detail === null ? t('Nothing selected') : screenReaderText(detail);
+  const actions: SelectionActions = {
+    ...links,
+    move: (move) => void selecting.select(move.step.select, { reveal: 'pan', move, reference: null }).catch(onError),
+    run: runCommand,
+    keyOf: (command) => keyLabel(commands.find(({ id }) => id === command)?.keys[0] ?? ''),
+  };
+  store.subscribe((now, before) => {
+    const { detail, causes, pair, reference } = now;
+    if (detail === before.detail && causes === before.causes && reference === before.reference) return;
+    replacePage(side, detail === null ? [] : selectionPage(detail, now, actions));
+    const announcement = detail === null ? t('Nothing selected') : screenReaderText(detail, causes, pair);
     description.textContent = announcement;
-    // Live updates change the details repeatedly; only a new selection is announced.
-    if (!live.updates?.isUpdating) announcer.announce(announcement);
+    // Live updates change the details repeatedly, and the tree of events reads its items itself.
+    if (!live.updates?.isUpdating && (pair !== null || !document.activeElement?.closest('.outline'))) announcer.announce(announcement);
   });
   return description;
+}
+
+/** Keeps the focus in the panel, and the same parts expanded. */
+function replacePage({ element: panel, pages: { selection: page } }: ViewPanels['side'], content: readonly Child[]): void {
+  const hadFocus = page.contains(document.activeElement);
+  const expanded = Array.from(page.querySelectorAll('details[open]'), (part) => part.getAttribute('name'));
+  replaceChildren(page, ...content);
+  for (const part of page.querySelectorAll('details')) part.open = expanded.includes(part.getAttribute('name'));
+  if (hadFocus) panel.focus({ preventScroll: true });
 }

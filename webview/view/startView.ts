@@ -2,6 +2,7 @@
 
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { createFooter } from '../panels/footer.ts';
+import { createOutline } from '../panels/selection/outline.ts';
 import { followTheme } from '../theme/currentTheme.ts';
 import { createCurrentTrace } from './currentTrace.ts';
 import type { ViewHost } from './host.ts';
@@ -59,7 +60,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     if (now.story !== before.story || now.highlightedAction !== before.highlightedAction) painter.paintMinimap();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
-  const selectionText = showSelectionDetails(context, panels.side.pages, live);
+  const selectionText = showSelectionDetails(context, panels, live);
   showStory(context, panels);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
@@ -71,6 +72,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     footer: createFooter(panels.commands, panels.status.notice),
     floating: [context.announcer.region, context.announcer.toast, selectionText, ...panels.dialogs],
   });
+  area.lanes.element.after(createOutline(context, panels.runCommand));
   root.replaceChildren(frame.element);
   new ResizeObserver(painter.paintAll).observe(area.lanes.timeline);
   painter.paintAll();

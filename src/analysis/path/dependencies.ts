@@ -14,15 +14,17 @@ export interface Dependency extends Point {
   readonly what: 'waited' | 'ready' | 'message' | 'started';
   /** The receive, join or spawn; otherwise −1. */
   readonly event: EventIndex;
+  /** True if no record shows that the block needed this point: a presumed cause, or the previous callback of the same handle. */
+  readonly isPresumed: boolean;
 }
 
 /** The latest first. All lie in blocks that started earlier. O(dependencies × log slices). */
 export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Dependency[] {
   const { slices, waits, events, tasks, threads } = trace;
   const found: Dependency[] = [];
-  const add = (what: Dependency['what'], point: Point | null, event = -1): void => {
+  const add = (what: Dependency['what'], point: Point | null, event = -1, isPresumed = false): void => {
     if (point !== null && point.block >= 0 && startsBefore(trace, point.block, block))
-      found.push({ what, event, block: point.block, atNs: Math.min(point.atNs, slices.startNs.at(block)) });
+      found.push({ what, event, isPresumed, block: point.block, atNs: Math.min(point.atNs, slices.startNs.at(block)) });
   };
   if (taskKinds[tasks.kind[slices.task[block]]] === 'root' && slices.previous[block] < 0) {
     const spawn = events.cause[eventAt(threads[threadOfSlice(trace, block)], 1)] ?? -1;
@@ -34,9 +36,10 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   for (const arrival of arrivalsIn(trace, block))
     add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
   const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
-  if (!hasCause) for (const point of presumedCauses(trace, block, wait)) add('waited', point);
+  if (!hasCause) for (const point of presumedCauses(trace, block, wait)) add('waited', point, -1, true);
   const since = startOfWait(trace, block);
-  if (found.length === 0 || !isAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since);
+  const isNextCallback = taskKinds[tasks.kind[slices.task[block]]] === 'io' && slices.previous[block] >= 0;
+  if (found.length === 0 || !isAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since, -1, isNextCallback);
   return found.sort((a, b) => b.atNs - a.atNs);
 }
 

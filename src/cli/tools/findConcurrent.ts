@@ -1,9 +1,9 @@
 // The tool `find_concurrent`: the events that have no happens-before order with an event.
 
-import { type ClockIndex, clockOf, happensBefore, indexClocks } from '../../analysis/clocks.ts';
+import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
+import { indexClocks } from '../../analysis/clocks.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -39,24 +39,19 @@ export function findConcurrent(index: TraceIndex, target: string): string {
 /** Searches only as many threads as fit into the answer. */
 function listThreads(index: TraceIndex, event: EventIndex): string {
   const { trace } = index;
-  const clocks = indexClocks(trace);
-  const past = clockOf(clocks, event);
+  const ranges = concurrentRanges(indexClocks(trace), event);
   const own = threadOfEvent(trace, event);
-  const threads = filterRows(trace.threads.length, (thread) => thread !== own && past[thread]! < trace.threads[thread]!.eventCount);
+  const threads = filterRows(
+    trace.threads.length,
+    (thread) => thread !== own && ranges[thread]!.before < trace.threads[thread]!.eventCount,
+  );
   const format = (thread: ThreadIndex): string => {
-    const events = concurrentEvents(clocks, event, thread, past[thread]!);
+    const { before, concurrent } = ranges[thread]!;
+    const events = Array.from({ length: concurrent }, (_, at) => eventAt(trace.threads[thread]!, before + at + 1));
     const title = `Concurrent events in ${threadText(index, thread)}: ${formatCount(events.length)}`;
     return `${section(`${title}. The nearest at each place`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
   };
   return fitList(threads, maxThreadsTokens, format, (count) => `Threads not searched: ${formatCount(count)}`);
-}
-
-/** They are consecutive: after the thread's `pastCount` events in the past of `event`, and before the first one in its future. */
-function concurrentEvents(clocks: ClockIndex, event: EventIndex, other: ThreadIndex, pastCount: number): readonly EventIndex[] {
-  const thread = clocks.trace.threads[other]!;
-  const eventAfterPast = (at: number): EventIndex => eventAt(thread, pastCount + at + 1);
-  const length = countBefore(thread.eventCount - pastCount, (at) => !happensBefore(clocks, event, eventAfterPast(at)));
-  return Array.from({ length }, (_, at) => eventAfterPast(at));
 }
 
 /** One event for each source location and name. Those in user code come first, then the nearest in time. */

@@ -7,6 +7,7 @@ import type { EventIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
+import { eventOfItem } from '../causes/eventOfItem.ts';
 import { plainText, threadTitle } from '../labels.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describeCounter } from './describeCounter.ts';
@@ -16,14 +17,20 @@ import { describeMessage } from './describeMessage.ts';
 import { describeSpan } from './describeSpan.ts';
 import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
+import { waitSentence } from './waitTarget.ts';
 
 export function describe(context: OpenTrace, selection: Selection): Detail {
-  const { clockEvent, facts, ...rest } = descriptionOf(context.index, selection);
+  const { facts, ...rest } = descriptionOf(context.index, selection);
   const finding = context.findings.of(selection);
   const findingFacts = finding === null ? [] : [{ name: t('finding'), value: [{ text: translateText(finding.message) }] }];
   const description = { ...rest, facts: [...findingFacts, ...facts] };
+  const clockEvent = eventOfItem(context.index, selection);
   const vectorClock = clockEvent < 0 ? [] : clockRows(context, clockEvent);
-  return { ...description, vectorClock, plain: plainDetail(description, vectorClock) };
+  const lead = [
+    ...findingFacts.map(({ value }) => value),
+    ...(selection.kind === 'wait' ? [waitSentence(context.index, selection.index)] : []),
+  ];
+  return { ...description, lead, vectorClock, plain: plainDetail(description, vectorClock) };
 }
 
 function descriptionOf(index: TraceIndex, selection: Selection): Description {
@@ -60,11 +67,11 @@ function clockRows({ index, clocks }: OpenTrace, event: EventIndex): Detail['vec
   return rows.filter(({ value }) => value > 0).sort((a, b) => Number(b.own) - Number(a.own) || a.thread.localeCompare(b.thread));
 }
 
-function plainDetail(description: Omit<Description, 'clockEvent'>, vectorClock: Detail['vectorClock']): string {
+function plainDetail(description: Description, vectorClock: Detail['vectorClock']): string {
   const lines = [description.title, description.kind];
   for (const { name, value } of description.facts) lines.push(`${name}: ${plainText(value)}`);
   if (vectorClock.length > 0) lines.push(`${t('clock')}: ${vectorClock.map(({ thread, value }) => `${thread} ${value}`).join(' · ')}`);
   if (description.story.lines.length > 0) lines.push('', description.story.title);
-  for (const { time, indent, text } of description.story.lines) lines.push(`${'  '.repeat(indent)}${time}  ${plainText(text)}`);
+  for (const { time, text } of description.story.lines) lines.push(`${time}  ${plainText(text)}`);
   return lines.join('\n');
 }

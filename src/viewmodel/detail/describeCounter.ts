@@ -29,11 +29,10 @@ export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanose
   const track = index.counters.of(lane);
   return {
     title: lanes[lane].kind === 'machine' ? t('CPU of all traced processes') : `${lanes[lane].name} · ${ownerOf(index, lane)}`,
-    kind: t('selected · {0}', t('counter')),
+    kind: t('counter'),
     source: null,
     facts: track === undefined ? [] : factsOf(index, lane, track, atNs),
     story: noStory,
-    clockEvent: -1,
     messages: [],
   };
 }

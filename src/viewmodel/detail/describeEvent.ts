@@ -16,11 +16,10 @@ export function describeEvent(index: TraceIndex, event: EventIndex): Description
   const word = eventKindLabel(index.trace, event);
   return {
     title: strings[events.name[event]] || word,
-    kind: t('selected · {0}', word),
+    kind: word,
     source: sourceOfEvent(index.trace, event),
     facts: factsOf(index, event),
     story: events.task[event] < 0 ? noStory : storyOfTask(index, events.task[event]),
-    clockEvent: event,
     messages: [...index.messages.sentBy(event), ...index.messages.receivedBy(event)],
   };
 }

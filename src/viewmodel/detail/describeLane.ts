@@ -20,11 +20,10 @@ export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
   const kind = t(lanes[lane].kind === 'taskGroup' ? translatable('function') : lanes[lane].kind);
   return {
     title: lanes[lane].name,
-    kind: t('selected · {0}', kind),
+    kind: kind,
     source: sourceLocation(index.trace, lanes[lane].source),
     facts: factsOf(index, lane),
     story: noStory,
-    clockEvent: -1,
     messages: [],
   };
 }

@@ -3,14 +3,16 @@
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, MessageIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { messageTitle, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
+import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { type Description, noStory, sourceOfEvent } from './description.ts';
+import { eventPhrases } from './story.ts';
 
 const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
   none: '',
@@ -23,23 +25,28 @@ const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
 
 export function describeMessage(index: TraceIndex, message: MessageIndex): Description {
   const { messages } = index.trace;
-  const receive = messages.receive[message];
+  const [send, receive] = [messages.send[message], messages.receive[message]];
+  const isNamed = messages.name[message] !== 0;
   return {
-    title: messageTitle(index.trace, message),
-    kind: t('selected · {0}', t('{0} message', transportLabel(messages.transport[message]))),
-    source: sourceOfEvent(index.trace, messages.send[message]) ?? sourceOfEvent(index.trace, receive),
+    title: isNamed || send < 0 ? messageTitle(index.trace, message) : plainText(eventPhrases(index, send, message)),
+    kind: t('{0} message', transportLabel(messages.transport[message])),
+    source: sourceOfEvent(index.trace, send) ?? sourceOfEvent(index.trace, receive),
     facts: factsOf(index, message),
     story: noStory,
-    clockEvent: receive >= 0 ? receive : messages.send[message],
     messages: [message],
   };
+}
+
+/** Why the send or the receive of a message is unknown; empty if both are known. */
+export function unmatchedText({ messages }: Trace, message: MessageIndex): string {
+  return t(unmatchedReasonTexts[unmatchedReasons[messages.reason[message]] ?? 'none']);
 }
 
 function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const { messages, strings } = index.trace;
   const { sentNs, receivedNs } = index.messages;
   const latency = receivedNs.at(message) - sentNs.at(message);
-  const reason = unmatchedReasonTexts[unmatchedReasons[messages.reason[message]]];
+  const reason = unmatchedText(index.trace, message);
   const peer = strings[messages.peer[message]];
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message]) },
@@ -47,7 +54,7 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
     ...(Number.isNaN(latency) ? [] : [{ name: t('latency'), value: [{ text: formatDuration(latency) }] }]),
     ...(messages.bytes[message] >= 0 ? [{ name: t('size'), value: [{ text: formatBytes(messages.bytes[message]) }] }] : []),
     ...(peer === '' ? [] : [{ name: t('peer'), value: [{ text: peer }] }]),
-    ...(reason === '' ? [] : [{ name: t('unmatched'), value: [{ text: t(reason) }] }]),
+    ...(reason === '' ? [] : [{ name: t('unmatched'), value: [{ text: reason }] }]),
   ];
 }
 

@@ -18,7 +18,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   const task = spans.task[span];
   return {
     title: strings[spans.name[span]] || word,
-    kind: t('selected · {0}', word),
+    kind: word,
     source: sourceOrTask(index.trace, spans.source[span], task),
     facts: [
       ...activityFacts(index, span),
@@ -39,7 +39,6 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],
     story: task >= 0 ? storyOfTask(index, task) : noStory,
-    clockEvent: -1,
     messages: [],
   };
 }

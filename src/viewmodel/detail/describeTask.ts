@@ -25,11 +25,10 @@ export function describeTask(index: TraceIndex, task: TaskIndex): Description {
   const { tasks } = index.trace;
   return {
     title: taskTitle(index, task),
-    kind: t('selected · {0}', taskKindLabel(tasks.kind[task])),
+    kind: taskKindLabel(tasks.kind[task]),
     source: sourceOrTask(index.trace, 0, task),
     facts: taskFacts(index, task),
     story: storyOfTask(index, task),
-    clockEvent: tasks.createEvent[task],
     messages: messagesOfTask(index, task),
   };
 }
@@ -54,14 +53,14 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
   return {
     title: taskTitle(index, task),
     kind: t(
-      'selected · {0}',
-      t('slice {0} of {1}', formatCount(slicesOf(index.trace, task).indexOf(slice) + 1), formatCount(slicesOf(index.trace, task).length)),
+      'slice {0} of {1}',
+      formatCount(slicesOf(index.trace, task).indexOf(slice) + 1),
+      formatCount(slicesOf(index.trace, task).length),
     ),
     // The slice continues after the `await` that precedes it.
     source: sourceOrTask(index.trace, before < 0 ? 0 : waits.source[before], task),
     facts,
     story: before < 0 ? storyOfTask(index, task) : storyOfWait(index, before),
-    clockEvent: sliceEvents.firstEvent,
     messages: sliceEvents.messages,
   };
 }
@@ -82,11 +81,10 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
   const woken = waits.wokenBy[wait];
   return {
     title: open ? t('{0} has been waiting {1}', taskTitle(index, task), duration) : t('{0} waited {1}', taskTitle(index, task), duration),
-    kind: t('selected · {0}', t('wait')),
+    kind: t('wait'),
     source: sourceOrTask(index.trace, waits.source[wait], task),
     facts,
     story: storyOfWait(index, wait),
-    clockEvent: woken,
     messages: woken < 0 || events.task[woken] < 0 ? [] : messagesOfTask(index, events.task[woken]),
   };
 }
@@ -100,7 +98,7 @@ function taskFacts(index: TraceIndex, task: TaskIndex): Facts {
   facts.push({ name: t('thread'), value: [threadPhrase(trace, tasks.thread[task])] });
   facts.push(
     { name: t('ran'), value: [{ text: ranText(index, task) }] },
-    { name: t('waited'), value: [{ text: waitedText(index, task) }] },
+    { name: t('all waits'), value: [{ text: waitedText(index, task) }] },
   );
   facts.push(
     { name: t('lifetime'), value: [{ text: livedText(index, task) }] },

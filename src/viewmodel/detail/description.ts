@@ -5,14 +5,12 @@ import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.
 import type { Trace } from '../../model/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 
-/** `clockEvent` is the event whose vector clock is shown; −1 for none. */
 export interface Description {
   readonly title: string;
   readonly kind: string;
   readonly source: Detail['source'];
   readonly facts: Detail['facts'];
   readonly story: Detail['story'];
-  readonly clockEvent: number;
   readonly messages: readonly MessageIndex[];
 }
 

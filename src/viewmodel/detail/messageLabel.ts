@@ -20,7 +20,7 @@ function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender'
   const { messages, strings } = trace;
   if (messages.transport[message] === atomics) return t('the Atomics notification');
   const name = strings[messages.name[message]];
-  if (/^\d{3}$/.test(name)) return t('the response {0}', name);
+  if (/^\d{3}(?: for |$)/.test(name)) return t('the response {0}', name);
   if (/^[A-Z]+ \//.test(name)) return t('the request {0}', name);
   if (name !== '') return t('the message {0}', name);
   const other = end === 'sender' ? messages.receive : messages.send;

@@ -26,17 +26,17 @@ const maxStoryLines = 120;
 export function storyOfTask(index: TraceIndex, task: TaskIndex): Story {
   const { slices, waits, tasks } = index.trace;
   const createdNs = index.trace.tasks.createdNs.at(task);
-  const line = (at: number, text: readonly Phrase[]): Line => ({ time: `+${formatDuration(at - createdNs)}`, indent: 0, text });
+  const line = (at: number, text: readonly Phrase[]): Line => ({ time: `+${formatDuration(at - createdNs)}`, text });
   const steps = historyOf(index.trace, task);
   const skipped = Math.max(0, steps.length - maxStoryLines);
-  const lines = steps
-    .toSpliced(maxStoryLines / 2, skipped)
+  const lines = Array.from({ length: steps.length - skipped }, (_, at) => steps.at(at < maxStoryLines / 2 ? at : at + skipped))
+    .filter((step) => step !== undefined)
     .map((step) =>
       step.kind === 'slice'
         ? line(slices.startNs.at(step.index), ranPhrases(index, step.index))
         : line(waits.startNs.at(step.index), waitPhrases(index, step.index)),
     );
-  if (skipped > 0) lines.splice(maxStoryLines / 2, 0, { time: '', indent: 0, text: [{ text: t('… {0} more', formatCount(skipped)) }] });
+  if (skipped > 0) lines.splice(maxStoryLines / 2, 0, { time: '', text: [{ text: t('… {0} more', formatCount(skipped)) }] });
   if (tasks.settledNs.at(task) >= 0) lines.push(line(tasks.settledNs.at(task), [{ text: t(outcomes[tasks.outcome[task]]) }]));
   return { title: t('History of {0}', taskTitle(index, task)), lines };
 }
@@ -64,7 +64,6 @@ export function storyOfWait(index: TraceIndex, wait: WaitIndex): Story {
   const lines: Line[] = [
     {
       time: duration,
-      indent: 0,
       text: [
         ...translatePhrases(open ? translatable('waiting {0}') : translatable('waited {0}'), waitTargetPhrases(index, wait)),
         ...sourcePhrases(index.trace, waits.source[wait]),
@@ -72,19 +71,19 @@ export function storyOfWait(index: TraceIndex, wait: WaitIndex): Story {
     },
   ];
   const ready = weightOf(index.waits, wait);
-  if (ready > 0) lines.push({ time: formatDuration(ready), indent: 1, text: [{ text: t('ready, but its thread was busy') }] });
+  if (ready > 0) lines.push({ time: formatDuration(ready), text: [{ text: t('ready, but its thread was busy') }] });
   let thread = tasks.thread[waits.task[wait]];
   const end = open ? index.trace.header.durationNs : waits.endNs.at(wait);
   const hops = findWaitCauses(index.trace, wait).filter((hop) => !isInternalStep(index, hop, durationOf(index.waits, wait)));
-  for (const [depth, hop] of hops.entries()) {
+  for (const hop of hops) {
     const time =
       hop.kind === 'wait' ? formatDuration(hop.durationNs) : hop.otherThread ? t('{0} earlier', formatDuration(end - hop.timeNs)) : '';
-    lines.push({ time, indent: Math.min(depth + 1, maxIndent), text: hopPhrases(index, hop, thread) });
+    lines.push({ time, text: hopPhrases(index, hop, thread) });
     if (hop.kind === 'event') thread = threadOfEvent(index.trace, hop.event);
   }
   if (lines.length === 1 && waits.wokenBy[wait] < 0)
-    lines.push({ time: '', indent: 1, text: [{ text: open ? t('still waiting') : unrecordedEnd(index) }] });
-  return { title: open ? t('Why has it been waiting for {0}?', duration) : t('Why did it wait {0}?', duration), lines };
+    lines.push({ time: '', text: [{ text: open ? t('still waiting') : unrecordedEnd(index) }] });
+  return { title: t('All steps of the wait'), lines };
 }
 
 function unrecordedEnd({ trace }: TraceIndex): string {
@@ -104,9 +103,6 @@ function isInternalStep(index: TraceIndex, hop: CauseHop, wholeNs: number): bool
 
 const messageEvents: ReadonlySet<EventKind> = new Set(['send', 'receive']);
 
-/** Maximum indentation that fits in the panel. */
-const maxIndent = 8;
-
 function hopPhrases(index: TraceIndex, hop: CauseHop, thread: ThreadIndex): Phrase[] {
   const { trace } = index;
   if (hop.kind === 'wait') {
@@ -124,12 +120,11 @@ function hopPhrases(index: TraceIndex, hop: CauseHop, thread: ThreadIndex): Phra
 }
 
 /** Describes an event as a clause: `fetchPage #3 fulfilled`, `the response 200 arrived`. */
-export function eventPhrases(index: TraceIndex, event: EventIndex): Phrase[] {
+export function eventPhrases(index: TraceIndex, event: EventIndex, sent: number = index.messages.sentBy(event)[0] ?? -1): Phrase[] {
   const { events, strings, tasks } = index.trace;
   const task = events.task[event];
   const subject: Phrase = task >= 0 ? taskPhrase(index, task) : { text: t('the runtime') };
   const name = strings[events.name[event]];
-  const sent = index.messages.sentBy(event)[0] ?? -1;
   const message = sent >= 0 ? sent : (index.messages.receivedBy(event)[0] ?? -1);
   const what: Phrase =
     message >= 0 ? messagePhrase(index, message, sent >= 0 ? 'sender' : 'receiver') : { text: name === '' ? t('a message') : name };

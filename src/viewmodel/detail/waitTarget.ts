@@ -28,6 +28,14 @@ export function describeWaitTarget(index: TraceIndex, wait: WaitIndex): Phrase[]
   ];
 }
 
+/** `It waited for the response 200.` */
+export function waitSentence(index: TraceIndex, wait: WaitIndex): Phrase[] {
+  const target = waitTargetPhrases(index, wait);
+  return Number.isNaN(index.trace.waits.endNs.at(wait))
+    ? translatePhrases('It is waiting {0}.', target)
+    : translatePhrases('It waited {0}.', target);
+}
+
 /** Names the message, task or timer that ended the wait; if it is unknown, the kind of wait. */
 export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { trace } = index;

@@ -75,7 +75,12 @@ async function select(source: TimelineSource, selection: Selection): Promise<voi
   await source.detail(selection);
   await source.locate(selection);
   await source.findBookmark(await source.bookmark(selection));
-  for (const direction of ['next', 'previous', 'cause', 'effect'] as const) await source.neighbor(selection, direction);
+  const causes = await source.causes(selection);
+  if (causes !== null) {
+    await source.order(causes.cause.steps.at(-1)?.select ?? { kind: 'event', index: 0 }, selection);
+    for (const parent of [null, selection, { kind: 'lane', index: causes.point.lane } as const]) await source.outline(parent, 0, 0);
+  }
+  for (const direction of ['next', 'previous'] as const) await source.neighbor(selection, direction);
 }
 
 export const readers: Readonly<Record<string, (bytes: Uint8Array) => unknown>> = {

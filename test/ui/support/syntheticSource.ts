@@ -147,6 +147,7 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
       isPartial: false,
       gaps: settings.gaps,
     }),
+    causes: async () => null,
     rows: async (rowOptions) => {
       rows = listRows(rowOptions);
       toggled = rowOptions.toggled;
@@ -324,6 +325,7 @@ function detailOf(selection: Selection, name: string, message: number): Detail {
         },
       ],
     },
+    lead: [],
     vectorClock: [
       { thread: 'crawler main', value: 212, own: true },
       { thread: 'worker 1 parse', value: 87, own: false },

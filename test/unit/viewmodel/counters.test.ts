@@ -76,8 +76,6 @@ describe('createTimelineSource, for a counter', () => {
     expect(await source.neighbor(at, 'next')).toEqual({ ...at, atNs: 3 * ms });
     expect(await source.neighbor(at, 'previous')).toEqual({ ...at, atNs: 0 });
     expect(await source.neighbor({ ...at, atNs: 0 }, 'previous')).toBeNull();
-    expect(await source.neighbor(at, 'cause')).toEqual({ kind: 'lane', index: lane });
-    expect(await source.neighbor(at, 'effect')).toBeNull();
   });
 
   it('returns the lanes to expand when it is hidden', async () => {

@@ -69,16 +69,6 @@ describe('neighbor', () => {
     expect(await walk({ kind: 'slice', index: slicesOf(trace, task)[0] }, 'next')).toEqual(expected);
     expect(await walk({ kind: 'slice', index: trace.tasks.lastSlice[task] }, 'previous')).toEqual(expected);
   });
-  it('returns the slices that sent and received a message', async () => {
-    const message = [...trace.messages.receive].findIndex((event) => event >= 0);
-    const ends = await Promise.all(
-      (['cause', 'effect'] as const).map((direction) => source.neighbor({ kind: 'message', index: message }, direction)),
-    );
-    expect(ends.map((end) => trace.slices.task[end?.kind === 'slice' ? end.index : -1])).toEqual([
-      trace.events.task[trace.messages.send[message]],
-      trace.events.task[trace.messages.receive[message]],
-    ]);
-  });
   it('returns null when there is no neighbor', async () => {
     expect(await source.neighbor({ kind: 'lane', index: trace.lanes.length - 1 }, 'next')).toBeNull();
   });

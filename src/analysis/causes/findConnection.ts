@@ -1,0 +1,87 @@
+// Explains why one event happened before another: by a chain of causes, or only by the order in which threads ran their callbacks.
+
+import type { EventIndex } from '../../model/indexes.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { ClockIndex } from '../clocks.ts';
+import { edgesUpTo } from '../crossThreadEdges.ts';
+import { type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
+import { type Hop, hopsInto } from './hops.ts';
+import { arrivalStep, type Step } from './step.ts';
+import { StepCollector } from './stepCollector.ts';
+
+export interface Connection {
+  /**
+   * `synchronous`: both are in one block. `causal`: each hop is a recorded cause. `scheduled`: there is no such chain. `undecided`: the
+   * search for one reached its limit. For the last two, the steps are the edges between threads.
+   */
+  readonly kind: 'synchronous' | 'causal' | 'scheduled' | 'undecided';
+  /** The earliest first. */
+  readonly steps: readonly Step[];
+}
+
+/** A path that leads forward in time from `hop`. */
+interface Path {
+  readonly hop: Hop;
+  readonly rest: Path | null;
+}
+
+const maxHops = 50_000;
+
+/** Requires that `first` happened before `second`. */
+export function findConnection(clocks: ClockIndex, first: EventIndex, second: EventIndex): Connection {
+  const { trace } = clocks;
+  const [from, to] = [pointOfEvent(trace, first), pointOfEvent(trace, second)];
+  if (from !== null && from.block === to?.block) return { kind: 'synchronous', steps: [] };
+  const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to);
+  if (typeof path === 'string') return { kind: path, steps: edgesBetween(clocks, first, second) };
+  const hops: Hop[] = [];
+  for (let at: Path | null = path; at !== null; at = at.rest) hops.push(at.hop);
+  const collector = new StepCollector(trace);
+  for (let at = hops.length - 1; at >= 0; at--) {
+    collector.enter(hops[at + 1] ?? to, hops[at].to.atNs);
+    collector.follow(hops[at]);
+  }
+  return { kind: 'causal', steps: collector.steps.reverse() };
+}
+
+/** Breadth first, back from `to`. */
+function searchPath(trace: Trace, from: Point, to: Point): Path | 'scheduled' | 'undecided' {
+  const { slices, header } = trace;
+  const reachedNs = new Map<number, number>();
+  const queue: [Point, Path | null][] = [[to, null]];
+  let work = 0;
+  for (const [point, rest] of queue) {
+    for (const hop of hopsInto(trace, point)) {
+      if (work++ > maxHops) return 'undecided';
+      if (hop.isPresumed || hop.to.atNs > point.atNs) continue;
+      // A block runs to its end before the next one of its thread starts.
+      const atNs = threadOfSlice(trace, hop.block) === threadOfSlice(trace, point.block) ? slices.endNs.at(hop.block) : hop.atNs;
+      if (hop.block === from.block && atNs >= from.atNs) return { hop, rest };
+      if (atNs + header.clockErrorNs < from.atNs || atNs <= (reachedNs.get(hop.block) ?? -1)) continue;
+      reachedNs.set(hop.block, atNs);
+      queue.push([
+        { block: hop.block, atNs },
+        { hop, rest },
+      ]);
+    }
+  }
+  return header.level === 'full' && trace.threads.every(({ complete }) => complete) ? 'scheduled' : 'undecided';
+}
+
+/** A path with the fewest edges between threads. O(edges in the past of `second`). */
+function edgesBetween({ trace, edges }: ClockIndex, first: EventIndex, second: EventIndex): readonly Step[] {
+  const expanded = edges.first.slice(0, -1);
+  const queue = [{ event: second, edge: -1, next: -1 }];
+  for (const [at, { event }] of queue.entries()) {
+    const thread = threadOfEvent(trace, event);
+    if (thread === threadOfEvent(trace, first) && event >= first) {
+      const steps: Step[] = [];
+      for (let node = queue[at]; node.edge >= 0; node = queue[node.next]) steps.push(arrivalStep(trace, edges.into[node.edge]));
+      return steps;
+    }
+    for (const end = edgesUpTo(edges, thread, event); expanded[thread] < end; expanded[thread]++)
+      queue.push({ event: edges.from[expanded[thread]], edge: expanded[thread], next: at });
+  }
+  return [];
+}

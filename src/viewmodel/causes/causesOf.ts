@@ -1,0 +1,92 @@
+// Answers why an item happened when it did, what it led to, and which events have no order with it.
+
+import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
+import { momentOfEvent } from '../../analysis/causes/step.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { durationOf } from '../../layout/track.ts';
+import type { Causes } from '../../protocol/causes.ts';
+import type { Selection } from '../../protocol/selection.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t, translatable, translateCount } from '../../text/translate.ts';
+import { unmatchedText } from '../detail/describeMessage.ts';
+import { spanKindLabel } from '../kindLabels.ts';
+import type { OpenTrace } from '../openTrace.ts';
+import { type Anchor, anchorOf } from './anchor.ts';
+import { describeOrder } from './describeOrder.ts';
+import { describeStep, lanePoint } from './describeStep.ts';
+import { effectsOf } from './effectsOf.ts';
+import { eventOfItem } from './eventOfItem.ts';
+
+const maxCauses = 6;
+const maxEffects = 4;
+
+const endTexts: Readonly<Record<ChainEnd, string>> = {
+  programStart: translatable('The chain begins with the start of the program.'),
+  threadStart: translatable('The chain begins with the start of a thread whose creator was not traced.'),
+  interval: translatable('The chain begins with a repeating timer.'),
+  io: translatable('The chain begins with an I/O callback ({0}). What triggered it is not in the trace.'),
+  sender: translatable('The chain begins with a message whose send is unknown: {0}.'),
+  gap: translatable('Earlier causes are in a gap of the recording.'),
+  unknown: translatable('No earlier cause was recorded.'),
+  limit: translatable('The chain is longer. Select its last step to continue.'),
+};
+
+/** Null for items that have no causes, such as lanes. */
+export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
+  const { index } = open;
+  const anchor = anchorOf(index, selection);
+  if (anchor === null) return null;
+  const event = eventOfItem(index, selection);
+  const chain: CauseChain = anchor.point === null ? { steps: [], end: 'unknown', block: -1 } : findCauses(index.trace, anchor.point);
+  const latest = chain.steps.slice(0, maxCauses + 1).map((step) => describeStep(index, step));
+  // A wait for a timer, for example, is itself the last step of its chain.
+  const skipped = latest[0]?.select.kind === selection.kind && latest[0].select.index === selection.index ? 1 : 0;
+  const steps = latest.slice(skipped, skipped + maxCauses);
+  return {
+    title: titleOf(index, selection, anchor),
+    own: skipped > 0 ? latest[0] : ownStep(index, selection, anchor),
+    cause: { steps, end: endText(index, chain, chain.steps.length - skipped - steps.length) },
+    effect: describeEffects(index, selection, anchor),
+    point: lanePoint(index.trace, momentOfEvent(index.trace, event)),
+    ...describeOrder(open.clocks, event),
+  };
+}
+
+export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor): Causes['own'] {
+  const { spans, strings } = index.trace;
+  const own = { ...describeStep(index, step), select };
+  if (select.kind !== 'span') return own;
+  return {
+    ...own,
+    source: null,
+    text: t('the last code of {0}', strings[spans.name[select.index]] || spanKindLabel(spans.kind[select.index])),
+  };
+}
+
+function titleOf(index: TraceIndex, selection: Selection, { step }: Anchor): string {
+  if (selection.kind !== 'wait') return t('Why did it happen then?');
+  return step.kind === 'waited'
+    ? t('What led to this wait?')
+    : t('Why did it wait {0}?', formatDuration(durationOf(index.waits, selection.index)));
+}
+
+function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseChain, omitted: number): string {
+  const last = steps.at(-1);
+  const message = last?.kind === 'arrived' ? messages.receivedBy(last.event)[0] : undefined;
+  const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier step', 'earlier steps')}. ` : '';
+  const level = trace.header.level === 'light' ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
+  const detail = end === 'sender' ? unmatchedText(trace, message ?? -1) : trace.strings[trace.tasks.name[trace.slices.task[block]]];
+  return more + t(endTexts[end], detail || t('unknown')) + level;
+}
+
+function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor): Causes['effect'] {
+  const effects = effectsOf(index, selection, anchor);
+  const steps = effects.slice(0, maxEffects).map((step) => describeStep(index, step));
+  if (steps.length > 0) return { steps, end: effects.length > maxEffects ? t('… {0} more', formatCount(effects.length - maxEffects)) : '' };
+  if (anchor.step.kind === 'waited') return { steps, end: t('The task has not resumed.') };
+  const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
+  return {
+    steps,
+    end: reason === '' ? t('No message or user code was found that follows from it.') : t('No receive was recorded: {0}.', reason),
+  };
+}

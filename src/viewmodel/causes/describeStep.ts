@@ -1,0 +1,134 @@
+// Words a step of a chain of causes, and chooses the item that it selects.
+
+import type { Moment, Step } from '../../analysis/causes/step.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { waitBefore } from '../../analysis/path/blocks.ts';
+import { hueOfThread } from '../../layout/hue.ts';
+import { foldThreads } from '../../layout/threads/foldThreads.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import type { CauseStep, LanePoint, ThreadLanes } from '../../protocol/causes.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
+import { eventPhrases } from '../detail/story.ts';
+import { waitTargetPhrases } from '../detail/waitTarget.ts';
+import { eventKindLabel } from '../kindLabels.ts';
+import { messageTitle, plainText, taskTitle, threadTitle } from '../labels.ts';
+
+const functionCodes = taskCodesOf('function');
+
+type Wording = Pick<CauseStep, 'text' | 'source' | 'select'>;
+
+export function describeStep(index: TraceIndex, step: Step): CauseStep {
+  const { trace } = index;
+  const { from, to } = step;
+  const wording = wordingOf(index, step);
+  const text = step.count === undefined ? wording.text : `${wording.text} ×${formatCount(step.count)}`;
+  const isInstant = to.atNs <= from.atNs;
+  const time = isInstant ? t('at {0}', formatInstant(to.atNs)) : formatDuration(to.atNs - from.atNs);
+  return {
+    ...wording,
+    text,
+    time,
+    label: isInstant ? '' : `${text} · ${time}`,
+    thread: threadTitle(trace, to.thread),
+    hue: hueOfThread(trace, to.thread),
+    from: lanePoint(trace, from),
+    to: lanePoint(trace, to),
+  };
+}
+
+export function lanePoint(trace: Trace, { thread, atNs }: Moment): LanePoint {
+  return { ...lanesOfThreads(trace)[thread], atNs };
+}
+
+export const lanesOfThreads: (trace: Trace) => readonly ThreadLanes[] = oncePerTrace((trace) => {
+  const lanes = trace.threads.map(({ lane }) => ({ lane, band: lane }));
+  for (const band of foldThreads(trace)) for (const thread of band) lanes[thread].band = lanes[band[0]].lane;
+  return lanes;
+});
+
+function wordingOf(index: TraceIndex, step: Step): Wording {
+  const { slices, tasks, waits } = index.trace;
+  const taskOf = (slice: SliceIndex): string => taskTitle(index, slices.task[slice]);
+  switch (step.kind) {
+    case 'event':
+      return wordEvent(index, step.event);
+    case 'arrived':
+      return wordArrival(index, step.event, step);
+    case 'ran':
+      return wordSlice(index, step.slice, t('{0} ran', codeName(index, step.slice)));
+    case 'resumed': {
+      const name = codeName(index, step.slice);
+      return wordSlice(
+        index,
+        step.slice,
+        slices.previous[step.slice] < 0 || !functionCodes.has(tasks.kind[slices.task[step.slice]])
+          ? t('{0} started', name)
+          : t('{0} resumed', name),
+      );
+    }
+    case 'woke':
+      return wordSlice(index, step.slice, t('{0} woke {1}', taskOf(step.slice), taskTitle(index, waits.task[step.wait])));
+    case 'waited':
+    case 'ready': {
+      const source = sourceOrTask(index.trace, waits.source[step.outer], waits.task[step.outer]);
+      return { text: waitText(index, step), source, select: { kind: 'wait', index: step.isWhole ? step.outer : step.wait } };
+    }
+    default:
+      return assertUnreachable(step);
+  }
+}
+
+/** Code without a source location has no name that users know, so it is named with its thread. */
+function codeName(index: TraceIndex, slice: SliceIndex): string {
+  const { tasks, slices, strings } = index.trace;
+  const task = slices.task[slice];
+  if (tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root') return taskTitle(index, task);
+  return t('{0} in {1}', strings[tasks.name[task]] || taskTitle(index, task), threadTitle(index.trace, tasks.thread[task]));
+}
+
+function wordEvent(index: TraceIndex, event: EventIndex): Wording {
+  const { trace, messages } = index;
+  const message = messages.sentBy(event)[0] ?? messages.receivedBy(event)[0];
+  const isMark = eventKinds[trace.events.kind[event]] === 'mark';
+  return {
+    text: isMark ? `${eventKindLabel(trace, event)}: ${trace.strings[trace.events.name[event]]}` : plainText(eventPhrases(index, event)),
+    source: sourceOfEvent(trace, event),
+    select: message === undefined ? { kind: 'event', index: event } : { kind: 'message', index: message },
+  };
+}
+
+function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: Step): Wording {
+  const { trace } = index;
+  const kind = eventKinds[trace.events.kind[event]];
+  const cause = trace.events.cause[event];
+  if (kind === 'start' && cause >= 0) return { ...wordEvent(index, cause), text: t('{0} started up', threadTitle(trace, to.thread)) };
+  const own = { ...wordEvent(index, event), source: sourceOfEvent(trace, cause) };
+  if (kind === 'join') return { ...own, text: t('{0} exited', threadTitle(trace, from.thread)) };
+  if (own.select.kind !== 'message') return own;
+  const receiver = threadTitle(trace, to.thread);
+  if (cause < 0 || trace.messages.name[own.select.index] !== 0)
+    return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
+  return { ...own, text: t('message from {0} to {1}', threadTitle(trace, from.thread), receiver) };
+}
+
+function wordSlice({ trace }: TraceIndex, slice: SliceIndex, text: string): Wording {
+  const source = sourceOrTask(trace, trace.waits.source[waitBefore(trace, slice)] ?? 0, trace.slices.task[slice]);
+  return { text, source, select: { kind: 'slice', index: slice } };
+}
+
+function waitText(index: TraceIndex, { kind, wait, outer }: Step & { kind: 'waited' | 'ready' }): string {
+  const { waits, tasks, strings } = index.trace;
+  const name = taskTitle(index, waits.task[outer]);
+  const task = waits.task[wait];
+  if (kind === 'ready') return t('{0} waited for its busy thread', name);
+  const isCallback = outer !== wait && ['start', 'next'].includes(waitReasons[waits.reason[wait]]);
+  if (isCallback && taskKinds[tasks.kind[task]] === 'timer') return t('{0} waited for a timer', name);
+  const target = isCallback ? t('for {0}', strings[tasks.name[task]]) : plainText(waitTargetPhrases(index, wait));
+  return Number.isNaN(waits.endNs.at(wait)) ? t('{0} is waiting {1}', name, target) : t('{0} {1} {2}', name, t('waited'), target);
+}

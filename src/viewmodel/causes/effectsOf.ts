@@ -1,0 +1,41 @@
+// Lists what an item led to, with messages and spawns followed to the other thread.
+
+import { findEffects, isUserTask } from '../../analysis/causes/findEffects.ts';
+import { arrivalStep, resumeStep, type Step } from '../../analysis/causes/step.ts';
+import { blocksOf } from '../../analysis/path/blocks.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { eventAt } from '../../model/threadEvents.ts';
+import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import type { Selection } from '../../protocol/selection.ts';
+import type { Anchor } from './anchor.ts';
+
+/** In the order in which they began. None of them leads back to the item. */
+export function effectsOf(index: TraceIndex, selection: Selection, { step: own, code }: Anchor): readonly Step[] {
+  const { trace } = index;
+  if (own.kind === 'event' && eventKinds[trace.events.kind[own.event]] === 'spawn') {
+    const child = trace.threads.findIndex((thread) => trace.events.cause[eventAt(thread, 1)] === own.event);
+    return (blocksOf(trace)[child] ?? []).slice(0, 1).map((block) => resumeStep(trace, block));
+  }
+  if (code === null) return [];
+  const isLater = (step: Step): boolean => {
+    if (step.kind === 'resumed')
+      return own.kind === 'resumed' ? step.slice > own.slice : step.to.atNs > own.to.atNs || own.kind === 'arrived';
+    return !('event' in step && 'event' in own) || step.event > own.event || (selection.kind === 'event' && isSend(index, step));
+  };
+  const effects = findEffects(trace, code).filter(isLater);
+  const { block } = code.start;
+  const hasHandler = own.kind === 'arrived' && (effects.length === 0 || isUserTask(trace, trace.slices.task[block]));
+  const isCallback = taskKinds[trace.tasks.kind[trace.slices.task[block]]] === 'io';
+  return [...(hasHandler && isCallback ? [resumeStep(trace, block)] : []), ...effects.flatMap((step) => followSend(index, step))];
+}
+
+function isSend({ messages }: TraceIndex, step: Step): boolean {
+  return step.kind === 'event' && messages.sentBy(step.event).length > 0;
+}
+
+/** Replaces a send with its receives, if it has any. */
+function followSend({ trace, messages }: TraceIndex, step: Step): readonly Step[] {
+  const sent = step.kind === 'event' ? messages.sentBy(step.event) : [];
+  const receives = sent.map((message) => trace.messages.receive[message]).filter((receive) => receive >= 0);
+  return receives.length === 0 ? [step] : receives.map((receive) => arrivalStep(trace, receive));
+}

@@ -1,0 +1,64 @@
+// Answers which of two items happened first, and why.
+
+import { type Connection, findConnection } from '../../analysis/causes/findConnection.ts';
+import { eventStep, momentOfEvent } from '../../analysis/causes/step.ts';
+import { happensBefore } from '../../analysis/clocks.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { PairOrder } from '../../protocol/causes.ts';
+import type { Selection } from '../../protocol/selection.ts';
+import { t, translatable, translateCount } from '../../text/translate.ts';
+import type { OpenTrace } from '../openTrace.ts';
+import { anchorOf } from './anchor.ts';
+import { ownStep } from './causesOf.ts';
+import { describeStep, lanePoint } from './describeStep.ts';
+import { eventOfItem } from './eventOfItem.ts';
+
+const maxSteps = 30;
+
+/** {0} is the earlier item. */
+const explanations: Readonly<Record<Connection['kind'], string>> = {
+  synchronous: translatable('The thread ran from {0} to {1} without returning to its event loop.'),
+  causal: translatable('A chain of causes leads from {0} to {1}.'),
+  scheduled: translatable(
+    'No recorded chain of causes leads from {0} to {1}. Their order depends on which callback a thread ran first. Unless a queue or a timer fixes that, they may swap in another run.',
+  ),
+  undecided: translatable('No chain of causes from {0} to {1} was found, but the search was incomplete.'),
+};
+
+/** Null if one of them has no event, such as a lane. */
+export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selection): PairOrder | null {
+  const items = [itemOf(index, 'A', a), itemOf(index, 'B', b)].filter((item) => item !== null);
+  if (items.length < 2) return null;
+  if (happensBefore(clocks, items[1].event, items[0].event)) items.reverse();
+  const [first, second] = items;
+  const unconnected = { items, steps: null, omitted: 0 };
+  if (first.event === second.event)
+    return { ...unconnected, verdict: t('A and B are the same event'), explanation: t('Select another item.') };
+  if (!happensBefore(clocks, first.event, second.event)) {
+    const explanation = t('A and B are concurrent: no recorded message orders them. In another run, they may swap.');
+    return { ...unconnected, verdict: t('Neither happened before the other'), explanation };
+  }
+  const { kind, steps } = findConnection(clocks, first.event, second.event);
+  const isCaused = kind === 'causal' || kind === 'synchronous';
+  return {
+    items,
+    verdict: isCaused ? causalVerdict(first.name, steps.length) : t('{0} ran first in this run', first.name),
+    explanation: t(explanations[kind], first.name, second.name),
+    steps: isCaused || steps.length > 0 ? steps.slice(0, maxSteps).map((step) => describeStep(index, step)) : null,
+    omitted: Math.max(0, steps.length - maxSteps),
+  };
+}
+
+function causalVerdict(name: string, steps: number): string {
+  return steps === 0 ? t('{0} happened first', name) : t('{0} happened first, by {1}', name, translateCount(steps, 'step', 'steps'));
+}
+
+function itemOf(index: TraceIndex, name: 'A' | 'B', selection: Selection): (PairOrder['items'][number] & { event: number }) | null {
+  const { trace } = index;
+  const anchor = anchorOf(index, selection);
+  if (anchor === null) return null;
+  const event = eventOfItem(index, selection);
+  // A message is compared by its send.
+  const step = ownStep(index, selection, selection.kind === 'message' ? { ...anchor, step: eventStep(trace, event) } : anchor);
+  return { name, event, step, point: lanePoint(trace, momentOfEvent(trace, event)) };
+}

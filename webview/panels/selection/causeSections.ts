@@ -1,0 +1,65 @@
+// The sections about the causes of the selection, its effects, and its order with other events.
+
+import type { Causes, PairOrder, ThreadOrder } from '../../../src/protocol/causes.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
+import { type Child, element } from '../../dom/element.ts';
+import { keyHint, pageHeading, section } from '../../dom/sections.ts';
+import type { CommandId } from '../../input/commands.ts';
+import { type Move, movesBack, movesOn, noTrail, type Trail } from '../../state/causeTrail.ts';
+import type { LinkActions } from '../phrases.ts';
+import { type StepItem, stepList, threadDot } from './stepList.ts';
+
+export interface SelectionActions extends LinkActions {
+  move(move: Move): void;
+  run(command: CommandId): void;
+  /** The label of a command's key. */
+  keyOf(command: CommandId): string;
+}
+
+const note = (text: string): Child => (text === '' ? null : element('p', { class: 'dim' }, text));
+
+export function causeSections(causes: Causes, trail: Trail, actions: SelectionActions): Child[] {
+  const itemOf = (move: Move): StepItem => ({ step: move.step, go: () => actions.move(move) });
+  const chain = [...movesBack(trail, 'cause').map(itemOf), { step: causes.own, go: null }, ...movesOn(causes, trail, 'cause').map(itemOf)];
+  const effects = stepList(movesOn(causes, trail, 'effect').map(itemOf), false, actions);
+  return [
+    section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), stepList(chain, true, actions), note(causes.cause.end)),
+    section(t('What it led to'), keyHint(actions.keyOf('effect'), t('later')), effects, note(causes.effect.end)),
+    causes.order.length < 2
+      ? null
+      : section(t('Before, after or neither?'), t('events'), orderTable(causes.order), note(causes.orderSummary)),
+  ];
+}
+
+function orderTable(order: readonly ThreadOrder[]): HTMLElement {
+  const titles = [t('thread'), t('before'), t('no order'), t('after')].map((title) => element('th', { scope: 'col' }, title));
+  const rows = order.map((row) =>
+    element(
+      'tr',
+      {},
+      element('th', { scope: 'row' }, threadDot(row), row.thread),
+      element('td', {}, formatCount(row.before)),
+      element(
+        'td',
+        {},
+        element('span', { class: row.concurrent > 0 ? 'concurrent' : null }, row.isOwn ? '–' : formatCount(row.concurrent)),
+      ),
+      element('td', {}, formatCount(row.after)),
+    ),
+  );
+  return element(
+    'div',
+    { class: 'order' },
+    element('table', {}, element('thead', {}, element('tr', {}, ...titles)), element('tbody', {}, ...rows)),
+  );
+}
+
+export function pairSections({ verdict, explanation, items, steps, omitted }: PairOrder, actions: SelectionActions): Child[] {
+  const all = [items[0], ...(steps ?? []).map((step) => ({ step })), items[1]];
+  const listed = all.map((item): StepItem => ({ ...item, go: () => actions.move({ step: item.step, trail: noTrail }) }));
+  const list = stepList(listed, steps !== null, actions);
+  if (omitted > 0) list?.lastChild?.before(element('li', { class: 'dim' }, element('span'), t('… {0} more', formatCount(omitted))));
+  const title = steps === null ? t('The two events') : t('From {0} to {1}', items[0].name, items[1].name);
+  return [pageHeading(verdict, explanation), section(title, null, list)];
+}

@@ -1,0 +1,61 @@
+// The page of the selection: what it is, its causes and effects, its facts, the history of its task, and its vector clock.
+
+import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import type { Detail } from '../../../src/protocol/timelineSource.ts';
+import { formatCount, formatInstant } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { pageHeading, section } from '../../dom/sections.ts';
+import type { Selected } from '../../state/viewState.ts';
+import { phraseNodes, sourceLink } from '../phrases.ts';
+import { causeSections, pairSections, type SelectionActions } from './causeSections.ts';
+import { ownThread } from './selectionText.ts';
+
+export function selectionPage(detail: Detail, selected: Selected, actions: SelectionActions): Child[] {
+  const { causes, trail, pair } = selected;
+  if (pair !== null) return [...pairSections(pair, actions), orderButton(selected, actions)];
+  const copy = button({ class: 'link', 'aria-label': t('Copy details') }, () => actions.run('copy'), t('Copy'));
+  const facts = detail.facts.flatMap(({ name, value }) => [element('dt', {}, name), element('dd', {}, ...phraseNodes(value, actions))]);
+  if (causes !== null) facts.unshift(element('dt', {}, t('kind')), element('dd', {}, detail.kind));
+  return [
+    heading(detail, selected, actions),
+    ...(causes === null ? [] : [...causeSections(causes, trail, actions), orderButton(selected, actions)]),
+    facts.length === 0 ? null : section(t('Properties'), copy, element('dl', { class: 'properties' }, ...facts)),
+    history(detail, actions),
+    vectorClock(detail),
+  ];
+}
+
+function heading({ title, kind, source, lead }: Detail, { causes, position }: Selected, actions: SelectionActions): HTMLElement {
+  const place = causes === null || position === null ? [kind] : [ownThread(causes), formatInstant(position.fromNs)];
+  const link = source === null ? [] : [' · ', sourceLink(source, actions.reveal, shortLocation(source))];
+  const head = pageHeading(title, place.join(' · '), ...link);
+  for (const sentence of lead) head.append(element('p', { class: 'lead' }, ...phraseNodes(sentence, actions)));
+  return head;
+}
+
+function orderButton({ reference, pair }: Selected, actions: SelectionActions): HTMLElement {
+  const active = pair === null ? t('This is A. Select a second item.') : t('Stop comparing');
+  const text = reference === null ? t('Which happened first? Shift+click a second item to compare.') : active;
+  return button({ class: 'outlined order-button' }, () => actions.run('order'), text, element('kbd', {}, actions.keyOf('order')));
+}
+
+function history({ story: { title, lines } }: Detail, actions: SelectionActions): Child {
+  const items = lines.map(({ time, text }) =>
+    element('li', {}, element('span', {}, ...phraseNodes(text, actions)), element('span', { class: 'time' }, time)),
+  );
+  return items.length === 0 ? null : disclosure('history', title, element('ol', { class: 'history' }, ...items));
+}
+
+function vectorClock(detail: Detail): Child {
+  const rows = detail.vectorClock.map(({ thread, value, own }) =>
+    element('tr', { class: own ? 'own' : null }, element('th', { scope: 'row' }, thread), element('td', {}, formatCount(value))),
+  );
+  return rows.length === 0
+    ? null
+    : disclosure('clock', t('Vector clock'), element('table', { class: 'clock' }, element('tbody', {}, ...rows)));
+}
+
+function disclosure(name: string, title: string, content: HTMLElement): HTMLElement {
+  return element('details', { class: 'more-details', name }, element('summary', {}, title), content);
+}
