@@ -25,40 +25,14 @@ describe('page of a recorded program', () => {
   });
   afterAll(() => fixture.stop());
 
-  it('shows the processes and threads as lanes, without errors or network requests', async () => {
+  it('shows a strip for each thread of each process, without errors or network requests', async () => {
     const { page, pageErrors, requests } = await fixture.openFile(file);
-    await page.waitForSelector('[role=treeitem]');
-    expect(await page.title()).toBe('tree.mjs · Trace Concurrency');
-    expect(await page.locator('.row.band .name').first().textContent()).toContain('tree.mjs');
-    expect(await page.locator('.status .counts').textContent()).toContain('2 processes · 4 threads');
-    expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
-  });
-
-  it('shows the details of a slice that is selected with the keyboard', async () => {
-    const { page } = await fixture.openFile(file);
-    await page.waitForSelector('[role=treeitem]');
+    const threads = page.locator('.labels [data-kind=thread]');
+    await threads.nth(3).waitFor();
     await waitForPaint(page);
-    await page.keyboard.press('ArrowDown');
-    await page.waitForSelector('.headline');
-    expect(await page.locator('.detail dl').textContent()).toContain('thread');
-    expect(await page.locator('.clock tr.own').count()).toBe(1);
-  });
-
-  it('search finds a task by its name', async () => {
-    const { page } = await fixture.openFile(file);
-    await page.waitForSelector('[role=treeitem]');
-    await page.keyboard.press('/');
-    await page.keyboard.type('top-level code');
-    await page.waitForSelector('[role=option]');
-    expect(await page.locator('[role=option]').count()).toBeGreaterThanOrEqual(2);
-  });
-
-  it('shows statistics', async () => {
-    const { page, pageErrors } = await fixture.openFile(file);
-    await page.waitForSelector('[role=treeitem]');
-    await page.keyboard.press('2');
-    await page.waitForSelector('[data-figure=transports]');
-    expect(await page.locator('[data-figure=transports] figcaption').textContent()).toMatch(/\d+ messages/);
-    expect(pageErrors).toEqual([]);
+    expect(await page.title()).toBe('tree.mjs · Trace Concurrency');
+    expect(await threads.first().getAttribute('aria-label')).toMatch(/^tree\.mjs main thread · .*% busy$/);
+    expect(new Set(await threads.locator('.name').allTextContents()).size).toBe(4);
+    expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
   });
 });

@@ -71,8 +71,8 @@ describe('window sizes and toolbar', () => {
   it('L shows a legend with all symbols', async () => {
     await page.keyboard.press('l');
     const dialog = page.getByRole('dialog', { name: 'Legend' });
-    expect(await dialog.locator('dt canvas').count()).toBeGreaterThan(10);
-    const blank = await dialog.locator('dt canvas').evaluateAll(
+    expect(await dialog.locator('canvas').count()).toBeGreaterThan(10);
+    const blank = await dialog.locator('canvas').evaluateAll(
       (canvases) =>
         canvases.filter((canvas) => {
           const { width, height } = canvas as HTMLCanvasElement;

@@ -1,98 +1,100 @@
-// Themes: light, dark, high contrast and forced colors. Text is readable, and states differ in shape as well as color.
+// Themes and symbols: text is readable, hues differ for everybody, and states differ in shape as well as color.
 
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { contrastRatio, luminanceOf, readableOn } from '../../webview/theme/contrast.ts';
-import {
-  type Color,
-  createUiFixture,
-  findColor,
-  isNear,
-  pixelAt,
-  pixelRow,
-  themeColor,
-  type UiFixture,
-  waitForPaint,
-} from './support/openPage.ts';
+import { hueCount } from '../../src/layout/hue.ts';
+import { contrastRatio, luminanceOf } from '../../webview/theme/contrast.ts';
+import { worstDistance } from './support/colorVision.ts';
+import { legendSample } from './support/legendSamples.ts';
+import { type Color, createUiFixture, isNear, themeColor, type UiFixture } from './support/openPage.ts';
 
-const css = (color: Color): string => `rgb(${color.join(', ')})`;
+const contrast = (one: Color, other: Color): number =>
+  contrastRatio(luminanceOf(`rgb(${one.join(', ')})`), luminanceOf(`rgb(${other.join(', ')})`));
 
-describe('themes', () => {
-  let fixture: UiFixture;
-  beforeAll(async () => {
-    fixture = await createUiFixture();
+let fixture: UiFixture;
+let page: Page;
+beforeAll(async () => {
+  fixture = await createUiFixture();
+  ({ page } = await fixture.openSample());
+});
+afterAll(() => fixture.stop());
+
+const colors = (...names: string[]): Promise<Color[]> => Promise.all(names.map((name) => themeColor(page, name)));
+
+async function openLegend(theme: string): Promise<void> {
+  await page.emulateMedia({
+    colorScheme: theme.endsWith('light') ? 'light' : 'dark',
+    contrast: theme.startsWith('contrast') ? 'more' : 'no-preference',
+    forcedColors: theme === 'forced' ? 'active' : 'none',
   });
-  afterAll(() => fixture.stop());
+  await page.waitForSelector(`html[data-theme=${theme}]`);
+  if (!(await page.locator('.legend').isVisible())) await page.keyboard.press('l');
+}
 
-  for (const colorScheme of ['light', 'dark'] as const) {
-    it(`uses the ${colorScheme} theme if the system does`, async () => {
-      const { page } = await fixture.openSynthetic('', { colorScheme });
-      expect(await page.locator('html').getAttribute('data-theme')).toBe(colorScheme);
-      const ground = luminanceOf(css(await pixelAt(page, 20, 460)));
-      if (colorScheme === 'light') expect(ground).toBeGreaterThan(0.8);
-      else expect(ground).toBeLessThan(0.05);
-    });
-
-    it(`text and slices have enough contrast in the ${colorScheme} theme`, async () => {
-      const { page } = await fixture.openSynthetic('', { colorScheme });
-      const ground = luminanceOf(css(await themeColor(page, 'background')));
-      for (let hue = 0; hue < 6; hue++) {
-        const fill = css(await themeColor(page, `hue-${hue}`));
-        const text = readableOn(fill) === '#ffffff' ? 1 : luminanceOf('rgb(16, 20, 24)');
-        expect(contrastRatio(luminanceOf(fill), text)).toBeGreaterThanOrEqual(4.5);
-        expect(contrastRatio(luminanceOf(fill), ground)).toBeGreaterThanOrEqual(3);
-      }
-      const dim = luminanceOf(css(await themeColor(page, 'dim')));
-      expect(contrastRatio(dim, luminanceOf(css(await themeColor(page, 'surface'))))).toBeGreaterThanOrEqual(4.5);
-    });
+it('T switches to the next theme', async () => {
+  const seen: (string | null)[] = [];
+  for (let i = 0; i < 4; i++) {
+    await page.keyboard.press('t');
+    seen.push(await page.locator('html').getAttribute('data-theme'));
   }
+  expect(seen).toEqual(['light', 'dark', 'contrast-dark', 'dark']);
+});
 
-  it('T switches to the next theme and shows its name', async () => {
-    const { page } = await fixture.openSynthetic();
-    const seen: (string | null)[] = [];
-    for (let i = 0; i < 4; i++) {
-      await page.keyboard.press('t');
-      await waitForPaint(page);
-      seen.push(`${await page.locator('.toast').textContent()}: ${await page.locator('html').getAttribute('data-theme')}`);
+describe.each(['light', 'dark', 'contrast-light', 'contrast-dark'])('the theme %s', (theme) => {
+  beforeAll(() => openLegend(theme));
+
+  it('has enough contrast, and hues that differ with every kind of color blindness', async () => {
+    const hues = await colors(...Array.from({ length: hueCount }, (_, hue) => `hue-${hue}`));
+    const [background, surface, dim] = await colors('background', 'surface', 'dim');
+    expect(contrast(dim, surface)).toBeGreaterThanOrEqual(4.5);
+    for (const [at, fill] of hues.entries()) {
+      expect(Math.max(contrast(fill, [255, 255, 255]), contrast(fill, [16, 20, 24]))).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(fill, background)).toBeGreaterThanOrEqual(3);
+      for (const other of hues.slice(0, at)) expect(worstDistance(fill, other), `${fill} and ${other}`).toBeGreaterThan(0.08);
     }
-    expect(seen).toEqual(['Light theme: light', 'Dark theme: dark', 'High contrast theme: contrast-dark', 'System theme: dark']);
   });
 
-  it('high contrast themes draw slices as outlines', async () => {
-    const { page } = await fixture.openSynthetic();
-    const fill = await themeColor(page, 'hue-0');
-    const point = await findColor(page, 2, fill, 10);
-    for (let i = 0; i < 3; i++) await page.keyboard.press('t');
-    await waitForPaint(page);
-    expect(await pixelAt(page, point.x, point.y + 4)).toEqual([0, 0, 0]);
+  it('fills the columns of a thread by its busy share, and outlines the strip only for high contrast', async () => {
+    const [[hue], strip] = [await colors('hue-0'), await legendSample(page, 'A thread:')];
+    const outline = theme.startsWith('contrast') ? 2 : 0;
+    expect([15, 25, 35, 55].map((x) => strip.heightOf(hue, x) - outline)).toEqual([0, 8, 16, 4]);
+    expect(strip.colorAt(15, 18)).not.toEqual(strip.colorAt(5, 18));
+  });
+});
+
+it('forced colors keep running, waiting and the background apart', async () => {
+  await openLegend('forced');
+  const waiting = await legendSample(page, 'Waiting:');
+  expect(new Set([5, 40, 82].map((x) => waiting.colorAt(x, 13).join())).size).toBe(3);
+});
+
+describe('symbols', () => {
+  beforeAll(() => openLegend('dark'));
+
+  it.each([
+    ['Gray:', 'hue-6', 45, 12],
+    ['Gray:', 'hue-0', 55, 24],
+    ['Event loop blocked', 'foreground', 50, 7],
+    ['Garbage collection', 'dim', 50, 27],
+    ['Console line', 'foreground', 50, 14],
+    ['Interval marked', 'dim', 50, 7],
+    ['Uncaught error', 'alarm', 46, 17],
+    ['Paused in the debugger', 'foreground', 30, 18],
+    ['Message, in the color', 'hue-0', 40, 18],
+    ['Message within', 'hue-0', 50, 33],
+    ['Unmatched message', 'hue-6', 35, 5],
+    ['Unmatched message', 'hue-0', 65, 31],
+  ])('"%s" has the color %s at %i, %i', async (meaning, name, x, y) => {
+    const [[color], sample] = [await colors(name), await legendSample(page, meaning)];
+    expect(sample.colorAt(x, y)).toSatisfy((found: Color) => isNear(found, color, 60));
   });
 
-  it('uses system colors if forced colors are active', async () => {
-    const { page } = await fixture.openSynthetic('', { forcedColors: 'active' });
-    expect(await page.locator('html').getAttribute('data-theme')).toBe('forced');
-  });
-
-  it('running, ready and waiting have different shapes', async () => {
-    const { page } = await fixture.openSynthetic();
-    for (let i = 0; i < 6; i++) await page.keyboard.press('w');
-    await waitForPaint(page);
-    const hue = await themeColor(page, 'hue-0');
-    const inked = async (y: number): Promise<boolean[]> =>
-      (await pixelRow(page, 0, 2 * 28 + y, 0, 1100)).map((color) => isNear(color, hue, 40));
-    const [edge, above, middle] = await Promise.all([inked(6), inked(10), inked(14)]);
-    // Only outside of slices, because the text on a slice alternates too.
-    const beside = above.map((ink, x) => ink && !edge[x]);
-    const changes = beside.slice(1).filter((ink, i) => ink !== beside[i]).length;
-    // Running fills the full height, ready is lower and hatched, and waiting is a thin line in the middle.
-    expect(edge.filter(Boolean).length).toBeGreaterThan(50);
-    expect(changes).toBeGreaterThan(12);
-    expect(middle.filter((ink, x) => ink && !above[x] && !edge[x]).length).toBeGreaterThan(20);
-  });
-
-  it('errors have a flag in addition to the red color', async () => {
-    const { page } = await fixture.openSynthetic();
-    const alarm = await themeColor(page, 'alarm');
-    const flag = await pixelRow(page, 0, 10 * 28 + 1, 0, 1100);
-    const reds = flag.filter((color) => isNear(color, alarm, 30)).length;
-    expect(reds).toBeGreaterThanOrEqual(2);
+  it.each([
+    ['Ready,', true],
+    ['Gap:', true],
+    ['Waiting:', false],
+  ])('"%s" is hatched: %s', async (meaning, isHatched) => {
+    const sample = await legendSample(page, meaning);
+    expect(new Set(Array.from({ length: 20 }, (_, x) => sample.colorAt(40 + x, 14).join())).size > 1).toBe(isHatched);
   });
 });

@@ -60,8 +60,9 @@ function visibleLabels({ spans, marks, names, originNs }: Tile, scale: Scale): r
     add(names[spans.name[i]], spans.row[i], Math.max(xOf(spans.from[i]), 0) + padding, xOf(spans.to[i]) - padding, true);
   }
   const named = [...marks.at.keys()].filter((i) => names[marks.name[i]] && xOf(marks.at[i]) >= 0);
-  // A mark that repeats, such as a heartbeat, is named once.
-  const changes = named.filter((i, at) => marks.name[named[at - 1]] !== marks.name[i] || marks.row[named[at - 1]] !== marks.row[i]);
+  // A mark that repeats, such as a heartbeat, is named once, whatever its detail.
+  const keyOf = (i: number): string => `${marks.row[i]} ${names[marks.name[i]].split(' {')[0]}`;
+  const changes = named.filter((i, at) => at === 0 || keyOf(named[at - 1]) !== keyOf(i));
   for (const [at, i] of changes.entries()) {
     const [left, next] = [xOf(marks.at[i]), changes[at + 1]];
     const hasNext = marks.row[next] === marks.row[i] && marks.at[next] > marks.at[i];

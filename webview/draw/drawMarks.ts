@@ -1,18 +1,18 @@
-// Draws marks as small triangles on the upper edge of their strip. Alarms are red diamonds with an exclamation mark.
+// Draws marks as small diamonds at the upper edge of their strip. Alarms are larger and red, with an exclamation mark.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { isAlarm } from '../../src/model/vocabulary.ts';
 import type { Theme } from '../theme/theme.ts';
 import { barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
-const markRadius = 3.5;
+const markRadius = 3;
 const alarmRadius = 7;
 
 export function drawMarks(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   ctx.lineWidth = 1.5;
   ctx.strokeStyle = theme.background;
-  ctx.fillStyle = theme.dim;
-  forVisibleMarks(tile, scale, false, (x, top) => drawTriangle(ctx, x, top));
+  ctx.fillStyle = theme.foreground;
+  forVisibleMarks(tile, scale, false, (x, top) => drawDiamond(ctx, x, top + markRadius + 1, markRadius));
   forVisibleMarks(tile, scale, true, (x, top) => drawAlarm(ctx, x, top + alarmRadius, theme));
 }
 
@@ -31,25 +31,20 @@ function forVisibleMarks({ marks, originNs }: Tile, scale: Scale, alarms: boolea
   }
 }
 
-function drawTriangle(ctx: CanvasRenderingContext2D, x: number, top: number): void {
+function drawDiamond(ctx: CanvasRenderingContext2D, x: number, y: number, radius: number): void {
   ctx.beginPath();
-  ctx.moveTo(x - markRadius, top - 1);
-  ctx.lineTo(x, top + 5);
-  ctx.lineTo(x + markRadius, top - 1);
+  ctx.moveTo(x, y - radius);
+  ctx.lineTo(x + radius, y);
+  ctx.lineTo(x, y + radius);
+  ctx.lineTo(x - radius, y);
+  ctx.closePath();
   ctx.stroke();
   ctx.fill();
 }
 
 function drawAlarm(ctx: CanvasRenderingContext2D, x: number, y: number, theme: Theme): void {
   ctx.fillStyle = theme.alarm;
-  ctx.beginPath();
-  ctx.moveTo(x, y - alarmRadius);
-  ctx.lineTo(x + alarmRadius, y);
-  ctx.lineTo(x, y + alarmRadius);
-  ctx.lineTo(x - alarmRadius, y);
-  ctx.closePath();
-  ctx.stroke();
-  ctx.fill();
+  drawDiamond(ctx, x, y, alarmRadius);
   ctx.fillStyle = theme.background;
   ctx.fillRect(x - 0.75, y - 3.5, 1.5, 4.5);
   ctx.fillRect(x - 0.75, y + 2, 1.5, 1.5);

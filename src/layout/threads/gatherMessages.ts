@@ -64,11 +64,9 @@ function labelOf(index: TraceIndex, message: MessageIndex): string {
     return t('{0} took {1}: {2} was starting', name, duration, thread);
   const track = index.trackOfThread(receiver);
   const wasBusy = weightUntil(track, receivedNs) - weightUntil(track, sentNs) >= minBusyShare * (receivedNs - sentNs);
-  return wasBusy ? t('{0} took {1}: {2} was busy', name, duration, thread) : t('{0} took {1} to reach {2}', name, duration, thread);
+  return wasBusy ? t('{0} took {1}: {2} was busy', name, duration, thread) : t('{0} took {1} to arrive', name, duration);
 }
 
-/** HTTP responses are named after their status code. */
 function nameOf(recorded: string): string {
-  if (/^\d{3}$/.test(recorded)) return t('response {0}', recorded);
   return recorded.length > maxNameLength ? `${recorded.slice(0, maxNameLength)}…` : recorded || t('message');
 }

@@ -113,7 +113,7 @@ describe('createTimelineSource, for a thread that sleeps in Atomics.wait', () =>
       records.reactionEnd(40, 2);
     };
     expect(await explainSleep((records) => records.awake(50, 0), byReaction)).toBe(
-      'waited in Atomics.wait until app.ts ▸ app.ts notified it app.ts:4',
+      'waited in Atomics.wait until app 1 notified it app.ts:4',
     );
   });
 

@@ -25,14 +25,25 @@ export function drawMessageLabels(
   for (const path of slowPaths(messages)) {
     const text = messages.lines.labels[path.line];
     if (text === undefined) continue;
-    const tag = placesBeside(path, { text, width: tagWidth(ctx, text) }, messages, scale).find((place) => fitsAmong(place, tags, scale));
+    const places = placesBeside(path, { text, width: tagWidth(ctx, text) }, messages, scale);
+    const [tag] = places
+      .filter((place) => fitsAmong(place, tags, scale))
+      .sort((a, b) => coveredLines(a, messages) - coveredLines(b, messages));
     if (tag === undefined) continue;
     tags.push(tag);
     drawTag(ctx, tag, theme.foreground, theme);
   }
 }
 
-/** Left and right of the line in the gap next to the receiver, then in that next to the sender; finally on the line. */
+function coveredLines({ left, top, width }: Tag, { paths }: VisibleMessages): number {
+  return paths.filter(({ segments: [{ x0, y0, x1, y1 }] }) => {
+    const part = (top + tagHeight / 2 - y0) / (y1 - y0);
+    const x = x0 + part * (x1 - x0);
+    return part >= 0 && part <= 1 && x >= left && x <= left + width;
+  }).length;
+}
+
+/** Left and right of the line, in the gaps next to its ends. On the line if it is almost horizontal. */
 function placesBeside({ line, segments }: MessagePath, tag: Pick<Tag, 'text' | 'width'>, { lines }: VisibleMessages, scale: Scale): Tag[] {
   const [fromRow, toRow] = [lines.fromRow[line], lines.toRow[line]];
   const [{ x0, y0 }, { x1, y1 }] = [segments[0], segments.at(-1)!];

@@ -10,6 +10,8 @@ import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.t
 /** So that the shortest slice is still visible. */
 const minColumnHeight = 2;
 const minSolidWidth = 3;
+/** The first few letters of a name say nothing. */
+const minShortenedWidth = 56;
 const textPadding = 5;
 
 export function drawThreadStrips(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
@@ -48,11 +50,14 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
 function sharesByPixel({ from, to, share }: BusyColumns, scale: Scale): Float32Array {
   const shares = new Float32Array(Math.ceil(scale.width));
   for (let i = 0; i < from.length; i++) {
-    const left = Math.max(0, xOf(scale, from[i]));
-    const right = Math.min(shares.length, xOf(scale, to[i]));
-    // A wide slice has straight edges instead of a lower column at each end.
-    if (share[i] === 1 && right - left >= minSolidWidth) shares.fill(1, Math.round(left), Math.round(right));
-    else for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
+    let left = Math.max(0, xOf(scale, from[i]));
+    let right = Math.min(shares.length, xOf(scale, to[i]));
+    // Next to idle time, a wide slice has a straight edge instead of a lower column.
+    if (right - left >= minSolidWidth) {
+      if (i === 0 || from[i] - to[i - 1] > scale.nsPerPixel) left = Math.round(left);
+      if (i === from.length - 1 || from[i + 1] - to[i] > scale.nsPerPixel) right = Math.round(right);
+    }
+    for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
   }
   return shares;
 }
@@ -81,7 +86,8 @@ function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Sca
     // Separates the slice from the next one.
     ctx.fillStyle = colors.calling;
     ctx.fillRect(left + width - 1, top, 1, height);
-    const text = label.texts.find((text) => fitText(ctx, text, room) === text) ?? fitText(ctx, label.texts.at(-1)!, room);
+    const shortened = room < minShortenedWidth ? '' : fitText(ctx, label.texts.at(-1)!, room);
+    const text = label.texts.find((text) => fitText(ctx, text, room) === text) ?? shortened;
     ctx.fillStyle = colors.text;
     ctx.fillText(text, left + textPadding + 1, top + height / 2 + 0.5);
   }

@@ -60,7 +60,7 @@ it.each([2, 60])(
 it.each([
   ['B:                                     recv(m)', /: B was starting$/],
   ['B:  enter(f)                           recv(m) exit(f)', /: B was busy$/],
-  ['B:  init(t,Timeout) before(t) after(t)                                                     recv(m)', / to reach B$/],
+  ['B:  init(t,Timeout) before(t) after(t)                                                     recv(m)', / to arrive$/],
 ])('the label of a slow message says what its receiver did: %#', (receiver, reason) => {
   const index = new TraceIndex(traceFromText(`A: spawn(B) send(m)\n${receiver}`));
   expect(linesOf(index, 0, 1e6).labels).toEqual([expect.stringMatching(reason)]);
