@@ -2,6 +2,7 @@
 
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../model/indexes.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import { hasFailed } from './activityRows.ts';
 import { FloatColumn, IntegerColumn } from './columns.ts';
 import { fairLimit } from './fairLimit.ts';
 import type { Tile } from './geometry.ts';
@@ -81,10 +82,11 @@ function spansByRow(index: TraceIndex, layout: RowLayout, window: TileWindow): R
   return new Map(Array.from(byRow, ([row, spans]) => [row, longestPerPixel(index, window, spans)]));
 }
 
-/** Returns the `limit` longest spans, in their original order. */
+/** Returns `limit` spans, failed ones and then the longest, in their original order. */
 function keepLongest(index: TraceIndex, spans: readonly number[], limit: number): readonly number[] {
   if (spans.length <= limit) return spans;
-  const kept = new Set(spans.toSorted((a, b) => lengthOf(index, b) - lengthOf(index, a)).slice(0, limit));
+  const failed = (span: SpanIndex): number => Number(hasFailed(index.trace, span));
+  const kept = new Set(spans.toSorted((a, b) => failed(b) - failed(a) || lengthOf(index, b) - lengthOf(index, a)).slice(0, limit));
   return spans.filter((span) => kept.has(span));
 }
 

@@ -32,7 +32,7 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   for (let at = first; at < last; at++) {
     const { kind, rowInGroup, startsBlock, note, hasLegend } = background.rows[at];
     const isSeparated = kind !== 'thread' && rowInGroup === 0 && background.rows[at - 1]?.kind !== 'heading';
-    ctx.fillStyle = startsBlock ? theme.rowLine : theme.gridLine;
+    ctx.fillStyle = startsBlock ? theme.gridLine : theme.rowLine;
     if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));

@@ -6,7 +6,7 @@ import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
-import { fitText } from './drawSlices.ts';
+import { drawFlag, fitText } from './drawSlices.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 import { drawTag, tagFont, tagHeight, tagWidth } from './threads/tags.ts';
 
@@ -24,6 +24,7 @@ export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
       top,
       height: barHeightOf(scale, row[i]),
       width: Math.max(right - left, 1),
+      hue: scale.rows[row[i]]?.hue ?? grayHue,
       name: tile.names[name[i]],
       outcome: activityOutcomes[outcome[i]],
     };
@@ -55,6 +56,7 @@ interface Box {
 
 interface SpanBox extends Box {
   readonly name: string;
+  readonly hue: number;
   readonly outcome: ActivityOutcome;
 }
 
@@ -71,15 +73,16 @@ const textPadding = 6;
 const minNamedWidth = 40;
 const minNamedHeight = 14;
 
-function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, outcome }: SpanBox, theme: Theme): void {
-  const color = outcome === 'failed' ? theme.alarm : theme.dim;
-  ctx.fillStyle = color;
-  ctx.globalAlpha = 0.2;
+function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, outcome, hue }: SpanBox, theme: Theme): void {
+  const hasFailed = outcome === 'failed';
+  ctx.fillStyle = hasFailed ? theme.alarm : theme.hues[hue].fill;
+  // The line at the start separates activities that follow each other.
+  ctx.fillRect(Math.round(left), top, 1, height);
+  if (hasFailed) drawFlag(ctx, left, top + 2, theme);
+  if (hasFailed || theme.outlined) ctx.fillRect(left, top + height - 1, width, 1);
+  ctx.globalAlpha = 0.35;
   ctx.fillRect(left, top, width, height);
   ctx.globalAlpha = 1;
-  ctx.strokeStyle = color;
-  ctx.lineWidth = 1;
-  ctx.strokeRect(left, top + 0.5, width, height - 1);
   if (width < minNamedWidth || height < minNamedHeight) return;
   ctx.font = `11px ${theme.font}`;
   ctx.textBaseline = 'middle';

@@ -4,24 +4,24 @@ import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
 
-/** In CSS pixels, so that short activity stays visible. */
-const minHeight = 5;
+/** A strip is in a crowd if its second neighbors on both sides are within this number of pixels of each other. */
+const crowdWidth = 10;
 
+/** A single run of a function is a line across its bar. In a crowd, such lines would look as if the function ran all the time. */
 export function drawStrips(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   const { from, to, row, hue, busy } = tile.strips;
-  const perNs = 1 / scale.nsPerPixel;
-  const origin = (tile.originNs - scale.fromNs) * perNs;
   let color = -1;
   for (let i = 0; i < from.length; i++) {
-    const left = origin + from[i] * perNs;
-    const right = origin + to[i] * perNs;
-    const top = barTopOf(scale, row[i]);
+    const left = Math.round(xOf(scale, tile.originNs + from[i]));
+    const right = Math.round(xOf(scale, tile.originNs + to[i]));
     if (right < 0 || left > scale.width || !isRowVisible(scale, row[i])) continue;
     if (hue[i] !== color) {
       color = hue[i];
       ctx.fillStyle = theme.hues[color].fill;
     }
-    const height = Math.max(minHeight, (busy[i] / 255) * barHeightOf(scale, row[i]));
-    ctx.fillRect(left, top + barHeightOf(scale, row[i]) - height, Math.max(right - left, 1), height);
+    const isInCrowd = row[i - 2] === row[i + 2] && from[i + 2] - from[i - 2] < crowdWidth * scale.nsPerPixel;
+    const fullHeight = barHeightOf(scale, row[i]);
+    const height = scale.rows[row[i]]?.kind === 'tasks' && !isInCrowd ? fullHeight : Math.ceil((busy[i] / 255) * fullHeight);
+    ctx.fillRect(left, barTopOf(scale, row[i]) + fullHeight - height, Math.max(right - left, 1), height);
   }
 }

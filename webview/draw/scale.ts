@@ -7,7 +7,7 @@ import type { Row } from '../../src/layout/geometry.ts';
 import { countBefore } from '../../src/model/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 
-type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'>;
+type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'> & Partial<Pick<Row, 'kind' | 'hue'>>;
 
 export interface Scale {
   readonly fromNs: Nanoseconds;

@@ -1,6 +1,8 @@
 // Navigation on the timeline: zoom, pan, fit and scroll, with undo.
 
 import type { Nanoseconds } from '../../src/model/units.ts';
+import { rowAt } from '../draw/scale.ts';
+import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
 import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
 import { createUndoSteps, type Step } from './undoSteps.ts';
@@ -90,9 +92,11 @@ export function createNavigation(
 }
 
 function scrollToRow(store: Store<ViewState>, row: number, height: number): void {
-  const { scrollTop, rows } = store.get();
+  const { scrollTop, rows, rowOptions } = store.get();
   if (row >= rows.length) return;
   const { y: top, height: rowHeight } = rows[row];
-  if (top >= scrollTop && top + rowHeight <= scrollTop + height) return;
+  const stuck = stickRows(rows, rowOptions.pinned, scrollTop, height);
+  const isCovered = rowAt({ rows, scrollTop, stuck }, top - scrollTop + rowHeight / 2) !== row;
+  if (stuck?.has(row) || (top >= scrollTop && top + rowHeight <= scrollTop + height && !isCovered)) return;
   store.update({ scrollTop: Math.max(0, top - height / 2 + rowHeight) });
 }

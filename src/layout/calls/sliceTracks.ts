@@ -1,18 +1,12 @@
 // Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
 
-import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
-import { codeOf, taskKinds } from '../../model/vocabulary.ts';
+import type { ThreadIndex } from '../../model/indexes.ts';
 import { GrowingTrack } from '../growingTrack.ts';
 import type { TaskIntervals } from '../taskGroup.ts';
 import type { Track } from '../track.ts';
 import { resizeColumn } from '../trackBuilder.ts';
 
-const root = codeOf(taskKinds, 'root');
-
-export function isRuntimeTask({ tasks, lanes }: Trace, task: TaskIndex): boolean {
-  return lanes[tasks.lane[task]].source === 0 && tasks.kind[task] !== root;
-}
+type Source = TaskIntervals & { readonly isUserLane: Uint8Array };
 
 interface ThreadTracks {
   readonly runtime: GrowingTrack;
@@ -26,24 +20,24 @@ export class SliceTracks {
   #runningNs: Float64Array = new Float64Array(0);
   #count = 0;
 
-  runtimeOf(source: TaskIntervals, thread: ThreadIndex): Track | undefined {
-    this.#catchUp(source.trace);
+  runtimeOf(source: Source, thread: ThreadIndex): Track | undefined {
+    this.#catchUp(source);
     return this.#threads[source.trace.threads[thread].lane]?.runtime.build(source.slices);
   }
 
   /** @param depth - at least 1 */
-  atDepth(source: TaskIntervals, thread: ThreadIndex, depth: number): Track | undefined {
-    this.#catchUp(source.trace);
+  atDepth(source: Source, thread: ThreadIndex, depth: number): Track | undefined {
+    this.#catchUp(source);
     return this.#threads[source.trace.threads[thread].lane]?.byDepth[depth]?.build(source.slices);
   }
 
   /** The running time of each user function. Only for ranking: a slice counts as far as it was known when it was added. */
-  runningByLane(source: TaskIntervals): Float64Array {
-    this.#catchUp(source.trace);
+  runningByLane(source: Source): Float64Array {
+    this.#catchUp(source);
     return this.#runningNs;
   }
 
-  #catchUp(trace: Trace): void {
+  #catchUp({ trace, isUserLane }: Source): void {
     const { tasks, slices, threads, lanes } = trace;
     if (this.#runningNs.length < lanes.length) this.#runningNs = resizeColumn(this.#runningNs, lanes.length);
     for (let slice = this.#count; slice < slices.count; slice++) {
@@ -51,7 +45,7 @@ export class SliceTracks {
       const { lane } = threads[tasks.thread[task]];
       this.#threads[lane] ??= { runtime: new GrowingTrack(), byDepth: [] };
       const { runtime, byDepth } = this.#threads[lane];
-      if (isRuntimeTask(trace, task)) runtime.add(slice);
+      if (isUserLane[tasks.lane[task]] === 0) runtime.add(slice);
       else this.#runningNs[tasks.lane[task]] += slices.endNs.at(slice) - slices.startNs.at(slice) || 0;
       const depth = slices.depth[slice];
       if (depth === 0) continue;

@@ -12,6 +12,8 @@ import { chartSize, trackSize } from './trackSize.ts';
 const maxTracks = 6;
 /** With more calls, each is narrower than a pixel in the whole run, so that tracks would only be solid lines. */
 const maxCallsOnTracks = 5_000;
+/** A tile has a limited number of spans, but its charts count all. */
+const maxActivitiesOnTracks = 500;
 
 export function addCallRows(builder: RowBuilder, { trace, groups }: TraceIndex, given: Omit<NewRow, 'kind'>): void {
   const { lane, level = 0, key = lane } = given;
@@ -31,7 +33,7 @@ export function addCallRows(builder: RowBuilder, { trace, groups }: TraceIndex, 
 /** For a visible function or lane of activities. */
 export function addTracksOrChart(builder: RowBuilder, row: NewRow, tracks: number, calls: number): void {
   const key = rowKey('tracks', row.lane);
-  const isCrowded = tracks > maxTracks || (tracks > 1 && calls > maxCallsOnTracks);
+  const isCrowded = tracks > maxTracks || (row.kind === 'tasks' ? tracks > 1 && calls > maxCallsOnTracks : calls > maxActivitiesOnTracks);
   if (isCrowded && builder.isCollapsed(key, true)) {
     builder.add({ ...row, ...chartSize, crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
     return;

@@ -1,8 +1,8 @@
 // The row "CPU", which compares the CPU time that the program wanted with what it got. All other counters are below it.
 
 import type { LaneIndex } from '../../model/indexes.ts';
-import { t } from '../../text/translate.ts';
-import { formatCounter } from '../counterTracks.ts';
+import { t, translateCount } from '../../text/translate.ts';
+import { type CounterTrack, formatCounter } from '../counterTracks.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { foldedRow } from './foldedRow.ts';
 import type { NewRow, RowBuilder } from './rowBuilder.ts';
@@ -53,7 +53,11 @@ function addCounters(builder: RowBuilder, index: TraceIndex, lanes: readonly Lan
 function addCounter(builder: RowBuilder, { counters }: TraceIndex, row: NewRow): void {
   const track = builder.isHidden(row.level ?? 0, row.lane) ? undefined : counters.of(row.lane);
   if (track === undefined) builder.add(row, 'nothing');
-  else builder.add({ facts: track.facts, top: formatCounter(track.unit, track.top), ...row }, 'counter');
+  else builder.add({ facts: track.facts, top: scaleOf(track), ...row }, 'counter');
+}
+
+function scaleOf({ unit, top }: CounterTrack): string {
+return unit === 'cpus' ? translateCount(top, 'CPU', 'CPUs') : formatCounter(unit, top);
 }
 
 function isIdle({ counters }: TraceIndex, lane: LaneIndex): boolean {

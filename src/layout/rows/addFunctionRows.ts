@@ -86,7 +86,8 @@ function addRuntime(builder: RowBuilder, index: TraceIndex, { thread, functions,
   if (runtime.length === 0) return;
   const { lane } = index.trace.threads[thread];
   const tasks = runtime.reduce((sum: number, group) => sum + index.groups.get(group)!.tasks.length, 0);
+  const collapsed = functions.some((own) => index.trace.lanes[own].source > 0);
   const row = { key: rowKey('runtime', lane), label: t('Node and libraries'), facts: `×${formatCount(tasks)}`, hue: grayHue };
-  builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed: functions.length > 0 }, 'runtime');
+  builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed }, 'runtime');
   for (const group of runtime) addCallRows(builder, index, { lane: group, level: level + 1, hue: grayHue });
 }

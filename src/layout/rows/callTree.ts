@@ -1,7 +1,6 @@
 // Arranges the functions of a thread in a tree: each is below the function that calls it most.
 
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
 import type { TaskGroup } from '../taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 
@@ -31,7 +30,7 @@ export function findCallers(index: TraceIndex, functions: readonly LaneIndex[], 
   const ancestors = new Map(functions.map((lane) => [lane, lane]));
   for (const lane of functions.toReversed()) {
     let best = { caller: -1, score: 0 };
-    for (const [caller, calls] of countCalls(index.trace, index.groups.get(lane)!)) {
+    for (const [caller, calls] of countCalls(index, index.groups.get(lane)!)) {
       const score = caller === earlier?.get(lane) ? calls * hysteresis : calls;
       if (score <= best.score) continue;
       if (!ancestors.has(caller)) best = { caller: -1, score };
@@ -50,11 +49,11 @@ function rootOf(ancestors: Map<LaneIndex, LaneIndex>, lane: LaneIndex): LaneInde
   return at;
 }
 
-function countCalls(trace: Trace, group: TaskGroup): ReadonlyMap<LaneIndex, number> {
+function countCalls(index: TraceIndex, group: TaskGroup): ReadonlyMap<LaneIndex, number> {
   const count = counted.get(group) ?? { next: 0, calls: new Map<LaneIndex, number>() };
   counted.set(group, count);
   while (count.next < group.tasks.length) {
-    const caller = callerOf(trace, group.tasks[count.next]);
+    const caller = callerOf(index, group.tasks[count.next]);
     const distance = 1 + Math.floor(count.next / exactCalls);
     count.calls.set(caller, (count.calls.get(caller) ?? 0) + distance);
     count.next += distance;
@@ -62,9 +61,9 @@ function countCalls(trace: Trace, group: TaskGroup): ReadonlyMap<LaneIndex, numb
   return count.calls;
 }
 
-function callerOf({ tasks, lanes }: Trace, task: TaskIndex): LaneIndex {
+function callerOf({ trace: { tasks }, isUserLane }: TraceIndex, task: TaskIndex): LaneIndex {
   for (let at = tasks.parent[task], skipped = 0; at >= 0 && skipped <= maxSkippedTasks; at = tasks.parent[at], skipped++)
-    if (lanes[tasks.lane[at]].source > 0) return tasks.lane[at];
+    if (isUserLane[tasks.lane[at]] === 1) return tasks.lane[at];
   return -1;
 }
 

@@ -10,8 +10,8 @@ export type RowSize = Pick<Row, 'height' | 'barTop' | 'barHeight'>;
 /** `collapsed` is the default, which the user can toggle. The label and the key default to those of the lane. */
 export type NewRow = Pick<Row, 'kind' | 'lane'> & Partial<Omit<Row, 'y'>>;
 
-export const normalSize: RowSize = { height: 28, barTop: 4, barHeight: 19 };
-const headingHeight = 26;
+export const normalSize: RowSize = { height: 26, barTop: 3, barHeight: 19 };
+const headingHeight = 24;
 const defaults = { ...normalSize, rowInGroup: 0, level: 0, facts: '', collapsible: false, task: -1 };
 
 export class RowBuilder implements RowLayout {

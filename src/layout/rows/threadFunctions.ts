@@ -2,7 +2,6 @@
 
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
-import { isRuntimeTask } from '../calls/sliceTracks.ts';
 import { fairLimit } from '../fairLimit.ts';
 import { familyKey } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -29,20 +28,20 @@ const maxListedThreads = 6;
 const maxExpandedThreads = 3;
 const maxFunctionRows = 30;
 
-export function functionsOfThread({ trace, children, groups }: TraceIndex, thread: ThreadIndex, hideIdle: boolean): ThreadFunctions {
+export function functionsOfThread({ trace, children, groups, isUserLane }: TraceIndex, thread: ThreadIndex, hideIdle: boolean): ThreadFunctions {
   const firstTask = (lane: LaneIndex): number => groups.get(lane)!.tasks[0];
   const lanes = children[trace.threads[thread].lane].filter((lane) => groups.has(lane) && (!hideIdle || groups.get(lane)!.hasRun));
   const topLevel = lanes.find((lane) => trace.tasks.kind[firstTask(lane)] === root);
   const byIsRuntime = Map.groupBy(
     lanes.filter((lane) => lane !== topLevel),
-    (lane) => isRuntimeTask(trace, firstTask(lane)),
+    (lane) => isUserLane[lane] === 0,
   );
   return { thread, topLevel, functions: byIsRuntime.get(false) ?? [], runtime: byIsRuntime.get(true) ?? [] };
 }
 
 /** Prefers threads with user functions, and among them the first of each family. */
 export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadFunctions[]): FirstScreen {
-  const withFunctions = threads.filter(({ functions }) => functions.length > 0);
+  const withFunctions = threads.filter(({ functions }) => functions.some((lane) => trace.lanes[lane].source > 0));
   const firsts = Array.from(Map.groupBy(withFunctions, ({ thread }) => familyKey(trace, thread)).values(), ([first]) => first);
   const ranked = [...new Set([...firsts, ...withFunctions, ...threads])];
   const total = withFunctions.reduce((sum, { functions }) => sum + functions.length, 0);
