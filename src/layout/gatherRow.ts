@@ -1,13 +1,12 @@
 // Collects the slices and waits of one row of a tile.
 
-import type { SliceIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, outcomes } from '../model/vocabulary.ts';
 import type { Row } from './geometry.ts';
 import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { RowContent } from './rows.ts';
 import { trackKinds } from './taskGroup.ts';
-import type { TileNames } from './tileNames.ts';
+import { lifeOf } from './threads/threadLives.ts';
 import type { TileWindow } from './tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
 import type { Track } from './track.ts';
@@ -18,12 +17,10 @@ const rejected = codeOf(outcomes, 'rejected');
 export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
   readonly index: TraceIndex;
   readonly content: RowContent;
-  /** The row's color. Rows that show several functions use a color for each slice instead. */
   readonly hue: number;
   readonly row: number;
   readonly isLastOfLane: boolean;
   readonly window: TileWindow;
-  readonly names: TileNames;
   readonly slices: SliceColumns;
   readonly strips: StripColumns;
   readonly waits: WaitColumns;
@@ -32,33 +29,32 @@ export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
 export function gatherRow(target: RowTarget): void {
   const { content, index, lane, rowInGroup } = target;
   if (content === 'nothing' || content === 'counter') return;
-  if (content === 'allCode' || content === 'runtime') {
+  if (content === 'userCode' || content === 'runtime') {
     const { thread } = index.trace.lanes[lane];
-    const track = content === 'runtime' ? index.sliceTracks.runtimeOf(index, thread) : index.trackOfThread(thread);
-    return track && gatherSlices(target, track, content === 'allCode');
+    const track = content === 'runtime' ? index.sliceTracks.runtimeOf(index, thread) : index.threads[thread].user.track.build(index.slices);
+    return track && gatherSlices(target, track);
   }
   const group = index.groups.get(lane);
   if (group === undefined) return;
   for (let at = rowInGroup; at < (target.isLastOfLane ? group.rowCount(content) : rowInGroup + 1); at++) {
     const [slices, waits] = trackKinds.map((kind) => group.trackOf(kind, at, content));
-    if (slices) gatherSlices(target, slices, false);
+    if (slices) gatherSlices(target, slices);
     if (waits) gatherWaits(target, waits);
   }
 }
 
-function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): void {
-  const { index, row, window, slices, strips, names } = target;
-  const { tasks, strings } = index.trace;
+function gatherSlices(target: RowTarget, track: Track): void {
+  const { index, row, window, slices, strips, hue } = target;
+  const { tasks } = index.trace;
   const taskOf = index.trace.slices.task;
-  const hueOf = huePerSlice ? (slice: SliceIndex): number => index.hueOfLane[tasks.lane[taskOf[slice]]] : (): number => target.hue;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
       const task = taskOf[slice];
       const hasFailed = tasks.outcome[task] === rejected && slice === tasks.lastSlice[task];
-      slices.add(row, hueOf(slice), from, to, slice, names.indexOf(strings[tasks.name[task]]), hasFailed ? 1 : 0);
+      slices.add(row, hue, from, to, slice, hasFailed ? 1 : 0);
     },
     merged(from, to, weight, longest, count) {
-      strips.add(row, hueOf(longest), from, to, weight / (to - from || 1), longest, count);
+      strips.add(row, hue, from, to, weight / (to - from || 1), longest, count);
     },
   });
 }
@@ -70,9 +66,12 @@ function gatherSlices(target: RowTarget, track: Track, huePerSlice: boolean): vo
 function gatherWaits(target: RowTarget, track: Track): void {
   const { index, row, hue, window, waits } = target;
   const readyNs = index.waits.weightFrom;
+  // A wait that never ended doesn't outlast its thread.
+  const threadEndNs = lifeOf(index.trace, index.trace.lanes[target.lane].thread).to;
   let coveredTo = -Infinity;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
-    single(wait, from, to) {
+    single(wait, from, end) {
+      const to = Math.min(end, threadEndNs);
       if (from < coveredTo && to - coveredTo < window.stepNs) return;
       const start: Nanoseconds = Math.max(from, coveredTo);
       const ready: Nanoseconds = readyNs.at(wait) >= from && readyNs.at(wait) < to ? Math.max(start, readyNs.at(wait)) : to;

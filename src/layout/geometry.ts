@@ -73,8 +73,6 @@ export interface Tile {
     readonly hue: Uint8Array;
     /** Index into the trace's slices. */
     readonly slice: Uint32Array;
-    /** Index into {@link names}. */
-    readonly name: Uint32Array;
     /** Bit 0: the task was rejected, and this is its last slice. */
     readonly flags: Uint8Array;
   };
@@ -93,7 +91,7 @@ export interface Tile {
     readonly count: Uint32Array;
   };
   /**
-   * `ready` 0: blocked, drawn as a thin line; 1: ready but not running, drawn hatched. Waits narrower than a pixel are merged, as
+   * `ready` 0: blocked; 1: ready but not running, drawn hatched. Waits narrower than a pixel are merged, as
    * ready if they were ready for most of the time; `wait` is the longest of them.
    */
   readonly waits: {

@@ -42,13 +42,11 @@ class Rectangles {
 
 export class SliceColumns extends Rectangles {
   readonly #slice = new IntegerColumn();
-  readonly #name = new IntegerColumn();
   readonly #flags = new IntegerColumn();
 
-  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex, name: number, flags: number): void {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex, flags: number): void {
     this.addRectangle(row, hue, from, to);
     this.#slice.push(slice);
-    this.#name.push(name);
     this.#flags.push(flags);
   }
 
@@ -57,7 +55,6 @@ export class SliceColumns extends Rectangles {
     return {
       ...this.takeShared(order),
       slice: this.#slice.take(order),
-      name: this.#name.take(order),
       flags: this.#flags.takeBytes(order),
     };
   }

@@ -41,7 +41,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
   for (let row = window.firstRow; row < window.endRow; row++) {
     const { lane, rowInGroup, hue } = layout.rows[row];
     const isLastOfLane = layout.rows[row + 1]?.lane !== lane;
-    gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, rowInGroup, hue, row, window, names, slices, strips, waits });
+    gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, rowInGroup, hue, row, window, slices, strips, waits });
   }
   const shown = slices.take();
   return {

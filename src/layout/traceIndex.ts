@@ -33,6 +33,7 @@ export class TraceIndex implements TaskIntervals {
   /** By lane: the lanes directly below it, in the order of the timeline. */
   readonly children: readonly (readonly number[])[];
   readonly hueOfLane: Uint8Array;
+  readonly isUserLane: Uint8Array;
   /** By lane; only lanes with tasks have a group. */
   readonly groups: Map<number, TaskGroup>;
   /** By task. */
@@ -57,6 +58,7 @@ export class TraceIndex implements TaskIntervals {
     this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd: header.durationNs };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
+    this.isUserLane = findUserLanes(trace);
     this.groups = base?.groups ?? new Map();
     const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
     this.positionInGroup = positions.length < tasks.count ? resizeColumn(positions, 2 * tasks.count) : positions;
@@ -100,12 +102,11 @@ export class TraceIndex implements TaskIntervals {
 
   #addOutermost(first: number): void {
     const { tasks, slices } = this.trace;
-    const userLanes = findUserLanes(this.trace);
     for (let slice = first; slice < slices.count; slice++) {
       const task = slices.task[slice];
       const { outermost, user } = this.threads[tasks.thread[task]];
       if (slices.depth[slice] === 0) outermost.add(slice);
-      user.add(slice, slices.depth[slice], userLanes[tasks.lane[task]] === 1);
+      user.add(slice, slices.depth[slice], this.isUserLane[tasks.lane[task]] === 1);
     }
   }
 

@@ -1,49 +1,20 @@
-// Counter rows in the timeline of a recorded program: expanding, tooltips, selection and search.
+// Counter rows in the timeline of the sample: expanding, tooltips, selection and search.
 
-import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 
-const program = `
-const end = Date.now() + 3000;
-async function work() { while (Date.now() < end) { for (const until = Date.now() + 20; Date.now() < until; ); await new Promise((resume) => setTimeout(resume, 5)); } }
-await work();
-`;
-
 describe('counters', () => {
   let fixture: UiFixture;
-  let file: string;
   beforeAll(async () => {
     fixture = await createUiFixture();
-    const source = join(fixture.folder, 'work.mjs');
-    file = join(fixture.folder, 'work.html');
-    await writeFile(source, program);
-    await promisify(execFile)(process.execPath, [
-      'dist/cli.cjs',
-      'run',
-      '--quiet',
-      '--out',
-      join(fixture.folder, 'work.ctrace'),
-      '--html',
-      file,
-      source,
-    ]);
   });
   afterAll(() => fixture.stop());
 
-  async function open(): Promise<{ page: Page; pageErrors: readonly string[] }> {
-    const { page, pageErrors } = await fixture.openFile(file);
-    await page.waitForSelector('[role=treeitem]');
-    await waitForPaint(page);
-    return { page, pageErrors };
-  }
+  const open = () => fixture.openSample({ viewport: { width: 1400, height: 1500 } });
 
   const item = (page: Page, name: string) =>
-    page.locator('[role=treeitem]', { has: page.locator('.name', { hasText: new RegExp(`^${name}$`) }) });
+    page.locator('.labels [role=treeitem]', { has: page.locator('.name', { hasText: new RegExp(`^${name}$`) }) });
 
   /** Returns a point in the middle of a row. */
   async function pointOn(page: Page, name: string): Promise<readonly [number, number]> {
@@ -52,11 +23,12 @@ describe('counters', () => {
     return [timeline.x + timeline.width / 2, row.y + row.height - 6];
   }
 
-  it('counters are collapsed at first and expand under their process', async () => {
+  it('counters are collapsed at first and expand below the CPU row', async () => {
     const { page, pageErrors } = await open();
     expect(await item(page, 'CPU').getAttribute('aria-expanded')).toBe('false');
     expect(await item(page, 'memory').count()).toBe(0);
     await item(page, 'CPU').locator('.twist').click();
+    await page.locator('[data-kind=system] .twist').first().click();
     await item(page, 'memory').waitFor();
     expect(await item(page, 'memory').locator('.facts').textContent()).toMatch(/^max [\d.]+ MB$/);
     expect(await item(page, 'main thread · CPU').count()).toBe(1);
@@ -91,7 +63,7 @@ describe('counters', () => {
       await page.waitForTimeout(150);
       return page.locator('.card').textContent();
     };
-    await expect.poll(card, { timeout: timeoutMs }).toMatch(/^CPU · work\.mjs.*on CPU[\d.]+ CPU/);
+    await expect.poll(card, { timeout: timeoutMs }).toMatch(/^CPU of all traced processes.*on CPU[\d.]+ CPU/);
   });
 
   it('a click selects a sample, and the arrow keys select the next one', async () => {

@@ -1,63 +1,78 @@
-// Lanes: collapsing and expanding, hiding idle lanes, and resizing their labels.
+// The rows of the sample: their labels, their colors, collapsing and pinning.
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { type Color, createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture } from './support/openPage.ts';
+
+let page: Page;
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
+const item = (name: string): Locator =>
+  page.locator('.labels [role=treeitem]', { has: page.locator('.name', { hasText: new RegExp(`^${name}$`) }) }).first();
+
+/** The x of the pixels along the middle of a row that have a strength of a hue. */
+async function findPixels(name: string, hue: number, strength?: 'calling' | 'waiting'): Promise<number[]> {
+  const [row, timeline] = [(await item(name).boundingBox())!, (await page.locator('.timeline').boundingBox())!];
+  const [fill, background] = [await themeColor(page, `hue-${hue}`), await themeColor(page, 'background')];
+  const percent = await page.evaluate((name) => getComputedStyle(document.body).getPropertyValue(`--tc-${name}`), strength);
+  const mix = (at: number): number => background[at] + ((fill[at] - background[at]) * Number.parseFloat(percent || '100')) / 100;
+  const color: Color = [mix(0), mix(1), mix(2)];
+  const pixels = await pixelRow(page, 0, Math.round(row.y - timeline.y + row.height / 2), 0, Math.floor(timeline.width));
+  return pixels.flatMap((pixel, x) => (isNear(pixel, color, 3) ? [x] : []));
+}
+
+const countPixels = async (...query: Parameters<typeof findPixels>): Promise<number> => (await findPixels(...query)).length;
 
 describe('lanes', () => {
   let fixture: UiFixture;
   beforeAll(async () => {
     fixture = await createUiFixture();
   });
+  beforeEach(async () => {
+    ({ page } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } }));
+  });
+  afterEach(() => page.close());
   afterAll(() => fixture.stop());
 
-  it('the arrow of a process collapses and expands it', async () => {
-    const { page } = await fixture.openSynthetic();
-    const items = page.locator('[role=treeitem]');
-    expect(await items.count()).toBe(12);
-    await page.getByRole('button', { name: 'Collapse crawler' }).click();
-    await waitForPaint(page);
-    expect(await items.count()).toBe(6);
-    expect(await items.first().getAttribute('aria-expanded')).toBe('false');
-    await page.getByRole('button', { name: 'Expand crawler' }).click();
-    await waitForPaint(page);
-    expect(await items.count()).toBe(12);
+  it('running, calling and waiting have three strengths of one hue, and many calls are a chart', async () => {
+    for (const strength of [undefined, 'calling', 'waiting'] as const)
+      await poll(() => countPixels('main', 0, strength)).toBeGreaterThan(30);
+    await page.getByRole('button', { name: 'Expand Node and libraries' }).first().click();
+    await poll(() => countPixels('promise reaction', 6, 'waiting')).toBeGreaterThan(30);
+    await page.getByRole('button', { name: 'Show promise reaction on tracks' }).click();
+    await poll(async () => (await item('promise reaction').boundingBox())?.height).toBeGreaterThan(60);
   });
 
-  it('ArrowLeft collapses the focused lane and keeps the focus', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.locator('[role=treeitem]').first().focus();
-    await page.keyboard.press('ArrowDown');
+  it('ArrowLeft collapses the focused function and keeps the focus', async () => {
+    await item('crawl').press('ArrowDown');
     await page.keyboard.press('ArrowLeft');
-    await waitForPaint(page);
-    expect(await page.evaluate(() => document.activeElement?.querySelector('.name')?.textContent)).toBe('main');
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-expanded'))).toBe('false');
+    await item('fetchPage').waitFor({ state: 'detached' });
+    expect(await page.locator(':focus').textContent()).toBe('crawlPage+4 functions');
+    expect(await page.locator(':focus').getAttribute('aria-expanded')).toBe('false');
   });
 
-  it('I hides idle lanes, and the button appears pressed', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('i');
-    await waitForPaint(page);
-    expect(await page.getByRole('treeitem', { name: /garbage/ }).count()).toBe(0);
-    expect(await page.locator('[data-command=hideIdle]').getAttribute('aria-pressed')).toBe('true');
+  it('a click selects a function, and zooming to it dims the functions that ran at other times', async () => {
+    await item('ReaderPool.close').locator('.name').click();
+    await poll(() => item('ReaderPool.close').getAttribute('aria-selected')).toBe('true');
+    await page.keyboard.press('f');
+    await poll(() => item('fetchPage').getAttribute('class')).toContain('empty');
+    expect(await item('main').getAttribute('class')).not.toContain('empty');
   });
 
-  it('a click on a lane shows its details', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page
-      .getByRole('treeitem', { name: /saveBatch/ })
-      .locator('.name')
-      .click();
-    await waitForPaint(page);
-    expect(await page.locator('.headline').textContent()).toMatch(/^saveBatch/);
-    expect(await page.getByRole('treeitem', { name: /saveBatch/ }).getAttribute('aria-selected')).toBe('true');
+  it('P pins a row, which stays visible and clickable when it is scrolled away', async () => {
+    await item('main').press('p');
+    await page.setViewportSize({ width: 1400, height: 420 });
+    await poll(() => item('main').getAttribute('class')).toContain('stuck');
+    await page.locator('.lanes').evaluate((lanes) => lanes.scrollTo(0, lanes.scrollHeight));
+    await item('CPU').waitFor();
+    await poll(() => countPixels('main', 0)).toBeGreaterThan(30);
+    await page.locator('.timeline').click({ position: { x: (await findPixels('main', 0)).at(-20)!, y: 12 } });
+    await poll(() => item('main').getAttribute('aria-selected')).toBe('true');
   });
 
   it('the arrow keys resize the label column', async () => {
-    const { page } = await fixture.openSynthetic();
     const width = () => page.locator('.labels').evaluate((column) => column.clientWidth);
     const before = await width();
     await page.getByRole('separator', { name: 'Label column width' }).press('ArrowRight');
-    await waitForPaint(page);
-    expect(await width()).toBe(before + 16);
+    await poll(width).toBe(before + 16);
   });
 });

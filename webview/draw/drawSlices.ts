@@ -3,7 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fillBars } from './fillBars.ts';
-import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
+import { barHeightOf, barTopOf, type Scale, xOf } from './scale.ts';
 
 export function drawSlices(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   fillBars(ctx, tile.slices, tile.originNs, scale, { styleOf: (hue) => theme.hues[hue].fill });

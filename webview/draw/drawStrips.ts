@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
-import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
 
 /** A strip is in a crowd if its second neighbors on both sides are within this number of pixels of each other. */
 const crowdWidth = 10;

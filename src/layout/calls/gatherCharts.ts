@@ -6,6 +6,7 @@ import { t } from '../../text/translate.ts';
 import { FloatColumn, IntegerColumn } from '../columns.ts';
 import type { ConcurrencyChart } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
+import { lifeOf } from '../threads/threadLives.ts';
 import { offsetIn, type TileWindow } from '../tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { Concurrency } from './concurrency.ts';
@@ -21,7 +22,8 @@ export function gatherCharts(index: TraceIndex, layout: RowLayout, window: TileW
     const concurrency = index.groups.get(lane)?.waiting ?? countActivities(index, index.activities.lanes.get(lane)?.spans ?? []);
     const peak = concurrency.peakIn(-Infinity, Infinity);
     const label = kind === 'tasks' ? t('up to {0} waiting', formatCount(peak)) : t('up to {0} at once', formatCount(peak));
-    if (peak > 0) charts.push({ row, hue, peak, label, ...stepsOf(concurrency, window, index.trace.header.durationNs) });
+    if (peak > 0)
+      charts.push({ row, hue, peak, label, ...stepsOf(concurrency, window, lifeOf(index.trace, index.trace.lanes[lane].thread).to) });
   }
   return charts;
 }
@@ -37,10 +39,10 @@ function countActivities({ trace }: TraceIndex, spans: readonly SpanIndex[]): Co
 }
 
 /** Pixels are aligned to trace time, so that panning doesn't change them. */
-function stepsOf(concurrency: Concurrency, window: TileWindow, durationNs: number): Pick<ConcurrencyChart, 'from' | 'count'> {
+function stepsOf(concurrency: Concurrency, window: TileWindow, threadEndNs: number): Pick<ConcurrencyChart, 'from' | 'count'> {
   const { stepNs } = window;
   const [from, count] = [new FloatColumn(), new IntegerColumn()];
-  const endNs = Math.min(window.toNs, durationNs);
+  const endNs = Math.min(window.toNs, threadEndNs);
   const firstCell = Math.floor(Math.max(0, window.fromNs) / stepNs);
   for (let cell = 0, last = 0; cell < endNs / stepNs - firstCell; cell++) {
     const atNs = (firstCell + cell) * stepNs;

@@ -57,7 +57,7 @@ function addCounter(builder: RowBuilder, { counters }: TraceIndex, row: NewRow):
 }
 
 function scaleOf({ unit, top }: CounterTrack): string {
-return unit === 'cpus' ? translateCount(top, 'CPU', 'CPUs') : formatCounter(unit, top);
+  return unit === 'cpus' ? translateCount(top, 'CPU', 'CPUs') : formatCounter(unit, top);
 }
 
 function isIdle({ counters }: TraceIndex, lane: LaneIndex): boolean {

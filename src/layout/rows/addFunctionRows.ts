@@ -35,7 +35,7 @@ export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
   for (const own of rest) add(own, 1);
 }
 
-/** The first row has the name of the thread. If it is collapsed, it shows everything that ran on the thread. */
+/** The first row has the name of the thread. If it is collapsed, it shows all user code that ran on the thread. */
 function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunctions, level: number, collapsed: boolean): void {
   const { lane } = index.trace.threads[own.thread];
   const key = rowKey('functions', lane);
@@ -45,7 +45,7 @@ function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunction
     return;
   }
   const facts = own.functions.length === 0 ? '' : translateCount(own.functions.length, 'function', 'functions');
-  builder.add({ ...row, ...lowSize, kind: 'group', lane, facts }, 'allCode');
+  builder.add({ ...row, ...lowSize, kind: 'group', lane, facts }, 'userCode');
   if (own.topLevel !== undefined) addCallRows(builder, index, { lane: own.topLevel, level: level + 1 });
 }
 

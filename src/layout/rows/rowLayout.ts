@@ -24,7 +24,7 @@ export interface RowOptions {
 }
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */
-export type RowContent = 'nothing' | 'counter' | 'allCode' | 'runtime' | Grouping;
+export type RowContent = 'nothing' | 'counter' | 'userCode' | 'runtime' | Grouping;
 
 /** Stays valid while the trace grows. Newer lanes then have no rows, and the last row of a group also shows its newer rows. */
 export interface RowLayout {

@@ -25,10 +25,15 @@ interface FirstScreen {
 
 const root = codeOf(taskKinds, 'root');
 const maxListedThreads = 6;
+/** With more families, as in a test run, only the first thread is expanded. */
 const maxExpandedThreads = 3;
 const maxFunctionRows = 30;
 
-export function functionsOfThread({ trace, children, groups, isUserLane }: TraceIndex, thread: ThreadIndex, hideIdle: boolean): ThreadFunctions {
+export function functionsOfThread(
+  { trace, children, groups, isUserLane }: TraceIndex,
+  thread: ThreadIndex,
+  hideIdle: boolean,
+): ThreadFunctions {
   const firstTask = (lane: LaneIndex): number => groups.get(lane)!.tasks[0];
   const lanes = children[trace.threads[thread].lane].filter((lane) => groups.has(lane) && (!hideIdle || groups.get(lane)!.hasRun));
   const topLevel = lanes.find((lane) => trace.tasks.kind[firstTask(lane)] === root);
@@ -46,7 +51,8 @@ export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadF
   const ranked = [...new Set([...firsts, ...withFunctions, ...threads])];
   const total = withFunctions.reduce((sum, { functions }) => sum + functions.length, 0);
   const fitsAll = total <= maxFunctionRows && withFunctions.length <= maxListedThreads;
-  const expanded = total === 0 ? threads.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, maxExpandedThreads);
+  const expanded =
+    total === 0 ? threads.slice(0, 1) : fitsAll ? withFunctions : firsts.slice(0, firsts.length > maxExpandedThreads ? 1 : undefined);
   return {
     listed: new Set(ranked.length > maxListedThreads + 1 ? ranked.slice(0, maxListedThreads) : ranked),
     expanded: new Set(expanded),

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { collapsedByDefault } from '../../../src/layout/collapsedByDefault.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
 import { layoutRows, type RowLayout } from '../../../src/layout/rows.ts';
@@ -32,7 +31,8 @@ function sampled(running: readonly number[], runnable: readonly number[], memory
     ]),
   ]);
   const index = new TraceIndex(trace);
-  const layout = layoutRows(index, { toggled: [...collapsedByDefault(index)], oneTaskPerRow: [], pinned: [], hideIdle: false });
+  const toggled = trace.laneOrder.filter((lane) => ['machine', 'system'].includes(trace.lanes[lane].kind));
+  const layout = layoutRows(index, { toggled, oneTaskPerRow: [], pinned: [], hideIdle: false });
   return { index, layout, rowOf: (lane) => layout.rows.findIndex(({ label }) => label === lane) };
 }
 
@@ -49,12 +49,16 @@ function areaOf({ counters }: Tile, row: number, wanted: number): number {
 const parts = fc.array(fc.nat(5000), { minLength: 1, maxLength: 400 });
 
 describe('counter rows', () => {
-  it('are collapsed below their process, and show a maximum or a mean', () => {
+  it('are collapsed below one CPU row, and show a maximum or a mean', () => {
     const { index, layout } = sampled([5000, 7500], [2500, 0], [150e6, 87.3e6]);
     const collapsed = layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const labels = ({ rows }: RowLayout): readonly string[] => rows.map(({ label, facts, top }) => `${label} | ${facts} | ${top ?? ''}`);
-    expect(labels(collapsed).slice(-1)).toEqual(['CPU | max 0.75 CPUs | 1']);
-    expect(labels(layout).slice(-3)).toEqual(['CPU | max 0.75 CPUs | 1', 'memory | max 150 MB | 150 MB', 'main thread · CPU | 63% | 100%']);
+    expect(labels(collapsed).slice(-1)).toEqual(['CPU |  | 1 CPU']);
+    expect(labels(layout).slice(-3)).toEqual([
+      'CPU | max 0.75 CPUs | 1 CPU',
+      'memory | max 150 MB | 150 MB',
+      'main thread · CPU | 63% | 100%',
+    ]);
   });
 
   it('property: the area of a counter equals the sum of its samples at every zoom level', () => {

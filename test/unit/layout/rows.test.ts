@@ -1,112 +1,95 @@
-// Rows of the timeline, depending on which lanes are collapsed or expanded.
+// The row list: the call tree, tracks, folding and pinning.
 
 import { describe, expect, it } from 'vitest';
-import type { Row } from '../../../src/layout/geometry.ts';
-import { defaultRowOptions, layoutRows, type RowOptions, rowOfTask } from '../../../src/layout/rows.ts';
-import { maxGroupRows } from '../../../src/layout/taskPacking.ts';
+import { rowKey } from '../../../src/layout/rows/rowKey.ts';
+import { defaultRowOptions, layoutRows, type RowLayout, type RowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { locateSelection } from '../../../src/viewmodel/locate.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
+import { traceFromText } from '../../support/traceFromText.ts';
 
-const small = syntheticTrace({ events: 800, processes: 2, threads: 2, functions: 4 });
-const rowsOf = (trace: Trace, state: Partial<RowOptions> = {}): readonly Row[] =>
-  layoutRows(new TraceIndex(trace), { ...defaultRowOptions, ...state }).rows;
-const laneOf = (trace: Trace, name: string): number => trace.lanes.findIndex((lane) => lane.name === name);
-const draw = (rows: readonly Row[]): string[] =>
-  rows.map(({ kind, level, label, facts }) => `${'  '.repeat(level)}${kind} ${label} | ${facts}`.trimEnd());
+const layoutOf = (index: TraceIndex, options: Partial<RowOptions> = {}, earlier?: RowLayout): RowLayout =>
+  layoutRows(index, { ...defaultRowOptions, ...options }, earlier);
+const laneOf = ({ trace }: TraceIndex, name: string): number => trace.lanes.findIndex((lane) => lane.name === name);
+const treeOf = ({ rows }: RowLayout): string[] =>
+  rows
+    .filter(({ kind, level, label }) => kind === 'tasks' && level > 0 && label)
+    .map(({ level, label, facts }) => `${'  '.repeat(level - 1)}${label} ${facts}`.trimEnd());
 
-describe('layoutRows', () => {
-  it('shows no machine row for a single machine', () => {
-    expect(draw(rowsOf(small).filter(({ level }) => level === 0))).toEqual([
-      'process crawler | process · pid 4711',
-      'process api | process · pid 4712',
-    ]);
+/** `a>b` is a call of `a` that calls `b`. */
+function indexOf(...stacks: readonly string[]): TraceIndex {
+  const tokens = stacks.flatMap((stack) => {
+    const calls = stack.split('>');
+    return [...calls.map((call) => `enter(${call})`), ...calls.toReversed().map((call) => `exit(${call})`)];
+  });
+  return new TraceIndex(traceFromText(`A: ${tokens.join(' ')}`));
+}
+
+function concurrentCalls(count: number): TraceIndex {
+  return new TraceIndex(traceFromText(`A: ${Array.from({ length: count }, () => 'enter(f) await(f)').join(' ')} end`));
+}
+
+describe('the call tree', () => {
+  it('has each function below the one that calls it most', () => {
+    expect(treeOf(layoutOf(indexOf('a>c', 'b>c', 'b>c')))).toEqual(['a', 'b ×2', '  c ×3']);
   });
 
-  it('shows a row for each of several machines', () => {
-    const two: Trace = { ...small, lanes: [...small.lanes, { ...small.lanes[0], name: 'there' }] };
-    expect(draw(rowsOf(two).filter(({ level }) => level === 0))).toEqual(['machine here | machine', 'machine there | machine']);
+  it('starts a cycle at the function that was called first', () => {
+    expect(treeOf(layoutOf(indexOf('main>a>b>a>b>a>a')))).toEqual(['main', '  a ×4', '    b ×2']);
   });
 
-  it('packs a group into as many rows as it has tasks at the same time, and shows the number of tasks', () => {
-    const index = new TraceIndex(small);
-    const layout = layoutRows(index, defaultRowOptions);
-    for (const [lane, group] of index.groups) {
-      const rows = layout.rows.filter((row) => row.lane === lane);
-      expect(rows).toHaveLength(Math.min(maxGroupRows, group.maxConcurrent));
-      expect(rows[0].facts).toContain(`×${group.tasks.length}`);
-      expect(rows.slice(1).every(({ label }) => label === '')).toBe(true);
+  it('moves a function of a growing trace only when another caller is far ahead', () => {
+    const start = ['a>c', 'b>c', 'b>c'];
+    const earlier = layoutOf(indexOf('a>c'));
+    expect(treeOf(layoutOf(indexOf(...start), {}, earlier))).toEqual(['a', '  c ×3', 'b ×2']);
+    expect(treeOf(layoutOf(indexOf(...start, 'b>c'), {}, earlier))).toEqual(['a', 'b ×3', '  c ×4']);
+  });
+
+  it('counts the functions of a collapsed subtree, and still shows those that are pinned', () => {
+    const index = indexOf('a>b>c', 'd');
+    const toggled = [laneOf(index, 'a')];
+    expect(treeOf(layoutOf(index, { toggled }))).toEqual(['a +2 functions', 'd']);
+    expect(treeOf(layoutOf(index, { toggled, pinned: [laneOf(index, 'c')] }))).toEqual(['a +2 functions', '    c', 'd']);
+  });
+});
+
+describe('concurrent calls', () => {
+  const rowsOf = (index: TraceIndex, options: Partial<RowOptions> = {}) =>
+    layoutOf(index, options).rows.filter(({ lane }) => lane === laneOf(index, 'f'));
+
+  it('share the height of one row', () => {
+    const tracks = rowsOf(concurrentCalls(3));
+    expect(tracks.map(({ label }) => label)).toEqual(['f', '', '']);
+    expect(tracks.reduce((sum, { height }) => sum + height, 0)).toBe(rowsOf(concurrentCalls(1))[0].height);
+  });
+
+  it('become a chart if there are many, which expands to tracks or to one row per task', () => {
+    const index = concurrentCalls(20);
+    const lane = laneOf(index, 'f');
+    expect(rowsOf(index)).toMatchObject([{ crowded: 'chart' }]);
+    expect(rowsOf(index, { toggled: [rowKey('tracks', lane)] })).toHaveLength(20);
+    expect(rowsOf(index, { oneTaskPerRow: [lane] }).map(({ task }) => task)).toEqual(index.groups.get(lane)!.tasks);
+  });
+});
+
+describe.each([
+  { threads: 1, processes: 1, folded: /^9\d\d more functions$/ },
+  { threads: 200, processes: 2, folded: /^\d{3} more threads$/ },
+])('1,000 functions on $threads threads', ({ folded, ...shape }) => {
+  const index = new TraceIndex(syntheticTrace({ events: 60_000, functions: 1_000, ...shape }));
+  const layout = layoutOf(index);
+
+  it('fit on two screens, with a row that says what is folded', () => {
+    expect(layout.rows.at(-1)!.y).toBeLessThan(1_600);
+    expect(layout.rows.find(({ label }) => folded.test(label))?.note).toMatch(/, …$/);
+  });
+
+  it('show any task after the rows that hide it are expanded', () => {
+    const { tasks } = index.trace;
+    for (let task = 0; task < tasks.count; task += Math.ceil(tasks.count / 12)) {
+      const selection = { kind: 'task', index: task } as const;
+      const expanded = layoutOf(index, { toggled: locateSelection(index, layout, selection).lanes }, layout);
+      expect(expanded.rows[locateSelection(index, expanded, selection).row].lane).toBe(tasks.lane[task]);
     }
-  });
-
-  it('merges the tasks that exceed the maximum number of rows into the last row, and labels it', () => {
-    const crowd = syntheticTrace({ events: 1_500, processes: 1, threads: 1, functions: 1 });
-    const rows = rowsOf(crowd).filter(({ kind }) => kind === 'tasks');
-    expect(rows).toHaveLength(maxGroupRows);
-    expect(rows.at(-1)?.facts).toMatch(/^\d+ rows merged$/);
-    expect(rows[0].facts).toMatch(/^×\d+, \d+ at once$/);
-  });
-
-  it('collapses a thread into one row', () => {
-    const thread = small.threads[0].lane;
-    const rows = rowsOf(small, { toggled: [thread] });
-    expect(rows.some(({ lane }) => small.lanes[lane].parent === thread)).toBe(false);
-    expect(rows.find(({ lane }) => lane === thread)).toMatchObject({ collapsible: true, collapsed: true });
-  });
-
-  it('collapses a group into one row', () => {
-    const lane = laneOf(small, 'fetchPage0');
-    expect(rowsOf(small, { toggled: [lane] }).filter((row) => row.lane === lane)).toMatchObject([{ collapsed: true, rowInGroup: 0 }]);
-  });
-
-  it('gives each task of a group its own row if chosen', () => {
-    const lane = laneOf(small, 'fetchPage0');
-    const index = new TraceIndex(small);
-    const layout = layoutRows(index, { ...defaultRowOptions, oneTaskPerRow: [lane] });
-    const group = index.groups.get(lane);
-    const rows = layout.rows.filter((row) => row.lane === lane);
-    expect(rows.map(({ task }) => task)).toEqual(group?.tasks);
-    for (const { task } of rows) expect(layout.rows[rowOfTask(index, layout, task)].task).toBe(task);
-  });
-
-  it('shows fewer than 120 rows at first for a trace with hundreds of functions', () => {
-    const rows = rowsOf(syntheticTrace({ events: 60_000, threads: 40, functions: 400 }));
-    expect(rows.length).toBeLessThan(120);
-    expect(rows.some(({ kind }) => kind === 'tasks')).toBe(true);
-  });
-
-  it('packs the functions of a thread only while they need few rows', () => {
-    const crowded = syntheticTrace({ events: 6_000, processes: 1, threads: 1, functions: 10 });
-    const index = new TraceIndex(crowded);
-    const heights = (state: RowOptions): number[] =>
-      [...index.groups.keys()].map((lane) => layoutRows(index, state).rows.filter((row) => row.lane === lane).length);
-    const packed = [...index.groups.values()].map((group) => group.rowCount('packed'));
-    expect(packed.reduce((sum, rowCount) => sum + rowCount, 0)).toBeLessThan(60);
-    expect(heights(defaultRowOptions)).toEqual(packed);
-    const manyThreads = { ...crowded, threads: [...crowded.threads, ...crowded.threads, ...crowded.threads] };
-    const manyThreadsIndex = new TraceIndex(manyThreads);
-    const rows = layoutRows(manyThreadsIndex, defaultRowOptions).rows.filter(({ kind }) => kind === 'tasks');
-    expect(rows.length).toBeLessThan(packed.reduce((sum, rowCount) => sum + rowCount, 0));
-  });
-
-  it('gives groups of runtime tasks fewer rows than groups of user code', () => {
-    const tall = syntheticTrace({ events: 6_000, processes: 1, threads: 1, functions: 10 });
-    const ofRuntime: Trace = { ...tall, lanes: tall.lanes.map((lane) => ({ ...lane, source: 0 })) };
-    const highest = (trace: Trace): number => {
-      const { rows } = layoutRows(new TraceIndex(trace), defaultRowOptions);
-      return Math.max(...trace.lanes.map((_, lane) => rows.filter((row) => row.lane === lane).length));
-    };
-    expect(highest(tall)).toBeGreaterThan(3);
-    expect(highest(ofRuntime)).toBeLessThanOrEqual(3);
-  });
-
-  it('hides idle lanes with hideIdle', () => {
-    const idle: Trace = {
-      ...small,
-      lanes: [...small.lanes, { ...small.lanes[1], name: 'sleeper' }],
-      laneOrder: [...small.laneOrder, small.lanes.length],
-    };
-    expect(rowsOf(idle).map(({ label }) => label)).toContain('sleeper');
-    expect(rowsOf(idle, { hideIdle: true }).map(({ label }) => label)).not.toContain('sleeper');
   });
 });

@@ -55,10 +55,17 @@ function secondLine(): HTMLElement {
   return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', {}, t('busy')));
 }
 
-/** A number at the end, such as a line, distinguishes similar names. A long name is therefore cut before it. */
+/** A number at the end, such as a line, distinguishes similar names. A long name is cut before it, and first in its class name. */
 function nameOf({ label }: Row): HTMLElement {
   const end = / ?[ :#]\d{1,9}\)?$/.exec(label)?.index ?? label.length;
-  return element('span', { class: 'name' }, element('span', {}, label.slice(0, end)), label.slice(end));
+  const owner = /^[A-Z]\w{3,}(?=\.)/.exec(label)?.[0] ?? '';
+  return element(
+    'span',
+    { class: 'name' },
+    owner && element('span', { class: 'owner' }, owner),
+    element('span', {}, label.slice(owner.length, end)),
+    label.slice(end),
+  );
 }
 
 function cpuLegend(): HTMLElement {
