@@ -51,7 +51,7 @@ async function measure(size: Size): Promise<readonly BenchmarkResult[]> {
       nsPerPixel: trace.header.durationNs / pixels,
     }),
   );
-  await source.rows(await openThreads(source, trace));
+  await source.rows(await openThreads(source));
   const firstOpenTile = await timed(() => randomTile(source, trace, 0, random(1)));
   const tiles = await tileTimes(source, trace);
   const clocks = await clockTimes(trace);
@@ -77,11 +77,10 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - start;
 }
 
-/** Expands all threads, so that tiles have all kinds of rows. */
-async function openThreads(source: TimelineSource, trace: Trace): Promise<RowOptions> {
+/** Expands the folded functions, so that tiles have all kinds of rows. */
+async function openThreads(source: TimelineSource): Promise<RowOptions> {
   const { rows } = await source.rows(defaultRowOptions);
-  const collapsed = rows.filter(({ kind, collapsed }) => kind === 'thread' && collapsed).map(({ lane }) => lane);
-  return { ...defaultRowOptions, toggled: collapsed.filter((lane) => trace.lanes[lane].kind === 'thread') };
+  return { ...defaultRowOptions, toggled: rows.filter(({ kind, collapsed }) => kind === 'group' && collapsed).map(({ key }) => key) };
 }
 
 async function tileTimes(source: TimelineSource, trace: Trace): Promise<number[]> {

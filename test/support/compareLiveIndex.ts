@@ -31,12 +31,12 @@ export function compareLiveIndex(index: TraceIndex): readonly string[] {
 
 function rowOptionCases({ trace: { lanes } }: TraceIndex): readonly (readonly [string, RowOptions])[] {
   const groups = lanes.flatMap(({ kind }, lane) => (kind === 'taskGroup' ? [lane] : []));
-  const others = lanes.flatMap(({ kind }, lane) => (kind === 'process' || kind === 'system' ? [lane] : []));
+  const others = lanes.flatMap(({ kind }, lane) => (kind === 'machine' || kind === 'system' ? [lane] : []));
   const rowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
   return [
     ['with default row options', rowOptions],
     ['with other groups collapsed', { ...rowOptions, toggled: groups }],
-    ['with other processes and systems collapsed', { ...rowOptions, toggled: others, hideIdle: true }],
+    ['with counters expanded', { ...rowOptions, toggled: others, hideIdle: true }],
     ['with one task per row', { ...rowOptions, oneTaskPerRow: groups }],
   ];
 }

@@ -4,7 +4,7 @@ import type { LaneIndex } from '../../model/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { activityFacts } from '../activityRows.ts';
-import { shortThreadName } from '../threadNames.ts';
+import { inOrderOfCreation, shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addTracksOrChart } from './addCallRows.ts';
 import { foldedRow } from './foldedRow.ts';
@@ -16,7 +16,9 @@ const maxListed = 10;
 
 export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
   const { trace, children, activities } = index;
-  const groups = trace.threads.flatMap(({ lane }) => children[lane].filter((child) => activities.lanes.has(child)));
+  const groups = inOrderOfCreation(trace).flatMap((thread) =>
+    children[trace.threads[thread].lane].filter((child) => activities.lanes.has(child)),
+  );
   const threadName = (lane: LaneIndex): string => shortThreadName(trace, trace.lanes[lane].thread);
   for (const [heading, ofKind] of Map.groupBy(groups, (lane) => trace.lanes[lane].name)) {
     builder.startSection(t(heading), { facts: ofKind.length === 1 && trace.threads.length > 1 ? threadName(ofKind[0]) : '' });

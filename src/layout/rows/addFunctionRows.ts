@@ -4,7 +4,7 @@ import type { LaneIndex } from '../../model/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
-import { shortThreadName } from '../threadNames.ts';
+import { inOrderOfCreation, shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addCallRows } from './addCallRows.ts';
 import { type Callers, findCallers, flattenTree } from './callTree.ts';
@@ -19,7 +19,7 @@ const maxDepth = 7;
 
 export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
   const { trace } = index;
-  const threads = trace.threads.map((_, thread) => functionsOfThread(index, thread, builder.options.hideIdle));
+  const threads = inOrderOfCreation(trace).map((thread) => functionsOfThread(index, thread, builder.options.hideIdle));
   const { listed, expanded, maxFunctions } = planFirstScreen(index, threads);
   const add = (own: ThreadFunctions, level: number): void => {
     addTopLevel(builder, index, own, level, !expanded.has(own));

@@ -28,15 +28,10 @@ async function view(bytes: Uint8Array): Promise<void> {
   const source = (await openBytes(new Uint8Array(bytes).buffer, pause))();
   await source.whenComplete();
   const { durationNs, counts } = await source.overview();
-  const { rows } = await source.rows({ ...defaultRowOptions, toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
-  await source.rows({ ...defaultRowOptions, toggled: rows.map(({ lane }) => lane), oneTaskPerRow: [], pinned: [], hideIdle: true });
-  const all = await source.rows({
-    ...defaultRowOptions,
-    toggled: [],
-    oneTaskPerRow: rows.map(({ lane }) => lane),
-    pinned: [],
-    hideIdle: false,
-  });
+  const { rows } = await source.rows(defaultRowOptions);
+  const keys = [...new Set(rows.map(({ key }) => key))].filter((key) => key >= 0);
+  await source.rows({ ...defaultRowOptions, toggled: keys, hideIdle: true });
+  const all = await source.rows({ ...defaultRowOptions, oneTaskPerRow: keys.filter((_, at) => at % 2 === 0), pinned: keys.slice(-2) });
   for (const [fromNs, toNs] of [
     [0, durationNs],
     [durationNs / 3, durationNs / 2],

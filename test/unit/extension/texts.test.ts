@@ -25,6 +25,7 @@ const calls = [
 ];
 /** Names and table columns that are shown to the user. */
 const vocabulary = [
+  ...Object.values(spanTraits).flatMap(({ group }) => group ?? []),
   ...laneKinds.filter((kind) => kind !== 'taskGroup'),
   ...outcomes,
   ...activityOutcomes,

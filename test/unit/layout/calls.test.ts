@@ -1,6 +1,5 @@
 // What the rows of functions show is true: running, calling, waiting and concurrency.
 
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Concurrency } from '../../../src/layout/calls/concurrency.ts';
@@ -12,12 +11,10 @@ import { sumSteps } from '../../../src/layout/sumSteps.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { endOf } from '../../../src/layout/track.ts';
-import { readRun } from '../../../src/model/recordedRun.ts';
-import { replay } from '../../../src/replay/replay.ts';
+import { sampleTrace } from '../../support/sampleTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
-const run = readRun(readFileSync('test/fixtures/sample.ctrace'));
-const trace = replay(run.manifest, run.segments);
+const trace = sampleTrace();
 const index = new TraceIndex(trace);
 const layout = layoutRows(index, { ...defaultRowOptions, toggled: [rowKey('runtime', trace.threads[0].lane)] });
 const { slices, waits, tasks } = trace;

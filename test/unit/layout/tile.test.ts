@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
-import { layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
+import { rowKey } from '../../../src/layout/rows/rowKey.ts';
+import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { Times } from '../../../src/model/times.ts';
@@ -18,7 +19,8 @@ const threadLanes = trace.lanes.flatMap((lane, at) => (lane.kind === 'thread' ? 
 const expandedLayout = layoutRows(index, { toggled: toggleAll(), oneTaskPerRow: [], pinned: [], hideIdle: false });
 
 function toggleAll(): number[] {
-  return [...layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false }).collapsed];
+  const hiding = new Set([...layoutRows(index, defaultRowOptions).hiddenBy.values()].flat());
+  return [...hiding, ...Array.from(index.groups.keys(), (lane) => rowKey('tracks', lane))];
 }
 
 function requestOf(from: number, span: number, firstRow = 0, endRow = expandedLayout.rows.length): TileRequest {
@@ -68,7 +70,7 @@ describe('layoutTile', () => {
     expect(new Set(tile.waits.ready)).toEqual(new Set([0, 1]));
   });
 
-  it('merges the waits of a collapsed group to at most one per pixel, without gaps', () => {
+  it('merges the waits below a chart to at most one per pixel, without gaps', () => {
     const one = syntheticTrace({ events: 3_000, processes: 1, threads: 1, functions: 1 });
     const toNs = one.header.durationNs;
     // Every wait ends in the last tenth of the trace, each a little later than the one before.
@@ -78,10 +80,10 @@ describe('layoutTile', () => {
       readyNs: Times.of(new Float64Array(one.waits.count).fill(Number.NaN)),
     };
     const crowd = new TraceIndex({ ...one, waits });
-    const layout = layoutRows(crowd, { toggled: [one.lanes.length - 1], oneTaskPerRow: [], pinned: [], hideIdle: false });
-    const row = layout.rows.length - 1;
+    const layout = layoutRows(crowd, defaultRowOptions);
+    const row = layout.rowOfLane[one.lanes.length - 1];
     const drawn = layoutTile(crowd, layout, { fromNs: 0, toNs, firstRow: row, endRow: row + 1, nsPerPixel: toNs / 200 }).waits;
-    expect(layout.rows[row].collapsed).toBe(true);
+    expect(layout.rows[row].crowded).toBe('chart');
     expect(waits.count).toBeGreaterThan(500);
     expect(drawn.row.length).toBeLessThanOrEqual(200);
     for (let at = waits.startNs.at(0); at < toNs * 0.9; at += toNs / 200)
@@ -92,7 +94,7 @@ describe('layoutTile', () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     const system = { ...trace.lanes[process], kind: 'system' as const, parent: process, name: 'garbage collection' };
     const withSystem = new TraceIndex({ ...trace, lanes: [...trace.lanes, system], laneOrder: [...trace.laneOrder, trace.lanes.length] });
-    const layout = layoutRows(withSystem, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    const layout = layoutRows(withSystem, { toggled: [trace.lanes[process].parent], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const { spans } = layoutTile(withSystem, layout, { ...requestOf(0, duration), endRow: layout.rows.length });
     const own = layout.rowOfLane[trace.threads[0].lane];
     const systemRow = layout.rowOfLane[trace.lanes.length];

@@ -181,6 +181,6 @@ it('packs tasks into as many rows as are alive at the same time', () => {
     const aliveAt = (atNs: number): number =>
       group.tasks.filter((task) => trace.tasks.createdNs.at(task) <= atNs && taskEnd(trace, task) > atNs).length;
     const alive = Math.max(...group.tasks.map((task) => aliveAt(trace.tasks.createdNs.at(task))));
-    expect([countConcurrent(index.trace, group.tasks), group.rowCount('packed')]).toEqual([alive, Math.min(maxGroupRows, alive)]);
+    expect([countConcurrent(trace, group.tasks), group.rowCount('packed')]).toEqual([alive, Math.min(maxGroupRows, alive)]);
   }
 });

@@ -45,6 +45,8 @@ async function factsAt(lane: string, atNs: number): Promise<readonly string[]> {
   return factsOf(await source.detail({ kind: 'counter', index: laneNamed(lane), atNs }));
 }
 
+const machine = trace.lanes.findIndex(({ kind }) => kind === 'machine');
+
 describe('createTimelineSource, for a counter', () => {
   it('shows its values at a time and over the whole run', async () => {
     expect(await factsAt('main thread · CPU', 0.5 * ms)).toEqual([
@@ -70,7 +72,7 @@ describe('createTimelineSource, for a counter', () => {
   it('returns its position, the steps before and after it, and its lane as the cause', async () => {
     const lane = laneNamed('main thread · CPU');
     const at = { kind: 'counter' as const, index: lane, atNs: 1.7 * ms };
-    await source.rows({ toggled: [laneNamed('CPU')], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    await source.rows({ toggled: [machine, laneNamed('CPU')], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const place = await source.locate(at);
     expect([place.fromNs, place.toNs, place.lanes]).toEqual([ms, 3 * ms, []]);
     expect(await source.neighbor(at, 'next')).toEqual({ ...at, atNs: 3 * ms });
@@ -81,7 +83,7 @@ describe('createTimelineSource, for a counter', () => {
   it('returns the lanes to expand when it is hidden', async () => {
     await source.rows({ toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
     const place = await source.locate({ kind: 'counter', index: laneNamed('main thread · CPU'), atNs: 0 });
-    expect([place.row, place.lanes]).toEqual([-1, [laneNamed('CPU')]]);
+    expect([place.row, place.lanes]).toEqual([-1, [machine, laneNamed('CPU')]]);
   });
 
   it('finds it by name', async () => {

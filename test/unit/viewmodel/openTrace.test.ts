@@ -1,6 +1,7 @@
 // The data source of a view: rows, positions, details, search and statistics.
 
 import { beforeEach, describe, expect, it } from 'vitest';
+import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { slicesOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
@@ -36,11 +37,11 @@ describe('overview', () => {
 
 describe('locate', () => {
   it('returns the row of a visible item, and the lanes to expand for a hidden one', async () => {
-    const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
-    await source.rows({ ...defaultRowOptions, toggled: [process] });
+    const key = rowKey('functions', trace.threads[0].lane);
+    await source.rows({ ...defaultRowOptions, toggled: [key] });
     const task = [...trace.tasks.lane].findIndex((lane) => trace.threads[trace.lanes[lane].thread].lane === trace.threads[0].lane);
     const hidden = await source.locate({ kind: 'task', index: task });
-    expect(hidden).toMatchObject({ row: -1, lanes: [process] });
+    expect(hidden).toMatchObject({ row: -1, lanes: [key] });
     const { rows } = await source.rows(defaultRowOptions);
     const place = await source.locate({ kind: 'task', index: task });
     expect(place.lanes).toEqual([]);

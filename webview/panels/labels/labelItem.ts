@@ -58,7 +58,7 @@ function secondLine(): HTMLElement {
 /** A number at the end, such as a line, distinguishes similar names. A long name is cut before it, and first in its class name. */
 function nameOf({ label }: Row): HTMLElement {
   const end = / ?[ :#]\d{1,9}\)?$/.exec(label)?.index ?? label.length;
-  const owner = /^[A-Z]\w{3,}(?=\.)/.exec(label)?.[0] ?? '';
+  const owner = /^[A-Z]\w{3,}\.(?![cm]?[jt]sx?\b)/.exec(label)?.[0] ?? '';
   return element(
     'span',
     { class: 'name' },
