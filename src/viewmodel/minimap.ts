@@ -12,7 +12,7 @@ export function minimapOf(index: TraceIndex, columns: number): Minimap {
 }
 
 /** The average number of running threads of each process, in each of `columns` equal parts of the run; 0 in parts that are not loaded. */
-export function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
+function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
   const { lanes, laneOrder, threads, header } = index.trace;
   const stepNs = Math.max(1, runDuration(header)) / columns;
   const busy = new Map<number, Float32Array>();

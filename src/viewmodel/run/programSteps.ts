@@ -13,7 +13,7 @@ import { type ActionOf, createActions } from './actions.ts';
 import type { Step } from './steps.ts';
 import { isUserTask } from './workStart.ts';
 
-/** So many steps look like the activity that the minimap shows in their place. */
+/** More steps would look like the activity that the minimap shows in their place. */
 const maxSlices = 20_000;
 /** Of the time after loading. */
 const minShareOfMain = 0.8;
@@ -74,7 +74,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
   }
 }
 
-/** Loading a module and running its code can't be told apart until the first top-level `await`. */
+/** Loading a module and running its code can't be distinguished until the first top-level `await`. */
 export function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: ActionOf): Action {
   return actionOf(trace.slices.previous[slice] < 0 ? 'load' : 'run', shortThreadName(trace, threadOfSlice(trace, slice)), null);
 }

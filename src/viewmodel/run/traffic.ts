@@ -22,7 +22,7 @@ type Group = readonly ThreadIndex[];
 
 const maxNodes = 6;
 /** The receiver of messages that did not arrive. */
-const nobody = -2;
+const noReceiver = -2;
 
 /** A message counts at the time of its send, or else of its receive. O(messages log messages), then O(routes × log messages) per range. */
 export function createTraffic(trace: Trace): (range: TimeRange, lanes?: ReadonlySet<LaneIndex>) => Traffic {
@@ -34,7 +34,7 @@ export function createTraffic(trace: Trace): (range: TimeRange, lanes?: Readonly
       const count = countBefore(times.length, (at) => times[at] <= toNs) - countBefore(times.length, (at) => times[at] < fromNs);
       return count > 0 ? [{ from, to, count }] : [];
     });
-    const flows = all.filter(({ to }) => to !== nobody);
+    const flows = all.filter(({ to }) => to !== noReceiver);
     const groups = groupThreads(trace, flows);
     const messages = countOf(all);
     return {
@@ -57,7 +57,7 @@ function routesOf(trace: Trace): (Route & { readonly times: Float64Array })[] {
   for (let message = 0; message < messages.count; message++) {
     const [send, receive] = [messages.send[message], messages.receive[message]];
     const reason = unmatchedReasons[messages.reason[message]];
-    const [from, to] = [threadOf(send), receive < 0 && (reason === 'inFlight' || reason === 'closed') ? nobody : threadOf(receive)];
+    const [from, to] = [threadOf(send), receive < 0 && (reason === 'inFlight' || reason === 'closed') ? noReceiver : threadOf(receive)];
     const key = from * (threads.length + 2) + to;
     if (!routes.has(key)) routes.set(key, { from, to, times: [] });
     routes.get(key)!.times.push(events.timeNs.at(send < 0 ? receive : send));
