@@ -177,11 +177,10 @@ describe('search', () => {
 });
 
 describe('statistics', () => {
-  it('attributes the running time of all threads to functions', async () => {
-    const { functions } = await source.statistics(null);
-    const ran = trace.slices.endNs.toArray().reduce((sum, end, slice) => sum + end - trace.slices.startNs.at(slice), 0);
-    expect(functions.reduce((sum, { runningNs }) => sum + runningNs, 0)).toBeCloseTo(ran, -3);
-    expect(functions.reduce((sum, { calls }) => sum + calls, 0)).toBe(trace.tasks.count);
+  it('lists the 100 functions that ran longest, with their calls in all threads', async () => {
+    const { functions, functionCount } = await source.statistics(null);
+    expect([functions.length, functionCount > 100]).toEqual([100, true]);
+    expect(functions[0].calls).toBe([...trace.tasks.name].filter((name) => trace.strings[name] === functions[0].name.text).length);
     expect(functions.map(({ runningNs }) => runningNs)).toEqual(functions.map(({ runningNs }) => runningNs).sort((a, b) => b - a));
   });
   it('counts each matched message in one latency bucket, with an example from that bucket', async () => {
