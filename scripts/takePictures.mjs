@@ -50,7 +50,7 @@ const search = view.getByRole('combobox').or(view.getByRole('searchbox')).first(
 await search.fill('fetchPage kind:wait dur:>8ms');
 await view.waitForTimeout(800);
 await search.press('Enter');
-await search.press('Escape');
+await view.getByRole('button', { name: 'Clear the filter' }).click();
 await view.locator('canvas').first().focus();
 for (const key of ['f', 's', 's', 's']) {
   await view.keyboard.press(key);

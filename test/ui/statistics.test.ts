@@ -1,4 +1,4 @@
-// The pages of a function and of an area, the filter, and the statistics.
+// The pages of a function and of an area, search and filter, and the statistics.
 
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
@@ -15,6 +15,7 @@ beforeAll(async () => {
 afterEach(async () => {
   await page.getByRole('combobox').fill('');
   await page.locator('.timeline').press('Escape');
+  await page.keyboard.press('Home');
   expect(pageErrors).toEqual([]);
 });
 afterAll(() => fixture.stop());
@@ -45,7 +46,7 @@ it('a bar of a function’s histogram filters by its durations, also by keyboard
   await eventually(() => page.getByRole('combobox').inputValue()).toBe('');
 });
 
-it('a filter dims everything but its matches, and can hide the other rows until it is cleared', async () => {
+it('a filter dims everything but its matches, and can hide the other rows until it is cleared or one of them is selected', async () => {
   await page.getByRole('combobox').fill('watchForChanges');
   await eventually(() => countPixels(0, 'main', 'hue-0')).toBe(0);
   await page.getByRole('combobox').fill('kind:task main');
@@ -54,6 +55,29 @@ it('a filter dims everything but its matches, and can hide the other rows until 
   await label('fetchPage').waitFor({ state: 'hidden' });
   await page.getByRole('button', { name: 'Clear the filter' }).click();
   await label('fetchPage').waitFor();
+  await page.getByRole('combobox').fill('fetchPage');
+  await label('watchForChanges').waitFor({ state: 'hidden' });
+  await page
+    .getByRole('button', { name: /watchForChanges never settled/ })
+    .last()
+    .press('Enter');
+  await label('watchForChanges').waitFor();
+});
+
+it('search counts its matches, Enter selects the next one, and Escape clears the selection and then the filter', async () => {
+  const field = page.getByRole('combobox');
+  await field.fill('nothing of this name');
+  await page.getByText('No results found for “nothing of this name”.').waitFor();
+  await field.fill('crawler.ts:35 kind:wait');
+  for (const count of ['1 of 2', '2 of 2']) {
+    await field.press('Enter');
+    await eventually(() => page.locator('.search .count').textContent()).toBe(count);
+  }
+  await page.locator('[data-page=selection]').waitFor();
+  await page.locator('.timeline').press('Escape');
+  expect(await field.inputValue()).not.toBe('');
+  await page.keyboard.press('Escape');
+  expect(await field.inputValue()).toBe('');
 });
 
 it('a drag selects an area, which is outlined on its rows only', async () => {

@@ -16,7 +16,7 @@ export interface RowControl {
   /** Changes from a chart to tracks, from tracks to one row per task, and from there to the default. */
   expandCalls(row: Row): Promise<void>;
   toggleIdle(): Promise<void>;
-  setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare: PrepareRows): Promise<void>;
+  setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare?: PrepareRows): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[]): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */

@@ -41,8 +41,10 @@ export function createSelectControl(
   };
   const expandAndLocate = async (selection: Selection): Promise<TimelinePosition> => {
     const position = await source.locate(selection);
-    if (position.row >= 0 || position.lanes.length === 0) return position;
-    await rowControl.expand(position.lanes);
+    if (position.row >= 0) return position;
+    if (position.lanes.length > 0) await rowControl.expand(position.lanes);
+    if (store.get().rowOptions.hideUnmatched && (await source.locate(selection)).row < 0)
+      await rowControl.setFilter({ hideUnmatched: false });
     return source.locate(selection);
   };
   const select = async (selection: Selection, { reveal, row, move, reference = store.get().reference }: SelectOptions): Promise<void> => {

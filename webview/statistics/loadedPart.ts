@@ -3,7 +3,7 @@
 import { type Child, element } from '../dom/element.ts';
 import { updatePage } from '../panels/run/disclosure.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
-import { createStoryLoader } from '../view/storyLoader.ts';
+import { createPacedLoader } from '../view/pacedLoader.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { paintHistograms } from './histogram.ts';
 
@@ -36,7 +36,7 @@ export function createLoadedPart<Subject, Data>(
     updatePage(part, ...render(answer.data, answer.subject));
     paintHistograms(part, theme.colors).catch(onError);
   };
-  const reload = createStoryLoader(request, onLoad, onError);
+  const reload = createPacedLoader(request, onLoad, onError);
   const show = (subject: Subject | null): void => {
     if (subject === current) return;
     current = subject;

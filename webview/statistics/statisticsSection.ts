@@ -39,7 +39,9 @@ function sectionsOf({ functions, functionCount, messageLatency, eventLoopDelay, 
     row(each.name, formatCount(each.messages), formatCount(each.unmatched), formatBytes(each.bytes)),
   );
   const listed =
-    functionCount > functions.length ? t('top {0} of {1} functions', formatCount(functions.length), formatCount(functionCount)) : null;
+    functionCount > functions.length
+      ? t('top {0} of {1} functions', formatCount(functions.length), formatCount(functionCount))
+      : t('summed over all calls');
   return [
     tableSection(t('Functions'), listed, [t('function'), t('calls'), t('self time'), t('waiting')], functionRows) ??
       element('p', {}, t('No running code was recorded here.')),

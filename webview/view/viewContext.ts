@@ -13,9 +13,9 @@ import { createStore, type Store, type ViewState } from '../state/viewState.ts';
 import type { ViewHost } from './host.ts';
 import type { LiveMode } from './liveMode.ts';
 import { emptyView, initialState } from './openedView.ts';
+import { createPacedLoader } from './pacedLoader.ts';
 import { queueRowControl, queueSelecting } from './queuedActions.ts';
 import { createShowTargets, type ShowTargets } from './showTargets.ts';
-import { createStoryLoader } from './storyLoader.ts';
 
 export interface ViewContext {
   readonly source: TimelineSource;
@@ -55,7 +55,7 @@ export function createViewContext(source: TimelineSource, host: ViewHost, live: 
     rowControl: queueRowControl(immediateRowControl, () => live.updates),
     selecting,
     showTargets: createShowTargets(source, immediateSelecting, (work) => live.updates?.enqueue(work) ?? work()),
-    loadStory: createStoryLoader(
+    loadStory: createPacedLoader(
       () => source.runStory(),
       (story) => store.update({ story }),
       onError,

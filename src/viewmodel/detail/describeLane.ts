@@ -1,6 +1,5 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
-import { activityFacts } from '../../layout/activityRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/track.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -31,8 +30,7 @@ export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
 function factsOf(index: TraceIndex, at: number): Detail['facts'] {
   const { trace } = index;
   const lane = trace.lanes[at];
-  if (lane.kind === 'taskGroup') return groupFacts(index, at);
-  if (lane.kind === 'activity') return [{ name: t('outcome'), value: [{ text: activityFacts(index, at) }] }];
+  if (lane.kind === 'taskGroup' || lane.kind === 'activity') return groupFacts(index, at);
   if (lane.kind === 'thread') return threadFacts(index, lane.thread);
   if (lane.kind === 'process')
     return [

@@ -1,5 +1,6 @@
 // Summarizes the calls of a function, the activities with one name, or the work of a thread.
 
+import { hasFailed } from '../../layout/activityRows.ts';
 import { countOverlapping } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
@@ -39,14 +40,28 @@ function summarizeFunction(index: TraceIndex, spent: LaneTimes, lane: LaneIndex,
 
 function summarizeActivities(index: TraceIndex, lane: LaneIndex, items: readonly SpanIndex[]): LaneSummary {
   const { spans, strings } = index.trace;
-  const { slowest, peak, ...measured } = measure(index, lane, 'span', items, (span) => strings[spans.name[span]]);
+  const nameOf = (span: SpanIndex): string => strings[spans.name[span]];
+  const failed = items.filter((span) => hasFailed(index.trace, span));
+  const failures = measure(
+    index,
+    lane,
+    'span',
+    failed,
+    (span) => `${nameOf(span)} · ${strings[spans.detail[span]] || t('failed')}`,
+  ).slowest;
+  const { slowest, peak, ...measured } = measure(index, lane, 'span', items, nameOf);
   const outcomeOf = (span: SpanIndex) => activityOutcomes[spans.outcome[span]];
   const figures = [
     { name: t('count'), value: formatCount(items.length) },
     peak(),
     ...countOutcomes(items, outcomeOf, ['failed', 'unfinished']),
   ];
-  return { ...measured, figures, title: t('Duration'), rankings: [slowest] };
+  return {
+    ...measured,
+    figures,
+    title: t('Duration'),
+    rankings: [{ ...failures, title: t('Failed'), aside: formatCount(failed.length) }, slowest],
+  };
 }
 
 function summarizeThread(index: TraceIndex, spent: LaneTimes, lane: LaneIndex): LaneSummary {

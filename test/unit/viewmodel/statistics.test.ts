@@ -28,6 +28,10 @@ describe('the summary of a lane', () => {
     expect(plainText(waiting.entries[0].note)).toMatch(/^longest of 33: .* 200/);
     expect(slowest.entries[0].ns).toBe(durations.maxNs);
   });
+  it('lists the failed requests of a route', async () => {
+    const [failed] = (await source.laneSummary(laneNamed('GET /page/:id')))!.rankings;
+    expect(failed.entries.map(({ label }) => label[0].text)).toEqual(Array(2).fill(expect.stringContaining('503')));
+  });
   it('reports calls that have not ended', async () => {
     const drawn = traceFromText('A: enter(f) await(f) end');
     const summary = await sourceOfTrace(drawn).laneSummary(drawn.lanes.findIndex(({ name }) => name === 'f'));

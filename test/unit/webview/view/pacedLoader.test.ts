@@ -1,7 +1,7 @@
 // When the story of a trace is loaded again.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createStoryLoader } from '../../../../webview/view/storyLoader.ts';
+import { createPacedLoader } from '../../../../webview/view/pacedLoader.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 it('loads the story of a live trace at most every two seconds, and immediately when the trace is complete', async () => {
   const loadedAt: number[] = [];
   const startMs = performance.now();
-  const changed = createStoryLoader(
+  const changed = createPacedLoader(
     async () => {
       loadedAt.push(performance.now() - startMs);
       return [];
@@ -28,7 +28,7 @@ it('loads the story of a live trace at most every two seconds, and immediately w
 
 it('loads it again after the pause if the trace changed while it was loading', async () => {
   const load = vi.fn(() => new Promise<readonly never[]>((resolve) => setTimeout(() => resolve([]), 100)));
-  const changed = createStoryLoader(
+  const changed = createPacedLoader(
     load,
     () => undefined,
     () => undefined,

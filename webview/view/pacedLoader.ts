@@ -1,11 +1,11 @@
-// Loads the story of a trace again after its changes, but not too often while it is live.
+// Loads an analysis of a trace again after its changes, but not too often while it is live.
 
 import { pauseAfterAnalysis } from '../../src/protocol/analysisPause.ts';
 
 /** Returns a function to call after each change of the trace. `live`: more changes may follow. */
-export function createStoryLoader<Story>(
-  load: () => Promise<Story>,
-  onLoad: (story: Story) => void,
+export function createPacedLoader<Data>(
+  load: () => Promise<Data>,
+  onLoad: (data: Data) => void,
   onError: (error: unknown) => void,
 ): (live: boolean) => void {
   let isLive = false;
