@@ -1,6 +1,8 @@
 // The finding that the user is looking at, and the ones before and after it.
 
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
+import type { Detail } from '../../src/protocol/timelineSource.ts';
+import { translateText } from '../../src/text/translate.ts';
 import type { ViewState } from './viewState.ts';
 
 type FindingState = Pick<ViewState, 'story' | 'selection' | 'visitedFinding'>;
@@ -14,6 +16,14 @@ export function currentFinding(state: FindingState): { readonly finding: Numbere
     return position < 0 ? [] : [{ finding, position }];
   });
   return matches.find(({ finding }) => finding.id === visitedFinding) ?? matches[0] ?? null;
+}
+
+/** The panel shows the current finding above the details, which need not repeat it. */
+export function withoutShownFinding(detail: Detail, state: FindingState): Detail {
+  const current = currentFinding(state);
+  if (current === null) return detail;
+  const message = translateText(current.finding.message);
+  return { ...detail, facts: detail.facts.filter(({ value }) => value[0]?.text !== message) };
 }
 
 /** Continues after the visited finding, and wraps around. Null if there are no findings. */

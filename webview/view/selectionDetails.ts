@@ -6,6 +6,7 @@ import { keyLabel } from '../input/commands.ts';
 import type { SelectionActions } from '../panels/selection/causeSections.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
+import { withoutShownFinding } from '../state/currentFinding.ts';
 import type { LiveMode } from './liveMode.ts';
 import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -23,7 +24,7 @@ export function showSelectionDetails(context: ViewContext, { side, commands, run
   store.subscribe((now, before) => {
     const { detail, causes, pair, reference } = now;
     if (detail === before.detail && causes === before.causes && reference === before.reference) return;
-    replacePage(side, detail === null ? [] : selectionPage(detail, now, actions));
+    replacePage(side, detail === null ? [] : selectionPage(withoutShownFinding(detail, now), now, actions));
     const announcement = detail === null ? t('Nothing selected') : screenReaderText(detail, causes, pair);
     description.textContent = announcement;
     // Live updates change the details repeatedly, and the tree of events reads its items itself.

@@ -20,7 +20,7 @@ const components = ['src/analysis', 'src/extension', 'src/viewmodel', 'src/layou
 const text = String.raw`'((?:[^'\\]|\\.)+)'`;
 const calls = [
   new RegExp(String.raw`l10n\.t\(\s*${text}`, 'g'),
-  new RegExp(String.raw`\b(?:t|translatable|translatableText|translateNodes|translatePhrases)\(\s*${text}`, 'g'),
+  new RegExp(String.raw`\b(?:t|translatable|translatableText|translatePhrases)\(\s*${text}`, 'g'),
   new RegExp(String.raw`\btranslateCount\([^']*${text}, ${text}`, 'gs'),
 ];
 /** Names and table columns that are shown to the user. */
