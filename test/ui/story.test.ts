@@ -39,6 +39,7 @@ it('a finding leads to its evidence and back by keyboard, and keeps its line and
   const item = page.getByRole('button', { name: '1. Warning: watchForChanges never settled' });
   await item.press('Enter');
   await waitForCard(/never settled.*crawler\.ts:84 Make sure/);
+  expect((await page.locator('.panel').innerText()).match(/never settled: it was/g)).toHaveLength(1);
   await page.keyboard.press('Escape');
   await item.and(page.locator(':focus')).waitFor();
 });

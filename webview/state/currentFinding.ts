@@ -1,7 +1,7 @@
 // The finding that the user is looking at, and the ones before and after it.
 
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
-import type { Detail } from '../../src/protocol/timelineSource.ts';
+import type { Detail, Phrase } from '../../src/protocol/timelineSource.ts';
 import { translateText } from '../../src/text/translate.ts';
 import type { ViewState } from './viewState.ts';
 
@@ -23,7 +23,8 @@ export function withoutShownFinding(detail: Detail, state: FindingState): Detail
   const current = currentFinding(state);
   if (current === null) return detail;
   const message = translateText(current.finding.message);
-  return { ...detail, facts: detail.facts.filter(({ value }) => value[0]?.text !== message) };
+  const isOther = (phrases: readonly Phrase[]): boolean => phrases[0]?.text !== message;
+  return { ...detail, lead: detail.lead.filter(isOther), facts: detail.facts.filter(({ value }) => isOther(value)) };
 }
 
 /** Continues after the visited finding, and wraps around. Null if there are no findings. */

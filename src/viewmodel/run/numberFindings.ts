@@ -6,7 +6,7 @@ import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Column, LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -72,7 +72,7 @@ export function isOnLanes(trace: Trace, { kind, index }: Evidence | StoryItem, l
   if (lanes === undefined) return true;
   const row: number = index;
   if (kind === 'lane') return lanes.has(row);
-  const task = kind === 'task' ? row : (trace[`${kind}s`].task as ArrayLike<number>)[row];
+  const task = kind === 'task' ? row : (trace[`${kind}s`].task as Column<number>)[row];
   return (
     lanes.has(trace.tasks.lane[task]) || (kind !== 'slice' && lanes.has(trace.threads[ownerOf(trace, { kind, index: row }).thread].lane))
   );
