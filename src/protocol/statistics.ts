@@ -37,7 +37,12 @@ export interface Figure {
   readonly value: string;
 }
 
-export interface LaneSummary {
+interface Sums {
+  /** What the numbers don't include; null if they are complete. */
+  readonly caveat: string | null;
+}
+
+export interface LaneSummary extends Sums {
   readonly figures: readonly Figure[];
   /** What the durations are of. */
   readonly title: string;
@@ -48,7 +53,7 @@ export interface LaneSummary {
   readonly rankings: readonly Ranking[];
 }
 
-export interface AreaSummary {
+export interface AreaSummary extends Sums {
   /** Names the threads and functions; null for all. */
   readonly scope: string | null;
   readonly running: Ranking;
@@ -56,7 +61,7 @@ export interface AreaSummary {
   readonly story: RangeStory;
 }
 
-export interface Statistics {
+export interface Statistics extends Sums {
   /** Those that ran longest. `runningNs` is self time. */
   readonly functions: readonly {
     readonly name: Phrase;

@@ -3,18 +3,18 @@
 import type { Area, AreaSummary } from '../../src/protocol/statistics.ts';
 import { formatDuration, formatInstant } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
-import { button, type Child, element } from '../dom/element.ts';
+import { button, type Child } from '../dom/element.ts';
 import { pageHeading } from '../dom/sections.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import { storySections } from '../panels/run/storySections.ts';
 import { createLoadedPart, type LoadedPart, type SummaryContext } from './loadedPart.ts';
-import { rankingSection } from './summaryParts.ts';
+import { rankingSection, remark } from './summaryParts.ts';
 
 export function createAreaSections(context: SummaryContext): LoadedPart<Area> {
   const { source, store, navigation, links, announcer } = context;
   let announced: Area | null = null;
 
-  function sectionsOf({ scope, running, waiting, story }: AreaSummary, area: Area): Child[] {
+  function sectionsOf({ caveat, scope, running, waiting, story }: AreaSummary, area: Area): Child[] {
     const title = t('{0} of {1}', formatDuration(area.toNs - area.fromNs), scope ?? t('all threads'));
     const start = t('from {0}', formatInstant(area.fromNs));
     if (area !== announced) announcer.announce(`${title}, ${start}`);
@@ -24,9 +24,10 @@ export function createAreaSections(context: SummaryContext): LoadedPart<Area> {
     const [findings, path, ...rest] = storySections(story, createStoryActions(context));
     return [
       pageHeading(title, `${start} · `, zoom, widen && ' · ', widen),
+      remark(caveat),
       findings,
       path,
-      rankingSection(running, links) ?? element('p', { class: 'section' }, t('No running code was recorded here.')),
+      rankingSection(running, links) ?? (caveat === null ? remark(t('No running code was recorded here.')) : null),
       rankingSection(waiting, links),
       ...rest,
     ];

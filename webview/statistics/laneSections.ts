@@ -7,7 +7,7 @@ import type { Child } from '../dom/element.ts';
 import { queryOfBucket } from './bucketLimits.ts';
 import { histogramSection } from './histogram.ts';
 import { createLoadedPart, type LoadedPart, type SummaryContext } from './loadedPart.ts';
-import { figureList, rankingSection } from './summaryParts.ts';
+import { figureList, rankingSection, remark } from './summaryParts.ts';
 
 /** A bar of the histogram filters the timeline by its durations, and is pressed as long as that is the filter. */
 export function createLaneSections(context: SummaryContext, setQuery: (query: string) => void): LoadedPart<LaneIndex> {
@@ -15,7 +15,7 @@ export function createLaneSections(context: SummaryContext, setQuery: (query: st
   let markPressedBar = (): void => undefined;
   store.subscribe((now, before) => now.rowOptions !== before.rowOptions && markPressedBar());
 
-  function sectionsOf({ figures, title, durations, query, hue, rankings }: LaneSummary): Child[] {
+  function sectionsOf({ caveat, figures, title, durations, query, hue, rankings }: LaneSummary): Child[] {
     const isFilter = (bucket: Bucket): boolean => store.get().rowOptions.filter === queryOfBucket(query, bucket);
     const choose = (bucket: Bucket): void => setQuery(isFilter(bucket) ? '' : queryOfBucket(query, bucket));
     const histogram = durations.count > 1 ? histogramSection(durations, { title, hint: t('click a bar to filter'), hue, choose }) : null;
@@ -24,7 +24,7 @@ export function createLaneSections(context: SummaryContext, setQuery: (query: st
         bar.ariaPressed = String(isFilter(durations.buckets[at]));
       });
     markPressedBar();
-    return [figureList(figures), histogram, ...rankings.map((ranking) => rankingSection(ranking, links))];
+    return [remark(caveat), figureList(figures), histogram, ...rankings.map((ranking) => rankingSection(ranking, links))];
   }
   return createLoadedPart(
     context,

@@ -9,6 +9,7 @@ import { section } from '../dom/sections.ts';
 import { type LinkActions, phraseNodes } from '../panels/phrases.ts';
 import { histogramSection } from './histogram.ts';
 import { createLoadedPart, type LoadedPart, type SummaryContext } from './loadedPart.ts';
+import { remark } from './summaryParts.ts';
 
 const initialRows = 8;
 
@@ -16,7 +17,7 @@ export function createStatisticsSection(context: SummaryContext): LoadedPart<Are
   const part = createLoadedPart(
     context,
     (subject: Area | 'run') => context.source.statistics(subject === 'run' ? null : subject),
-    (statistics) => sectionsOf(statistics, context.links),
+    (statistics) => [remark(statistics.caveat), ...sectionsOf(statistics, context.links)],
   );
   const details = element('details', { class: 'statistics' }, element('summary', {}, t('Statistics')), part.element);
   let current: Area | 'run' | null = null;

@@ -13,11 +13,15 @@ export function figureList(figures: readonly Figure[]): HTMLElement | null {
   return items.length === 0 ? null : element('dl', { class: 'figures' }, ...items);
 }
 
+export function remark(text: string | null): HTMLElement | null {
+  return text === null ? null : element('p', { class: 'section dim' }, text);
+}
+
 /** Null if the ranking is empty. */
 export function rankingSection({ title, aside, state, entries, restNs }: Ranking, links: LinkActions): HTMLElement | null {
   if (entries.length === 0) return null;
-  const bars = entries.map(({ label, note, ns, hue }) => ({
-    label: [...phraseNodes(label, links), note.length === 0 ? null : element('small', {}, ...phraseNodes(note, links))],
+  const bars = entries.map(({ label, ns, hue }) => ({
+    label: phraseNodes(label, links),
     value: formatDuration(ns),
     fraction: ns / entries[0].ns,
     color: cssHue(hue, state === 'running' ? 'fill' : 'calling'),
@@ -28,6 +32,9 @@ export function rankingSection({ title, aside, state, entries, restNs }: Ranking
     barList(bars),
     restNs > 0 ? element('p', {}, t('and {0} elsewhere', formatDuration(restNs))) : null,
   );
+  created.querySelectorAll('.bar').forEach((bar, at) => {
+    if (entries[at].note.length > 0) bar.before(element('small', {}, ...phraseNodes(entries[at].note, links)));
+  });
   created.classList.add('ranking');
   return created;
 }

@@ -4,13 +4,14 @@ import type { AreaSummary } from '../../protocol/statistics.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { laneTimes } from './laneTimes.ts';
 import { rankRunning, rankWaiting } from './rankings.ts';
-import { describeScope, type Scope } from './scope.ts';
+import { caveatOf, describeScope, type Scope } from './scope.ts';
 
 /** Lists only waits in user code: sockets and timers of Node.js wait all the time. */
 export function summarizeArea({ index, story }: OpenTrace, scope: Scope): AreaSummary {
   const { runningNs, sites } = laneTimes(index, scope);
   const inScope = sites.filter(({ lane, source }) => source !== 0 && scope.lanes.has(lane));
   return {
+    caveat: caveatOf(index.trace),
     scope: describeScope(index.trace, scope),
     running: rankRunning(index, runningNs, [...scope.lanes]),
     waiting: rankWaiting(index, inScope),

@@ -1,20 +1,16 @@
 // Summarizes the calls of a function, the activities with one name, or the work of a thread.
 
 import { hasFailed } from '../../layout/activityRows.ts';
-import { countOverlapping } from '../../layout/taskPacking.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
-import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
-import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
+import type { Figure, LaneSummary } from '../../protocol/statistics.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { taskTitle } from '../labels.ts';
-import { timeOf } from '../locate.ts';
-import { BoundedHeap } from '../search/boundedHeap.ts';
-import { laneTerm } from '../search/matchNames.ts';
-import { distributionOf } from './distribution.ts';
 import type { LaneTimes } from './laneTimes.ts';
-import { maxEntries, rankRunning, rankWaiting, sumOf } from './rankings.ts';
+import { measureItems } from './measureItems.ts';
+import { rankRunning, rankWaiting, sumOf } from './rankings.ts';
 
 /** Null for other lanes. O(n log n) for the n items of the lane. @param spent - of the whole trace */
 export function summarizeLane(index: TraceIndex, spent: LaneTimes, lane: LaneIndex): LaneSummary | null {
@@ -26,7 +22,7 @@ export function summarizeLane(index: TraceIndex, spent: LaneTimes, lane: LaneInd
 }
 
 function summarizeFunction(index: TraceIndex, spent: LaneTimes, lane: LaneIndex, calls: readonly TaskIndex[]): LaneSummary {
-  const { slowest, peak, ...measured } = measure(index, lane, 'task', calls, (task) => taskTitle(index, task));
+  const { slowest, peak, ...measured } = measureItems(index, lane, 'task', calls, (task) => taskTitle(index, task));
   const outcomeOf = (task: TaskIndex) => outcomes[index.trace.tasks.outcome[task]];
   const figures = [
     { name: calls.length === 1 ? t('call') : t('calls'), value: formatCount(calls.length) },
@@ -42,14 +38,14 @@ function summarizeActivities(index: TraceIndex, lane: LaneIndex, items: readonly
   const { spans, strings } = index.trace;
   const nameOf = (span: SpanIndex): string => strings[spans.name[span]];
   const failed = items.filter((span) => hasFailed(index.trace, span));
-  const failures = measure(
+  const failures = measureItems(
     index,
     lane,
     'span',
     failed,
     (span) => `${nameOf(span)} · ${strings[spans.detail[span]] || t('failed')}`,
   ).slowest;
-  const { slowest, peak, ...measured } = measure(index, lane, 'span', items, nameOf);
+  const { slowest, peak, ...measured } = measureItems(index, lane, 'span', items, nameOf);
   const outcomeOf = (span: SpanIndex) => activityOutcomes[spans.outcome[span]];
   const figures = [
     { name: t('count'), value: formatCount(items.length) },
@@ -67,14 +63,16 @@ function summarizeActivities(index: TraceIndex, lane: LaneIndex, items: readonly
 function summarizeThread(index: TraceIndex, spent: LaneTimes, lane: LaneIndex): LaneSummary {
   const { lanes, slices } = index.trace;
   const { items } = index.trackOfThread(lanes[lane].thread);
-  const { slowest, durations, hue, query } = measure(index, lane, 'slice', items, (slice) => taskTitle(index, slices.task[slice]));
+  const { slowest, caveat, durations, hue, query } = measureItems(index, lane, 'slice', items, (slice) =>
+    taskTitle(index, slices.task[slice]),
+  );
   const sites = spent.sites.filter((site) => site.source !== 0 && lanes[site.lane].parent === lane);
   const rankings = [
     { ...slowest, state: 'running' } as const,
     rankRunning(index, spent.runningNs, index.children[lane]),
     rankWaiting(index, sites),
   ];
-  return { figures: [], title: t('Running without a break'), durations, hue, query: `kind:block ${query}`, rankings };
+  return { figures: [], title: t('Running without a break'), caveat, durations, hue, query: `kind:block ${query}`, rankings };
 }
 
 function countOutcomes<Outcome extends string>(
@@ -86,30 +84,4 @@ function countOutcomes<Outcome extends string>(
     const count = sumOf(items, (item) => Number(outcomeOf(item) === outcome));
     return count === 0 ? [] : [{ name: t(outcome), value: formatCount(count) }];
   });
-}
-
-/** An item that has not ended lasts until the end of the trace, as on the timeline. */
-function measure(
-  index: TraceIndex,
-  lane: LaneIndex,
-  kind: 'task' | 'span' | 'slice',
-  items: ArrayLike<number>,
-  nameOf: (item: number) => string,
-) {
-  const [starts, ends, durations] = [0, 1, 2].map(() => new Float64Array(items.length));
-  const select = (at: number) => ({ kind, index: items[at] });
-  const longest = new BoundedHeap<number>(maxEntries);
-  for (let at = 0; at < items.length; at++) {
-    [starts[at], ends[at]] = timeOf(index, select(at));
-    durations[at] = Math.max(0, ends[at] - starts[at]) || 0;
-    longest.offer(-durations[at], () => at);
-  }
-  const hue = index.hueOfLane[lane];
-  const entries = longest.take().map((at) => {
-    const label = [{ text: nameOf(items[at]), select: select(at) }, { text: ` ${t('at {0}', formatInstant(starts[at]))}` }];
-    return { label, note: [], ns: durations[at], hue };
-  });
-  const slowest: Ranking = { title: items.length > 1 ? t('Slowest') : t('Duration'), aside: '', state: 'waiting', entries, restNs: 0 };
-  const peak = (): Figure => ({ name: t('peak concurrency'), value: formatCount(countOverlapping(starts, ends)) });
-  return { hue, slowest, peak, durations: distributionOf(durations, select), query: laneTerm(index.trace.lanes, lane) };
 }

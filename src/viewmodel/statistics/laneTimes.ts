@@ -1,7 +1,8 @@
 // How long each function ran within a time range, and where it waited.
 
+import { lifeOf } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/track.ts';
+import { endOf } from '../../layout/track.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex, SourceIndex, WaitIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -49,18 +50,24 @@ function runningByLane(index: TraceIndex, range: TimeRange): Float64Array {
 }
 
 function waitSites(index: TraceIndex, range: TimeRange): readonly WaitSite[] {
-  const { lanes, tasks, waits } = index.trace;
+  const { lanes, threads, tasks, waits } = index.trace;
+  const threadEnds = threads.map((_, thread) => lifeOf(index.trace, thread).to);
   const sites = new Map<number, WaitSite>();
-  visitOverlapping(index.waits, waits.count, range, (wait, ns) => {
+  visitOverlapping(index.waits, waits.count, range, (wait) => {
+    // A wait that never ended doesn't outlast its thread.
+    const endNs = Math.min(endOf(index.waits, wait), threadEnds[tasks.thread[waits.task[wait]]]);
+    const startNs = waits.startNs.at(wait);
+    const ns = Math.min(endNs, range.toNs) - Math.max(startNs, range.fromNs);
+    if (ns < 0) return;
     const lane = tasks.lane[waits.task[wait]];
     const source = waits.source[wait];
     const key = source * lanes.length + lane;
     const site = sites.get(key) ?? { lane, source, count: 0, ns: 0, longest: wait, longestNs: 0 };
     if (site.count++ === 0) sites.set(key, site);
     site.ns += ns;
-    if (durationOf(index.waits, wait) <= site.longestNs) return;
+    if (endNs - startNs <= site.longestNs) return;
     site.longest = wait;
-    site.longestNs = durationOf(index.waits, wait);
+    site.longestNs = endNs - startNs;
   });
   return [...sites.values()];
 }

@@ -47,3 +47,9 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
   const names = outermost.slice(0, maxNames).map(({ kind, name, thread }) => (kind === 'thread' ? shortThreadName(trace, thread) : name));
   return outermost.length > maxNames ? t('{0} and {1} more', names.join(', '), formatCount(outermost.length - maxNames)) : names.join(', ');
 }
+
+/** Says so if sums over the trace are not those of the whole run. */
+export function caveatOf({ header }: Trace): string | null {
+  if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
+  return header.dropped + header.lost > 0 ? t('These numbers exclude the gaps in the recording.') : null;
+}

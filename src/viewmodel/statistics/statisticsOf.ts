@@ -8,7 +8,7 @@ import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
 import { functionStatistics } from './functionStatistics.ts';
 import { sumOf } from './rankings.ts';
-import { type Scope, threadsOf } from './scope.ts';
+import { caveatOf, type Scope, threadsOf } from './scope.ts';
 import { visitOverlapping } from './visitOverlapping.ts';
 
 /** O(tasks and messages of the scope's lanes + slices and waits near its time range). */
@@ -16,6 +16,7 @@ export function statisticsOf(index: TraceIndex, scope: Scope): Statistics {
   const messages = messagesIn(index, scope);
   return {
     ...functionStatistics(index, scope),
+    caveat: caveatOf(index.trace),
     messageLatency: latencies(index, messages),
     eventLoopDelay: readyTimes(index, scope),
     transports: transportStatistics(index, messages),

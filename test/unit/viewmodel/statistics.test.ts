@@ -32,6 +32,10 @@ describe('the summary of a lane', () => {
     const [failed] = (await source.laneSummary(laneNamed('GET /page/:id')))!.rankings;
     expect(failed.entries.map(({ label }) => label[0].text)).toEqual(Array(2).fill(expect.stringContaining('503')));
   });
+  it('says that it is incomplete if records were dropped', async () => {
+    const summary = await sourceOfTrace({ ...trace, header: { ...header, dropped: 1 } }).laneSummary(laneNamed('main'));
+    expect(summary?.caveat).toBe('These numbers exclude the gaps in the recording.');
+  });
   it('reports calls that have not ended', async () => {
     const drawn = traceFromText('A: enter(f) await(f) end');
     const summary = await sourceOfTrace(drawn).laneSummary(drawn.lanes.findIndex(({ name }) => name === 'f'));
@@ -57,8 +61,11 @@ describe('an area', () => {
   const forAreas = (check: (area: Area) => Promise<void>) => fc.assert(fc.asyncProperty(areas, check), { numRuns: 40 });
   const has = ({ rows }: Area, task: number): boolean =>
     rows === null || rows.includes(tasks.lane[task]) || rows.includes(threads[tasks.thread[task]].lane);
-  const overlap = ({ fromNs, toNs }: Area, { startNs, endNs }: typeof slices | typeof waits, row: number): number =>
-    Math.max(0, Math.min(toNs, endNs.at(row) || header.durationNs) - Math.max(fromNs, startNs.at(row)));
+  const overlap = ({ fromNs, toNs }: Area, { startNs, endNs, task }: typeof slices | typeof waits, row: number): number =>
+    Math.max(
+      0,
+      Math.min(toNs, endNs.at(row) || threads[tasks.thread[(task as ArrayLike<number>)[row]]].endNs) - Math.max(fromNs, startNs.at(row)),
+    );
   const callerOf = (slice: number): number =>
     rowsOf({ count: slice }).findLast(
       (other) => slices.depth[other] < slices.depth[slice] && tasks.thread[slices.task[other]] === tasks.thread[slices.task[slice]],
