@@ -57,15 +57,3 @@ export class TaskPacking {
     return position >= this.#count || this.#rows[position] === sharedRow || this.#lastTask[this.#rows[position]] === task;
   }
 }
-
-/** The maximum number of intervals that contain the same time. Sorts both arrays. */
-export function countOverlapping(starts: Float64Array, ends: Float64Array): number {
-  starts.sort();
-  ends.sort();
-  let max = 0;
-  for (let started = 0, ended = 0; started < starts.length; started++) {
-    while (ended < started && ends[ended] <= starts[started]) ended++;
-    max = Math.max(max, started + 1 - ended);
-  }
-  return max;
-}

@@ -1,6 +1,6 @@
 // Cost of updating the live index with 50 ms of new records and querying rows, minimap and a tile, compared with indexing the full trace.
 
-import { layoutRows } from '../../src/layout/rows.ts';
+import { defaultRowOptions, layoutRows } from '../../src/layout/rows.ts';
 import { layoutTile } from '../../src/layout/tile.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { RecordWriter } from '../../src/model/wire/recordWriter.ts';
@@ -56,7 +56,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 /** Makes the queries of a view after an update. The view shows the last second. */
 function queryView(index: TraceIndex): void {
   const { durationNs } = index.trace.header;
-  const layout = layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+  const layout = layoutRows(index, defaultRowOptions);
   minimapOf(index, 1_200);
   layoutTile(index, layout, { firstRow: 0, endRow: 40, fromNs: durationNs - 1e9, toNs: durationNs, nsPerPixel: 2 ** 19 });
 }

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Tile } from '../../src/layout/geometry.ts';
-import { layoutRows, type RowOptions } from '../../src/layout/rows.ts';
+import { defaultRowOptions, layoutRows, type RowOptions } from '../../src/layout/rows.ts';
 import { layoutTile } from '../../src/layout/tile.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { minimapOf } from '../../src/viewmodel/minimap.ts';
@@ -32,7 +32,7 @@ export function compareLiveIndex(index: TraceIndex): readonly string[] {
 function rowOptionCases({ trace: { lanes } }: TraceIndex): readonly (readonly [string, RowOptions])[] {
   const groups = lanes.flatMap(({ kind }, lane) => (kind === 'taskGroup' ? [lane] : []));
   const others = lanes.flatMap(({ kind }, lane) => (kind === 'machine' || kind === 'system' ? [lane] : []));
-  const rowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
+  const rowOptions = defaultRowOptions;
   return [
     ['with default row options', rowOptions],
     ['with other groups collapsed', { ...rowOptions, toggled: groups }],

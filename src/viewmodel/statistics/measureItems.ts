@@ -1,6 +1,6 @@
 // The durations of a lane's items: their distribution, the slowest ones, and how many overlap.
 
-import { countOverlapping } from '../../layout/taskPacking.ts';
+import { Concurrency } from '../../layout/calls/concurrency.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
@@ -49,4 +49,12 @@ export function measureItems(
     durations: distributionOf(durations, select),
     query: laneTerm(index.trace.lanes, lane),
   };
+}
+
+function countOverlapping(starts: Float64Array, ends: Float64Array): number {
+  const concurrency = new Concurrency();
+  for (let at = 0; at < starts.length; at++) concurrency.add(at);
+  concurrency.update({ start: { at: (at) => starts[at] }, end: { at: (at) => ends[at] } });
+  // Items without a duration are never open.
+  return Math.max(1, concurrency.peakIn(0, Infinity));
 }

@@ -1,10 +1,11 @@
 // Opens a trace like the timeline of the editor, and prints how long the first rows and the whole excerpt take.
 
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 
 const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
-const rowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
+const rowOptions = defaultRowOptions;
 
 const startedMs = performance.now();
 const source = openRun(readRecordedRun(process.argv[2]), pause)();

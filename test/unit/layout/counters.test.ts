@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
-import { layoutRows, type RowLayout } from '../../../src/layout/rows.ts';
+import { defaultRowOptions, layoutRows, type RowLayout } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -32,7 +32,7 @@ function sampled(running: readonly number[], runnable: readonly number[], memory
   ]);
   const index = new TraceIndex(trace);
   const toggled = trace.laneOrder.filter((lane) => ['machine', 'system'].includes(trace.lanes[lane].kind));
-  const layout = layoutRows(index, { toggled, oneTaskPerRow: [], pinned: [], hideIdle: false });
+  const layout = layoutRows(index, { ...defaultRowOptions, toggled });
   return { index, layout, rowOf: (lane) => layout.rows.findIndex(({ label }) => label === lane) };
 }
 
@@ -51,7 +51,7 @@ const parts = fc.array(fc.nat(5000), { minLength: 1, maxLength: 400 });
 describe('counter rows', () => {
   it('are collapsed below one CPU row, and show a maximum or a mean', () => {
     const { index, layout } = sampled([5000, 7500], [2500, 0], [150e6, 87.3e6]);
-    const collapsed = layoutRows(index, { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    const collapsed = layoutRows(index, defaultRowOptions);
     const labels = ({ rows }: RowLayout): readonly string[] => rows.map(({ label, facts, top }) => `${label} | ${facts} | ${top ?? ''}`);
     expect(labels(collapsed).slice(-1)).toEqual(['CPU |  | 1 CPU']);
     expect(labels(layout).slice(-3)).toEqual([

@@ -16,7 +16,7 @@ const trace = syntheticTrace({ events: 20_000 });
 const index = new TraceIndex(trace);
 const threadLanes = trace.lanes.flatMap((lane, at) => (lane.kind === 'thread' ? [at] : []));
 /** All rows expanded, so that every task has a row in its group. */
-const expandedLayout = layoutRows(index, { toggled: toggleAll(), oneTaskPerRow: [], pinned: [], hideIdle: false });
+const expandedLayout = layoutRows(index, { ...defaultRowOptions, toggled: toggleAll() });
 
 function toggleAll(): number[] {
   const hiding = new Set([...layoutRows(index, defaultRowOptions).hiddenBy.values()].flat());
@@ -94,7 +94,7 @@ describe('layoutTile', () => {
     const process = trace.lanes.findIndex((lane) => lane.kind === 'process');
     const system = { ...trace.lanes[process], kind: 'system' as const, parent: process, name: 'garbage collection' };
     const withSystem = new TraceIndex({ ...trace, lanes: [...trace.lanes, system], laneOrder: [...trace.laneOrder, trace.lanes.length] });
-    const layout = layoutRows(withSystem, { toggled: [trace.lanes[process].parent], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    const layout = layoutRows(withSystem, { ...defaultRowOptions, toggled: [trace.lanes[process].parent] });
     const { spans } = layoutTile(withSystem, layout, { ...requestOf(0, duration), endRow: layout.rows.length });
     const own = layout.rowOfLane[trace.threads[0].lane];
     const systemRow = layout.rowOfLane[trace.lanes.length];

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { countConcurrent, maxGroupRows } from '../../../src/layout/taskPacking.ts';
+import { maxGroupRows } from '../../../src/layout/taskPacking.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { slicesOf, taskEnd } from '../../../src/model/taskHistory.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
@@ -181,6 +181,6 @@ it('packs tasks into as many rows as are alive at the same time', () => {
     const aliveAt = (atNs: number): number =>
       group.tasks.filter((task) => trace.tasks.createdNs.at(task) <= atNs && taskEnd(trace, task) > atNs).length;
     const alive = Math.max(...group.tasks.map((task) => aliveAt(trace.tasks.createdNs.at(task))));
-    expect([countConcurrent(trace, group.tasks), group.rowCount('packed')]).toEqual([alive, Math.min(maxGroupRows, alive)]);
+    expect(group.rowCount('packed')).toBe(Math.min(maxGroupRows, alive));
   }
 });

@@ -1,6 +1,7 @@
 // Counters in the view: details at a time, position, navigation and search.
 
 import { describe, expect, it } from 'vitest';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
 import type { Detail, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -72,7 +73,7 @@ describe('createTimelineSource, for a counter', () => {
   it('returns its position, the steps before and after it, and its lane as the cause', async () => {
     const lane = laneNamed('main thread · CPU');
     const at = { kind: 'counter' as const, index: lane, atNs: 1.7 * ms };
-    await source.rows({ toggled: [machine, laneNamed('CPU')], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    await source.rows({ ...defaultRowOptions, toggled: [machine, laneNamed('CPU')] });
     const place = await source.locate(at);
     expect([place.fromNs, place.toNs, place.lanes]).toEqual([ms, 3 * ms, []]);
     expect(await source.neighbor(at, 'next')).toEqual({ ...at, atNs: 3 * ms });
@@ -81,7 +82,7 @@ describe('createTimelineSource, for a counter', () => {
   });
 
   it('returns the lanes to expand when it is hidden', async () => {
-    await source.rows({ toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false });
+    await source.rows(defaultRowOptions);
     const place = await source.locate({ kind: 'counter', index: laneNamed('main thread · CPU'), atNs: 0 });
     expect([place.row, place.lanes]).toEqual([-1, [machine, laneNamed('CPU')]]);
   });

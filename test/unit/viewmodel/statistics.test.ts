@@ -24,6 +24,7 @@ describe('the summary of a lane', () => {
     const { figures, rankings, durations } = (await source.laneSummary(laneNamed('fetchPage')))!;
     const [waiting, slowest] = rankings;
     expect(figures[0]).toEqual({ name: 'calls', value: '31' });
+    expect(figures[1]).toEqual({ name: 'peak concurrency', value: '4' });
     expect(plainText(waiting.entries[0].label)).toBe('fetchPage crawler.ts:32');
     expect(plainText(waiting.entries[0].note)).toMatch(/^longest of 33: .* 200/);
     expect(slowest.entries[0].ns).toBe(durations.maxNs);
@@ -64,7 +65,8 @@ describe('an area', () => {
   const overlap = ({ fromNs, toNs }: Area, { startNs, endNs, task }: typeof slices | typeof waits, row: number): number =>
     Math.max(
       0,
-      Math.min(toNs, endNs.at(row) || threads[tasks.thread[(task as ArrayLike<number>)[row]]].endNs) - Math.max(fromNs, startNs.at(row)),
+      Math.min(toNs, endNs.at(row) || threads[tasks.thread[(task as Record<number, number>)[row]]].endNs) -
+        Math.max(fromNs, startNs.at(row)),
     );
   const callerOf = (slice: number): number =>
     rowsOf({ count: slice }).findLast(

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RowOptions } from '../../../../src/layout/rows.ts';
+import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { RecordedRun } from '../../../../src/model/recordedRun.ts';
 import type { TraceChange } from '../../../../src/protocol/liveSource.ts';
 import type { TimelineSource } from '../../../../src/protocol/timelineSource.ts';
@@ -11,7 +12,7 @@ import { samplerSegment } from '../../../support/counters.ts';
 import { framesOf, headers, randomRun } from '../../../support/randomRuns.ts';
 import { recordedBytes, site, testManifest } from '../../../support/recordStream.ts';
 
-const nothing: RowOptions = { toggled: [], oneTaskPerRow: [], pinned: [], hideIdle: false };
+const nothing: RowOptions = defaultRowOptions;
 /** A clock that only advances when a test says so. */
 class ManualClock {
   #nowMs = 0;
