@@ -3,7 +3,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { fixed, grouped } from './numberFormat.ts';
 
-const microsecond = 1_000;
+export const microsecond = 1_000;
 const millisecond = 1_000_000;
 const second = 1_000_000_000;
 const minute = 60 * second;

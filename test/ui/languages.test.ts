@@ -19,12 +19,14 @@ const letterTexts: Translations = Object.fromEntries(Object.keys(readTexts('es')
 const wordsOf = (text: string): string[] => text.match(/[a-z]{3,}/gi) ?? [];
 const { strings, lanes } = replay(sampleRun.manifest, sampleRun.threads);
 /** Names from the trace, keys and abbreviations. */
-const neverTranslated = new Set(wordsOf([...strings, ...lanes.map(({ name }) => name), 'Ctrl Shift Alt Home Enter Esc max'].join(' ')));
+const neverTranslated = new Set(
+  wordsOf([...strings, ...lanes.map(({ name }) => name), 'Ctrl Shift Alt Home Enter Esc max pid await'].join(' ')),
+);
 
-/** Finds texts and labels with other Latin words. */
+/** Finds texts and labels with other Latin words. Ignores the gaps of the trace, which it describes in English. */
 async function findUntranslated(page: Page): Promise<string[]> {
   const texts = await page
-    .locator('body :not(script, noscript)')
+    .locator('body :not(script, noscript, .notice *)')
     .evaluateAll((parts) =>
       parts.flatMap((part) => [
         ...[...part.childNodes].map((child) => (child instanceof Text ? child.data : '')),

@@ -126,11 +126,7 @@ describe('navigation', () => {
   it('going to a time of a long run that is not loaded loads it', async () => {
     const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
     expect(await page.locator('.notice').textContent()).toMatch(/^Only the part from 399 ns to 600 ns of this long run is loaded/);
-    const box = (await page.locator('.minimap').boundingBox())!;
-    await page.mouse.move(box.x + box.width * 0.1, box.y + 10);
-    await page.mouse.down();
-    await page.mouse.move(box.x + box.width * 0.2, box.y + 10, { steps: 3 });
-    await page.mouse.up();
+    for (const key of ['w', 'w', 'w', 'Shift+A', 'Shift+A']) await page.keyboard.press(key);
     await page.locator('.notice', { hasText: 'from 0 s to 199 ns' }).waitFor();
   });
 
@@ -186,11 +182,14 @@ describe('navigation', () => {
   });
 
   it('Ctrl+Z undoes each selection together with the movement to it', async () => {
-    const whole = await windowText(page);
+    for (const key of 'wwww') await page.keyboard.press(key);
+    await page.locator('[data-page=run] .bars').waitFor();
+    await waitForPaint(page);
+    const before = await windowText(page);
     const shows = (name: string) => page.locator(`[data-page=${name}]`).waitFor();
     await page.keyboard.press('n');
     await shows('selection');
-    await expect.poll(() => windowText(page), { timeout: timeoutMs }).not.toBe(whole);
+    await expect.poll(() => windowText(page), { timeout: timeoutMs }).not.toBe(before);
     await page.getByRole('button', { name: 'The run', exact: true }).click();
     await shows('run');
     await page.keyboard.press('Control+z');
@@ -198,6 +197,6 @@ describe('navigation', () => {
     await page.keyboard.press('Control+z');
     await shows('run');
     await waitForPaint(page);
-    expect(await windowText(page)).toBe(whole);
+    expect(await windowText(page)).toBe(before);
   });
 });

@@ -78,8 +78,14 @@ describe('timeline page', () => {
     const moved = await page.evaluate(() => {
       const observer = new PerformanceObserver(() => undefined);
       observer.observe({ type: 'layout-shift', buffered: true });
-      const shifts = observer.takeRecords() as unknown as { sources: { node: Element | null }[] }[];
-      return shifts.flatMap(({ sources }) => sources.map(({ node }) => node?.className ?? node?.textContent));
+      const shifts = observer.takeRecords() as unknown as {
+        sources: { node: Element | null; previousRect: DOMRect; currentRect: DOMRect }[];
+      }[];
+      // A right-aligned number that gets more digits has not moved.
+      return shifts
+        .flatMap(({ sources }) => sources)
+        .filter(({ previousRect: from, currentRect: to }) => from.top !== to.top || from.right !== to.right)
+        .map(({ node }) => node?.className ?? node?.textContent);
     });
     expect(moved).toEqual([]);
   });

@@ -37,9 +37,9 @@ it('M measures the selected item, and clicks near its ends snap to the same time
   const row = (await page.locator('.labels .row', { hasText: 'crawler.ts' }).first().boundingBox())!;
   for (const key of ['Escape', 'Escape', 'm']) await page.keyboard.press(key);
   await toast(page, 'first point');
-  await page.mouse.click(x + 5, row.y + row.height / 2);
+  await page.mouse.click(x + 5, row.y + row.height * 0.6);
   await toast(page, 'second point');
-  await page.mouse.click(x + width - 6, row.y + row.height / 2);
+  await page.mouse.click(x + width - 6, row.y + row.height * 0.6);
   await toast(page, 'Measured');
   expect(await page.locator('.ruler').textContent()).toBe('101 ms');
 });

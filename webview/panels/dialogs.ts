@@ -36,6 +36,7 @@ const pointerActions: readonly (readonly [string, string])[] = [
   [translatable('Scroll lanes'), translatable('wheel')],
   [translatable('Pan'), translatable('Shift+drag, Shift+wheel')],
   [translatable('Select an area'), translatable('drag')],
+  [translatable('Compare its order with another item'), translatable('Shift+click')],
 ];
 
 export function createHelp(commands: readonly Command[], doubleClick: keyof typeof doubleClickActions): HTMLDialogElement {

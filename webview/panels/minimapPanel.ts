@@ -2,7 +2,7 @@
 
 import { runDuration } from '../../src/model/excerpt.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
-import { formatDuration } from '../../src/text/format.ts';
+import { formatDuration, formatInstant } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { drawMinimap, type MinimapData, type MinimapScale, minimapX } from '../draw/drawMinimap.ts';
@@ -45,7 +45,10 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     box.setAttribute('aria-valuenow', String(Math.round((((window.fromNs + window.toNs) / 2 - bounds.fromNs) / spanOf(bounds)) * 100)));
     box.setAttribute(
       'aria-valuetext',
-      t('{0} to {1}', formatDuration(Math.max(0, window.fromNs)), formatDuration(Math.min(durationNs, window.toNs))),
+      t(
+        '{0} to {1}',
+        ...[Math.max(0, window.fromNs), Math.min(durationNs, window.toNs)].map((ns) => formatInstant(ns, spanOf(window) / 10)),
+      ),
     );
   };
 

@@ -39,13 +39,12 @@ export function createCompareDialog({ context: { source, links }, trace }: ViewP
 
 function describe({ headline, differences, omitted, missing }: Comparison, name: string, select: (place: Place) => void): Child[] {
   const line = (content: Child): HTMLElement => element('p', { class: 'dim' }, content);
-  const placeLine = (place: Place): HTMLElement => {
-    const text = `${place.run}: ${translateText(place.message)}`;
-    return line(place.run === 'A' ? button({ class: 'link' }, () => select(place), text) : text);
-  };
-  const items = differences.map(({ message, count, places }) =>
-    element('li', {}, translateText(message), count > 1 ? ` ×${formatCount(count)}` : null, ...places.map(placeLine)),
-  );
+  const items = differences.map(({ message, count, places }) => {
+    const here = places.filter(({ run }) => run === 'A');
+    const linkTo = (place: Place): HTMLElement =>
+      line(button({ class: 'link' }, () => select(place), here.length === 1 ? t('Show in Timeline') : translateText(place.message)));
+    return element('li', {}, translateText(message), count > 1 ? ` ×${formatCount(count)}` : null, ...here.map(linkTo));
+  });
   return [
     element('h2', {}, translateText(headline)),
     line(t('A is this run, and B is {0}.', name)),

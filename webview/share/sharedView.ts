@@ -17,6 +17,7 @@ interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
   readonly areaRows: RowsBookmark | null;
   readonly startedAt: string;
   readonly selection: Bookmark | null;
+  readonly reference: Bookmark | null;
   readonly rows: RowsBookmark;
   readonly notes: readonly Note[];
 }
@@ -31,13 +32,14 @@ const isSharedView: Check<SharedView> = shape({
   range: nullOr(isWindow),
   areaRows: nullOr(isRowsBookmark),
   selection: nullOr(isBookmark),
+  reference: nullOr(isBookmark),
   rows: isRowsBookmark,
   notes: areNotes,
 });
 
 /** Resolves to JSON. */
 export async function captureSharedView({ context: { store, source }, trace }: ViewParts, notebook: Notebook): Promise<string> {
-  const { window, scrollTop, range, selection, rowOptions } = store.get();
+  const { window, scrollTop, range, selection, reference, rowOptions } = store.get();
   return JSON.stringify({
     startedAt: trace.overview.startedAt,
     window,
@@ -45,6 +47,7 @@ export async function captureSharedView({ context: { store, source }, trace }: V
     range: range && { fromNs: range.fromNs, toNs: range.toNs },
     areaRows: range?.rows ? await source.bookmarkRows({ ...defaultRowOptions, toggled: range.rows }) : null,
     selection: selection && (await source.bookmark(selection)),
+    reference: reference && (await source.bookmark(reference)),
     rows: await source.bookmarkRows(rowOptions),
     notes: notebook.get().notes,
   } satisfies SharedView);
@@ -63,7 +66,8 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   const rows = view.areaRows && (await source.findRows(view.areaRows)).toggled;
   store.update({ scrollTop: view.scrollTop, range: view.range && { ...view.range, rows } });
   const selection = view.selection && (await source.findBookmark(view.selection));
-  if (selection !== null) await selecting.select(selection, { reveal: 'no' });
+  const reference = view.reference && (await source.findBookmark(view.reference));
+  if (selection !== null) await selecting.select(selection, { reveal: 'no', reference });
 }
 
 function parse(json: string): SharedView | null {

@@ -2,11 +2,9 @@
 
 import { createHistory } from './history.ts';
 import type { TimeWindow } from './timeWindow.ts';
-import type { Store, ViewState } from './viewState.ts';
+import { nothingSelected, type Store, type ViewState } from './viewState.ts';
 
-type Selected = Pick<ViewState, 'selection' | 'range'>;
-
-export interface Step extends Selected, Pick<ViewState, 'window' | 'scrollTop'> {
+export interface Step extends Pick<ViewState, 'window' | 'scrollTop' | 'selection' | 'reference' | 'range'> {
   /** Counts the calls of {@link UndoSteps.forgetSelections}. */
   readonly numbering: number;
 }
@@ -21,14 +19,20 @@ interface UndoSteps {
 }
 
 const mergeMs = 600;
-const nothingSelected: Selected = { selection: null, range: null };
 
 /** @param target - returns the window at the end of the current animation */
 export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindow): UndoSteps {
   const history = createHistory<Step>(mergeMs);
   let numbering = 0;
   let isRestoring = false;
-  const stepOf = ({ scrollTop, selection, range }: ViewState): Step => ({ window: target(), scrollTop, selection, range, numbering });
+  const stepOf = ({ scrollTop, selection, reference, range }: ViewState): Step => ({
+    window: target(),
+    scrollTop,
+    selection,
+    reference,
+    range,
+    numbering,
+  });
   store.subscribe((now, before) => {
     const isNew = !isSameItem(now.selection, before.selection) || (now.range === null) !== (before.range === null);
     if (isRestoring || (!isNew && now.range === before.range)) return;
@@ -42,10 +46,10 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
     restore(direction) {
       const found = history[direction](stepOf(store.get()));
       if (found === null) return null;
-      const step = found.numbering === numbering ? found : { ...found, ...nothingSelected };
-      const { scrollTop, selection, range } = step;
+      const step = found.numbering === numbering ? found : { ...found, selection: null, reference: null, range: null };
+      const { scrollTop, selection, reference, range } = step;
       isRestoring = true;
-      store.update({ scrollTop, selection, range, ...(selection === null ? { detail: null, position: null } : {}) });
+      store.update({ scrollTop, selection, reference, range, ...(selection === null ? nothingSelected : {}) });
       isRestoring = false;
       return step;
     },

@@ -16,7 +16,7 @@ export function createAreaSections(context: SummaryContext): LoadedPart<Area> {
 
   function sectionsOf({ caveat, scope, running, waiting, story }: AreaSummary, area: Area): Child[] {
     const title = t('{0} of {1}', formatDuration(area.toNs - area.fromNs), scope ?? t('all threads'));
-    const start = t('from {0}', formatInstant(area.fromNs));
+    const start = t('from {0}', formatInstant(area.fromNs, (area.toNs - area.fromNs) / 10));
     if (area !== announced) announcer.announce(`${title}, ${start}`);
     announced = area;
     const zoom = button({ class: 'link' }, () => navigation.fit(area), t('Zoom in'));

@@ -19,13 +19,13 @@ interface AxisView {
 
 /** CSS pixels for each character of a label, and between two labels. */
 const characterWidth = 7;
-const labelGap = 36;
+const labelGap = 24;
 
 export function ticksOf(window: TimeWindow, width: number): ReturnType<typeof timeAxis>['ticks'] {
   const digits = Math.max(2, Math.log10(Math.max(1, window.toNs) / spanOf(window)) + 2);
   const units = window.toNs < 60e9 ? '. ms' : ' h  min . s';
   const tickWidth = (digits + units.length) * characterWidth + labelGap;
-  return timeAxis(Math.max(window.fromNs, 0), window.toNs, Math.max(1, Math.floor(width / tickWidth))).ticks;
+  return timeAxis(Math.max(window.fromNs, 0), window.toNs, width / tickWidth).ticks;
 }
 
 export function createAxisView(): AxisView {

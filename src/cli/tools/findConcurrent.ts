@@ -8,7 +8,7 @@ import type { EventIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts'
 import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
-import { formatCount, formatInstant } from '../../text/format.ts';
+import { formatCount, formatInstant, microsecond } from '../../text/format.ts';
 import { sourceOfEvent } from '../../viewmodel/detail/description.ts';
 import { eventPhrases } from '../../viewmodel/detail/story.ts';
 import { threadPhrase } from '../../viewmodel/labels.ts';
@@ -83,7 +83,7 @@ function listEvents(index: TraceIndex, events: readonly EventIndex[]): string {
   const { trace } = index;
   return fitList(events, maxEventsTokens, (event) => {
     const text = phraseText(index, eventPhrases(index, event)) + markdownPlace(sourceOfEvent(trace, event));
-    return `- ${evidenceId(trace, { kind: 'event', index: event })} at ${formatInstant(trace.events.timeNs.at(event), 1_000)}: ${text}`;
+    return `- ${evidenceId(trace, { kind: 'event', index: event })} at ${formatInstant(trace.events.timeNs.at(event), microsecond)}: ${text}`;
   });
 }
 

@@ -6,7 +6,7 @@ import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
-import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
+import { formatBytes, formatDuration, formatInstant, microsecond } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
@@ -61,7 +61,7 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
 function endpointPhrases(index: TraceIndex, event: EventIndex): Phrase[] {
   if (event < 0) return [{ text: t('unknown') }];
   const { trace } = index;
-  const at = formatInstant(trace.events.timeNs.at(event));
+  const at = formatInstant(trace.events.timeNs.at(event), microsecond);
   const slice = sliceAt(index, event);
   const time: Phrase = slice === null ? { text: at } : { text: at, select: slice };
   const task = trace.events.task[event];

@@ -69,6 +69,7 @@ async function summarizeAndFilter(source: TimelineSource, durationNs: number): P
 async function select(source: TimelineSource, selection: Selection): Promise<void> {
   await source.detail(selection);
   await source.locate(selection);
+  await source.findRows(await source.bookmarkRows({ ...defaultRowOptions, toggled: [selection.index] }));
   await source.findBookmark(await source.bookmark(selection));
   const causes = await source.causes(selection);
   if (causes !== null) {

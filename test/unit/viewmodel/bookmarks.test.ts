@@ -28,12 +28,13 @@ it.each(['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const)(
 });
 
 it('a bookmark of rows keeps their roles, and omits unknown lanes', () => {
+  const reversed = { ...atOnce, lanes: atOnce.lanes.toReversed() };
   const keyIn = ({ lanes }: Trace): number =>
     rowKey(
       'runtime',
-      lanes.findIndex(({ name }) => name === 'renderPage'),
+      lanes.findIndex(({ name }) => name === 'fetchPage'),
     );
-  expect(keyIn(inSteps)).not.toBe(keyIn(atOnce));
+  expect(keyIn(reversed)).not.toBe(keyIn(atOnce));
   const bookmark = bookmarkRows(atOnce, { ...defaultRowOptions, toggled: [keyIn(atOnce), 99_999] });
-  expect(findRows(inSteps, bookmark).toggled).toEqual([keyIn(inSteps)]);
+  expect(findRows(reversed, bookmark).toggled).toEqual([keyIn(reversed)]);
 });
