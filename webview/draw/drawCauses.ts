@@ -11,7 +11,7 @@ const minDashedHeight = 8;
 
 export function drawCauses(ctx: CanvasRenderingContext2D, { boxes, segments, markers }: CauseShapes, scale: Scale, theme: Theme): void {
   ctx.save();
-  ctx.font = theme.font;
+  ctx.font = `12px ${theme.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const box of boxes) drawBox(ctx, box, theme);

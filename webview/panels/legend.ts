@@ -2,7 +2,8 @@
 
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
-import { createCanvasRenderer } from '../draw/renderer.ts';
+import { drawCauses } from '../draw/drawCauses.ts';
+import { context2d, createCanvasRenderer } from '../draw/renderer.ts';
 import type { Theme } from '../theme/theme.ts';
 import { createDialog } from './dialogs.ts';
 import { type LegendEntry, legendSections } from './legend/legendEntries.ts';
@@ -31,5 +32,6 @@ function createSample(entry: LegendEntry, theme: Theme): HTMLCanvasElement {
   const renderer = createCanvasRenderer(canvas, element('canvas'));
   renderer.resize(sampleWidth, height, devicePixelRatio);
   renderer.drawScene({ background: { rows: [], grid: [] }, tile: { ...emptyTile, ...entry }, selectedMessages: new Set() }, scale, theme);
+  drawCauses(context2d(canvas, {}), { boxes: [], segments: [], markers: [], ...entry.causes }, scale, theme);
   return canvas;
 }

@@ -25,7 +25,6 @@ export interface Theme {
   readonly rowLine: string;
   readonly accent: string;
   readonly alarm: string;
-  readonly arrow: string;
   readonly rangeTint: string;
   readonly card: string;
   /** In high contrast themes, weak strengths need an outline or a pattern. Running is always filled. */
@@ -71,7 +70,6 @@ export function readTheme(root: HTMLElement): Theme {
     rowLine: color('line'),
     accent: color('accent'),
     alarm: color('alarm'),
-    arrow: color('arrow'),
     rangeTint: color('range'),
     card: color('card'),
     outlined,

@@ -50,7 +50,8 @@ function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): 
     if (Math.min(...rows) >= window.endRow || Math.max(...rows) < window.firstRow) return [];
     const route = routeOf(index.messages, pair);
     const [first, end] = [route.positionAt(window.fromNs), route.positionAt(window.toNs)];
-    return [{ route, fromRow, toRow, first, end, earlier: route.inFlightAt(window.fromNs) }];
+    const earlier = route.inFlightAt(window.fromNs);
+    return first === end && earlier.length === 0 ? [] : [{ route, fromRow, toRow, first, end, earlier }];
   });
 }
 

@@ -24,14 +24,14 @@ export function slowPaths({ lines, paths }: VisibleMessages): readonly MessagePa
 
 export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, scale: Scale, theme: Theme): void {
   const room = scale.width / sparsePixels / paths.length;
-  const opacity = Math.max(theme.outlined ? 0.6 : 0.13, room >= 1 ? 0.8 : 0.5 * Math.sqrt(room));
+  const opacity = Math.max(theme.outlined ? 0.6 : 0.1, room >= 1 ? 0.8 : 0.5 * Math.sqrt(room));
   const maxCount = paths.reduce((max, { line }) => Math.max(max, lines.count[line]), 2);
   ctx.lineWidth = 1;
   for (const [hue, ofHue] of Map.groupBy(paths, ({ line }) => lines.hue[line])) {
     setColor(ctx, theme.hues[hue].fill);
     for (const path of ofHue) {
       // A line is stronger the more messages it stands for.
-      ctx.globalAlpha = Math.min(1, opacity + (path.isStub ? 0.2 : 0) + (0.3 * (lines.count[path.line] - 1)) / maxCount);
+      ctx.globalAlpha = Math.min(1, opacity + (path.isStub ? 0.2 : 0) + (0.2 * (lines.count[path.line] - 1)) / maxCount);
       drawPath(ctx, path, room >= 1);
     }
   }

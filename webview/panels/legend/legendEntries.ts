@@ -2,6 +2,7 @@
 
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { t } from '../../../src/text/translate.ts';
+import type { CauseShapes } from '../../draw/causeShapes.ts';
 import type { Scale } from '../../draw/scale.ts';
 import { bar, counter, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
 
@@ -9,6 +10,7 @@ export interface LegendEntry extends Partial<Tile> {
   readonly meaning: string;
   /** By default, one row in the middle. */
   readonly rows?: Scale['rows'];
+  readonly causes?: Partial<CauseShapes>;
 }
 
 const twoRows = [0, 1].map((row) => ({ y: row * 18, height: 18, barTop: row * 10, barHeight: 8 }));
@@ -21,6 +23,7 @@ export function legendSections(): readonly (readonly [heading: string, entries: 
     [t('Threads'), threadEntries()],
     [t('Messages'), messageEntries()],
     [t('Your functions'), functionEntries()],
+    [t('Selection'), selectionEntries()],
   ];
 }
 
@@ -55,6 +58,32 @@ function messageEntries(): readonly LegendEntry[] {
       meaning: t('Unmatched message: only its sender or its receiver is known.'),
       threads: [strip()],
       messages: lines([35, -1, 35, 0], [65, 0, 65, -1]),
+    },
+  ];
+}
+
+function selectionEntries(): readonly LegendEntry[] {
+  const [start, turn, end] = [
+    { x: 20, y: 8 },
+    { x: 50, y: 8 },
+    { x: 70, y: 28 },
+  ];
+  const segments = [
+    { from: start, to: turn, texts: [] },
+    { from: turn, to: end, texts: [] },
+  ];
+  const boxes = [{ x: 30, y: 8, width: 45, height: 20, texts: [] }];
+  return [
+    {
+      meaning: t('The chain of causes that led to the selection.'),
+      rows: twoRows,
+      threads: twoStrips,
+      causes: { segments, markers: [{ ...end, name: '' }] },
+    },
+    {
+      meaning: t('Events that have no order with the selection: they could happen before or after it.'),
+      threads: [strip()],
+      causes: { boxes },
     },
   ];
 }
