@@ -1,7 +1,6 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
 import type { EventIndex } from '../model/indexes.ts';
-import type { Times } from '../model/times.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, eventKinds, isAlarm } from '../model/vocabulary.ts';
 
@@ -46,15 +45,4 @@ export class ThreadMarks {
     list.kind.push(kind);
     list.name.push(name);
   }
-}
-
-/** Position of the first item at or after `at`, searching from position `low`. O(log items). */
-export function firstAtOrAfter(times: Times, items: Uint32Array, at: Nanoseconds, low: number = 0): number {
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (times.at(items[middle]) < at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -18,7 +18,7 @@ B:                    recv(m)
     );
     expect([messagePhrase(index, 0, 'sender').text, messagePhrase(index, 0, 'receiver').text]).toEqual([
       'a message to B',
-      'a message from main thread',
+      'a message from A',
     ]);
   });
 
