@@ -1,7 +1,6 @@
 // Takes the picture for the README of a template: the timeline of its `npm start`, one row for each thread.
 // node scripts/takeTemplatePicture.mjs actors             shows the whole run
 // node scripts/takeTemplatePicture.mjs rpc placeOrder     shows the time in which the tasks of this name ran
-// node scripts/takeTemplatePicture.mjs raft '' processes  shows one row for each process
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { ensureChromium } from './ensureChromium.mjs';
 
-const [, , name, task, rows] = process.argv;
+const [, , name, task] = process.argv;
 const template = resolve('src/templates', name);
 const { start } = JSON.parse(readFileSync(join(template, 'template.json'), 'utf8'));
 const folder = mkdtempSync(join(tmpdir(), 'template-picture-'));
@@ -27,18 +26,11 @@ const view = await browser.newPage({ viewport: { width: 1200, height: 1100 }, co
 await view.goto(pathToFileURL(page).href);
 await view.locator('.view:not([aria-busy])').waitFor();
 if (task) await zoomTo(task);
-const isShown = { hasText: rows === 'processes' ? /process/ : /thread( \d+)?$/ };
-const shown = view.getByRole('treeitem').filter(isShown);
-const expanded = view.getByRole('treeitem', { expanded: true }).filter(isShown);
-while ((await expanded.count()) > 0) {
-  await expanded.first().getByRole('button').click();
-  await view.waitForTimeout(300);
-}
-await view.locator(':focus').blur();
+const shown = view.locator('.labels [data-kind=thread]');
+await view.evaluate(() => document.activeElement?.blur());
 await view.mouse.move(600, 1080);
 await view.waitForTimeout(500);
-const axisTop = 82;
-// The elements are not in the order of the rows.
+const axisTop = (await view.locator('.axis').boundingBox()).y;
 const boxes = await Promise.all((await shown.all()).map((row) => row.boundingBox()));
 const bottom = Math.max(...boxes.map(({ y, height }) => y + height));
 const picture = await view.screenshot({ clip: { x: 0, y: axisTop, width: 1200, height: bottom - axisTop } });

@@ -10,7 +10,7 @@ export function connectSearch(
   { lanes, tiles }: Pick<TimelineArea, 'lanes' | 'tiles'>,
 ): SearchBox {
   const change = (options: Parameters<RowControl['setFilter']>[0]): Promise<void> =>
-    rowControl.setFilter(options, ({ rows, generation }) => tiles.prepare({ ...lanes.viewport(), rowCount: rows.length, generation }));
+    rowControl.setFilter(options, (list) => tiles.prepare(lanes.viewport(list)));
   const box = new SearchBox({
     search: (query, limit) => source.search(query, limit),
     filter: (filter) => change({ filter }),

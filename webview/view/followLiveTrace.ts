@@ -26,7 +26,7 @@ export interface LiveUpdateDependencies {
   readonly navigation: Navigation;
   readonly following: Following;
   readonly tiles: TileStore;
-  viewport(): Viewport;
+  viewport(list: Pick<ViewState, 'rows' | 'generation'>): Viewport;
   /** Updates the rest of the page. Rows, window and selection have been updated before. */
   onUpdate(overview: Overview, minimap: Minimap): void;
   /** Called after each change of {@link LiveUpdates.state} or {@link LiveUpdates.isUpdating}. */
@@ -93,9 +93,8 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   const { rowOptions, rows, scrollTop } = store.get();
   // The source answers requests in order, so all can be sent at once without waiting for each response.
   const [generation, { overview, minimap, list }] = await Promise.all([live.advance(), fetchInitialData(live, rowOptions)]);
-  const viewport = { ...dependencies.viewport(), rowCount: list.rows.length, generation: list.generation };
   const [activateTile, selected] = await Promise.all([
-    tiles.prepare({ ...viewport, endRow: Math.max(viewport.endRow, Math.min(list.rows.length, 40)) }),
+    tiles.prepare(dependencies.viewport(list)),
     reloadSelection(live, store.get(), overview.ended !== null),
   ]);
   shown.generation = generation;

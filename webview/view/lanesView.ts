@@ -21,7 +21,8 @@ export interface LanesView {
   /** Has the focus during keyboard navigation on the timeline. */
   readonly timeline: HTMLElement;
   scale(): Scale;
-  viewport(): Viewport;
+  /** @param list - rows that are about to replace the current ones */
+  viewport(list?: Pick<ViewState, 'rows' | 'generation'>): Viewport;
   /** Adapts the canvases to the current size of the page. */
   measure(): void;
   paintScene(tile: Tile | null, theme: Theme): void;
@@ -53,7 +54,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
     axis: axis.element,
     timeline,
     scale,
-    viewport: () => viewportOf(store.get(), scale()),
+    viewport: (list) => viewportOf({ ...store.get(), ...list }, scale()),
     measure() {
       width = Math.max(1, timeline.clientWidth);
       height = Math.max(1, timeline.clientHeight);
@@ -101,8 +102,8 @@ function createTimelineElement(scene: HTMLCanvasElement, focus: HTMLCanvasElemen
 }
 
 function viewportOf({ window, rows, generation }: ViewState, scale: Scale): Viewport {
-  const { first, end } = visibleRowRange(scale);
-  return { window, nsPerPixel: scale.nsPerPixel, firstRow: first, endRow: Math.min(end, rows.length), rowCount: rows.length, generation };
+  const { first, end } = visibleRowRange({ ...scale, rows });
+  return { window, nsPerPixel: scale.nsPerPixel, firstRow: first, endRow: end, rowCount: rows.length, generation };
 }
 
 function createScroller(

@@ -82,7 +82,7 @@ export async function showNewLanes({ context, area, panels, trace, painter }: Vi
   const { source, store, navigation } = context;
   const { overview, minimap, list } = await fetchInitialData(source, rowOptions);
   const { rows, generation } = list;
-  (await area.tiles.prepare({ ...area.lanes.viewport(), rowCount: rows.length, generation }))();
+  (await area.tiles.prepare(area.lanes.viewport(list)))();
   trace.show(overview, minimap);
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();

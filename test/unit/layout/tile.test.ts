@@ -211,7 +211,6 @@ describe('hitTest', () => {
         row: Uint32Array.of(0, 0),
         hue: Uint8Array.of(0, 0),
         slice: Uint32Array.of(7, 8),
-        name: Uint32Array.of(0, 0),
         flags: Uint8Array.of(0, 0),
       },
     };

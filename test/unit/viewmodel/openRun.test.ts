@@ -42,7 +42,7 @@ describe('openRun', () => {
     expect(end).toMatchObject({ durationNs: 600, excerpt: { fromNs: 399, toNs: 600, runNs: 600 }, counts: { threads: 2 } });
     expect(await source.load(450)).toBeNull();
     const { rows } = await source.rows(defaultRowOptions);
-    const { key } = rows.find(({ collapsible }) => collapsible)!;
+    const { key } = rows.findLast(({ collapsible }) => collapsible)!;
     await source.rows({ ...defaultRowOptions, toggled: [key], pinned: [key] });
     expect(await source.load(50)).toEqual({ ...defaultRowOptions, toggled: [key], pinned: [key] });
     expect(await source.overview()).toMatchObject({ durationNs: 199, ended: null, excerpt: { fromNs: 0, toNs: 199, runNs: 600 } });
