@@ -83,11 +83,11 @@ const longUnits = [
 
 /**
  * Formats a point in time in the units of a duration, with at least three significant digits: `38.4 ms`, `1.284 s`, `3 h 20 min 5.120 s`.
- * @param resolutionNs - times that are this far apart get different texts
+ * @param resolutionNs - times that are this far apart get different texts. A millisecond if it is unknown or 0
  */
-export function formatInstant(ns: Nanoseconds, resolutionNs: Nanoseconds = millisecond): string {
+export function formatInstant(ns: Nanoseconds, resolutionNs?: Nanoseconds): string {
   if (!Number.isFinite(ns)) return '–';
-  const stepNs = 10 ** Math.floor(Math.log10(Math.max(1, Math.min(resolutionNs, Math.abs(ns) / 100, second))));
+  const stepNs = 10 ** Math.floor(Math.log10(Math.max(1, Math.min(resolutionNs || millisecond, Math.abs(ns) / 100, second))));
   const roundedNs = Math.round(ns / stepNs) * stepNs;
   return formatTick(roundedNs, stepNs, Math.abs(roundedNs));
 }

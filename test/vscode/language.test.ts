@@ -31,7 +31,7 @@ describe('display language', () => {
     await workbench.command('Trace Concurrency: Executar o arquivo atual');
     const timeline = await workbench.timeline();
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.getByRole('tab', { name: 'Estatísticas' }).waitFor();
+    await timeline.getByRole('complementary', { name: 'Detalhes' }).waitFor();
     const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
     await row.waitFor();
     const detail = timeline.locator('.detail');

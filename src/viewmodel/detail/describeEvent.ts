@@ -4,7 +4,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex } from '../../model/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
-import { formatCount, formatInstant, microsecond } from '../../text/format.ts';
+import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
@@ -30,7 +30,7 @@ function factsOf(index: TraceIndex, event: EventIndex): Detail['facts'] {
   const cause = trace.events.cause[event];
   const source = sourcePhrases(trace, trace.events.source[event], '');
   return [
-    { name: t('time'), value: [{ text: formatInstant(trace.events.timeNs.at(event), microsecond) }] },
+    { name: t('time'), value: [{ text: formatInstant(trace.events.timeNs.at(event)) }] },
     {
       name: t('thread'),
       value: [

@@ -6,7 +6,7 @@ import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
-import { formatBytes, formatDuration, formatInstant, microsecond } from '../../text/format.ts';
+import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
@@ -49,8 +49,8 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const reason = unmatchedText(index.trace, message);
   const peer = strings[messages.peer[message]];
   return [
-    { name: t('sent'), value: endpointPhrases(index, messages.send[message]) },
-    { name: t('received'), value: endpointPhrases(index, messages.receive[message]) },
+    { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
+    { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
     ...(Number.isNaN(latency) ? [] : [{ name: t('latency'), value: [{ text: formatDuration(latency) }] }]),
     ...(messages.bytes[message] >= 0 ? [{ name: t('size'), value: [{ text: formatBytes(messages.bytes[message]) }] }] : []),
     ...(peer === '' ? [] : [{ name: t('peer'), value: [{ text: peer }] }]),
@@ -58,10 +58,10 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   ];
 }
 
-function endpointPhrases(index: TraceIndex, event: EventIndex): Phrase[] {
+function endpointPhrases(index: TraceIndex, event: EventIndex, latencyNs: number): Phrase[] {
   if (event < 0) return [{ text: t('unknown') }];
   const { trace } = index;
-  const at = formatInstant(trace.events.timeNs.at(event), microsecond);
+  const at = formatInstant(trace.events.timeNs.at(event), latencyNs);
   const slice = sliceAt(index, event);
   const time: Phrase = slice === null ? { text: at } : { text: at, select: slice };
   const task = trace.events.task[event];

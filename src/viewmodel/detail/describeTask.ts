@@ -7,7 +7,7 @@ import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from 
 import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
-import { formatCount, formatDuration, formatInstant, microsecond } from '../../text/format.ts';
+import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
@@ -70,11 +70,12 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
   const task = waits.task[wait];
   const open = Number.isNaN(waits.endNs.at(wait));
   const ready = weightOf(index.waits, wait);
-  const duration = formatDuration(durationOf(index.waits, wait));
+  const durationNs = durationOf(index.waits, wait);
+  const duration = formatDuration(durationNs);
   const facts: Facts = [
     { name: open ? t('waiting') : t('waited'), value: describeWaitTarget(index, wait) },
-    { name: t('from'), value: [{ text: formatInstant(waits.startNs.at(wait), microsecond) }] },
-    { name: t('until'), value: [{ text: open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait), microsecond) }] },
+    { name: t('from'), value: [{ text: formatInstant(waits.startNs.at(wait), durationNs) }] },
+    { name: t('until'), value: [{ text: open ? t('the end of the trace') : formatInstant(waits.endNs.at(wait), durationNs) }] },
   ];
   if (ready > 0) facts.push({ name: t('ready'), value: [{ text: t('{0}, while its thread was busy', formatDuration(ready)) }] });
   facts.push(...whatIfFacts(index.trace, wait), ...taskFacts(index, task));
