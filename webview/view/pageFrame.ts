@@ -13,6 +13,7 @@ interface FrameParts {
   readonly caption: HTMLElement;
   readonly axis: HTMLElement;
   readonly lanes: HTMLElement;
+  readonly outline: HTMLElement;
   readonly panel: HTMLElement;
   readonly footer: HTMLElement;
   /** Elements outside the top-to-bottom layout, such as dialogs and live regions. */
@@ -29,7 +30,7 @@ export interface PageFrame {
 export function createFrame(parts: FrameParts): PageFrame {
   const view = element('div', { class: 'view', 'aria-busy': 'true' });
   const { caption } = parts;
-  const lanes = element('div', { class: 'lanes-frame' }, parts.lanes, columnSplitter(view, caption));
+  const lanes = element('div', { class: 'lanes-frame' }, parts.lanes, parts.outline, columnSplitter(view, caption));
   const placeholderFor = (overview: Overview, live: boolean): HTMLElement | null =>
     overview.counts.tasks > 0 ? null : live ? waitingState() : emptyState(overview);
   const progress = progressState();

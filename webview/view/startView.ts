@@ -68,11 +68,11 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     caption: panels.minimap.caption,
     axis: area.lanes.axis,
     lanes: area.lanes.element,
+    outline: createOutline(context, panels.runCommand),
     panel: panels.side.element,
     footer: createFooter(panels.commands, panels.status.notice),
     floating: [context.announcer.region, context.announcer.toast, selectionText, ...panels.dialogs],
   });
-  area.lanes.element.after(createOutline(context, panels.runCommand));
   root.replaceChildren(frame.element);
   new ResizeObserver(painter.paintAll).observe(area.lanes.timeline);
   painter.paintAll();
