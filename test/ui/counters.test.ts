@@ -72,16 +72,16 @@ describe('counters', () => {
     const headline = async (): Promise<string> => {
       await page.mouse.click(...point);
       await waitForPaint(page);
-      return (await page.locator('.detail .headline').allTextContents()).join();
+      return (await page.locator('.panel .headline:visible').allTextContents()).join();
     };
     await expect.poll(headline, { timeout: timeoutMs }).toContain('CPU');
-    const text = async (): Promise<string | null> => page.locator('.detail dl').textContent();
+    const text = async (): Promise<string | null> => page.locator('.panel dl:visible').first().textContent();
     const before = await text();
     expect(before).toContain('average');
     await page.locator('.timeline').focus();
     await page.keyboard.press('ArrowRight');
     await expect.poll(text).not.toBe(before);
-    expect(await page.locator('.detail .headline').textContent()).toContain('CPU');
+    expect(await page.locator('.panel .headline:visible').textContent()).toContain('CPU');
   });
 
   it('search finds a counter by its name', async () => {

@@ -89,5 +89,6 @@ function addRuntime(builder: RowBuilder, index: TraceIndex, { thread, functions,
   const collapsed = functions.some((own) => index.trace.lanes[own].source > 0);
   const row = { key: rowKey('runtime', lane), label: t('Node and libraries'), facts: `×${formatCount(tasks)}`, hue: grayHue };
   builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed }, 'runtime');
-  for (const group of runtime) addCallRows(builder, index, { lane: group, level: level + 1, hue: grayHue });
+  for (const group of runtime)
+    addCallRows(builder, index, { lane: group, level: level + 1, hue: index.isUserLane[group] ? index.hueOfLane[group] : grayHue });
 }

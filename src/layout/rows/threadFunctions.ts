@@ -37,9 +37,12 @@ export function functionsOfThread(
   const firstTask = (lane: LaneIndex): number => groups.get(lane)!.tasks[0];
   const lanes = children[trace.threads[thread].lane].filter((lane) => groups.has(lane) && (!hideIdle || groups.get(lane)!.hasRun));
   const topLevel = lanes.find((lane) => trace.tasks.kind[firstTask(lane)] === root);
+  // Ports and other callbacks of Node.js stand for user code only on a thread that has no recorded functions.
+  const isFunction = (lane: LaneIndex): boolean => isUserLane[lane] === 1 && trace.lanes[lane].source > 0;
+  const hasFunctions = lanes.some((lane) => lane !== topLevel && isFunction(lane));
   const byIsRuntime = Map.groupBy(
     lanes.filter((lane) => lane !== topLevel),
-    (lane) => isUserLane[lane] === 0,
+    (lane) => (hasFunctions ? !isFunction(lane) : isUserLane[lane] === 0),
   );
   return { thread, topLevel, functions: byIsRuntime.get(false) ?? [], runtime: byIsRuntime.get(true) ?? [] };
 }

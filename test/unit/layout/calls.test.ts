@@ -111,6 +111,8 @@ describe('rows of functions', () => {
           expect(concurrency.peakIn(from, from + width)).toBe(Math.max(...Array.from({ length: width }, (_, at) => countAt(from + at))));
         }
       }),
+      // Shrinking hundreds of intervals takes minutes.
+      { endOnFailure: true },
     );
   });
 });
