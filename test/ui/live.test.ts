@@ -140,8 +140,8 @@ describe('live timeline', () => {
     const { page, grow, pageErrors } = await openPartialRun(0.15);
     await page.locator('.timeline').focus();
     for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
-    await page.waitForSelector('.headline');
-    const facts = async () => [await page.locator('.headline').textContent(), await page.locator('.clock').textContent()];
+    await page.waitForSelector('[data-page=selection] .headline');
+    const facts = async () => [await page.locator('[data-page=selection] .headline').textContent(), await page.locator('.clock').textContent()];
     const before = await facts();
     await takeScreenshot(page, '3b-selected');
     await page.getByRole('button', { name: /^Collapse main thread/ }).click();

@@ -1,164 +1,151 @@
-// Selection by click, keyboard, links and search, and how it is shown, highlighted and announced.
+// Selection by pointer and keyboard: its page, the chain of causes, the order of two items, the hover card and the tree of events.
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { clickAt, createUiFixture, findColor, isNear, pixelRow, themeColor, type UiFixture, waitForPaint } from './support/openPage.ts';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 
-const fetchPageRow = 2;
+let fixture: UiFixture;
+let page: Page;
+
+const headline = '[data-page=selection] .headline';
+const currentStep = '.chain [aria-current] b';
+const textOf = async (selector: string): Promise<string> => (await page.locator(selector).allTextContents()).join('\n');
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs / 9 });
+
+async function press(...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+async function middleOfStrip(thread: string): Promise<number> {
+  const row = (await page.getByRole('treeitem', { name: thread }).first().boundingBox())!;
+  return Math.round(row.y + row.height / 2 - (await page.locator('.timeline').boundingBox())!.y);
+}
+
+/** A place where a worker runs user code, after a `fraction` of all such places. */
+async function runningIn(thread: string, fraction: number): Promise<{ x: number; y: number }> {
+  const y = await middleOfStrip(thread);
+  const fill = await themeColor(page, 'hue-1');
+  const width = await page.locator('.timeline').evaluate(({ clientWidth }) => clientWidth);
+  const find = async (): Promise<number[]> => {
+    const isFilled = (await pixelRow(page, 0, y, 0, width)).map((color) => isNear(color, fill));
+    return [...isFilled.keys()].filter((x) => isFilled[x - 1] && isFilled[x] && isFilled[x + 1]);
+  };
+  await poll(find).not.toEqual([]);
+  const places = await find();
+  return { x: places[Math.floor(places.length * fraction)], y };
+}
+
+async function selectHandler(): Promise<void> {
+  await page.locator('.timeline').click({ position: await runningIn('reader 1', 0.7) });
+  await page.locator(currentStep).waitFor();
+  await waitForPaint(page);
+}
+
+/** The lengths of the opaque lines in the foreground color at one height of the pointer layer. */
+async function strokesAt(y: number): Promise<number[]> {
+  return page.locator('.timeline canvas').nth(1).evaluate(
+    (canvas: HTMLCanvasElement, [top, red]) => {
+      const { data } = canvas.getContext('2d')!.getImageData(0, top, canvas.width, 1);
+      const pixels = Array.from({ length: canvas.width }, (_, x) => (data[4 * x + 3] > 200 && Math.abs(data[4 * x] - red) < 8 ? '#' : ' '));
+      return (pixels.join('').match(/#+/g) ?? []).map(({ length }) => length);
+    },
+    [y, (await themeColor(page, 'foreground'))[0]],
+  );
+}
 
 describe('selection', () => {
-  let fixture: UiFixture;
   beforeAll(async () => {
     fixture = await createUiFixture();
+    ({ page } = await fixture.openSample({ viewport: { width: 1600, height: 1000 } }));
+  });
+  beforeEach(async () => {
+    await page.locator('.timeline').press('Escape');
+    await press('0');
+    await waitForPaint(page);
   });
   afterAll(() => fixture.stop());
 
-  it('a click on a slice shows its details and outlines it', async () => {
-    const { page } = await fixture.openSynthetic();
-    const point = await findColor(page, fetchPageRow, await themeColor(page, 'hue-0'), 10);
-    await clickAt(page, point);
-    expect(await page.locator('.headline').textContent()).toMatch(/^fetchPage #\d+/);
-    expect(await page.locator('.clock tr.own').textContent()).toContain('212');
-    const accent = await themeColor(page, 'accent');
-    const ring = await pixelRow(page, 1, fetchPageRow * 28 + 2, 0, 1100);
-    expect(ring.some((color) => isNear(color, accent))).toBe(true);
+  it('a click on a slice lists and announces its causes', async () => {
+    await selectHandler();
+    expect(await textOf('.chain .step')).toMatch(/^message from crawler.ts to reader 1$.*^renderPage #\d+ waited for a timer$/ms);
+    expect(await textOf('.order tbody th')).toBe('crawler.ts\nreader 1\nreader 2\napi.ts');
+    expect(await textOf('#selection-text')).toContain('cause: message from crawler.ts to reader 1');
   });
 
-  it('announces the selection to screen readers', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    expect(await page.locator('[role=status]').textContent()).toBe(
-      'main #0. selected · slice of task. task main #0 · async function. source src/crawler.ts:48:11. ran 1.84 ms in 4 slices',
-    );
+  it('draws the chain along a thread that waited, and a dashed box on other threads only', async () => {
+    await selectHandler();
+    expect(Math.max(...(await strokesAt((await middleOfStrip('api.ts')) + 19)))).toBeGreaterThan(10);
+    expect((await strokesAt((await middleOfStrip('reader 2')) - 21)).length).toBeGreaterThan((await strokesAt((await middleOfStrip('reader 1')) - 21)).length);
   });
 
-  it('keys select the next row, the next slice and the cause, and copy the source location', async () => {
-    const { page } = await fixture.openSynthetic();
-    const headline = () => page.locator('.headline').textContent();
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    expect(await headline()).toMatch(/^fetchPage/);
-    const first = await headline();
-    await page.keyboard.press('ArrowRight');
-    await waitForPaint(page);
-    expect(await headline()).not.toBe(first);
-    await page.keyboard.press('[');
-    await waitForPaint(page);
-    expect(await headline()).toBe(first);
-    await page.keyboard.press('Enter');
-    await waitForPaint(page);
-    expect(await page.locator('.toast').textContent()).toBe('Copied /home/ada/crawler/src/crawler.ts:48:11');
-    await page.keyboard.press('Escape');
-    await waitForPaint(page);
-    expect(await page.locator('.invite').count()).toBe(1);
+  it('[ walks along the listed causes, and ] walks back', async () => {
+    await selectHandler();
+    const [start, causes] = [await textOf(currentStep), await page.locator('.chain .step').allTextContents()];
+    const timer = causes.findIndex((text) => text.includes('timer'));
+    await press(...'['.repeat(timer + 1));
+    await poll(() => textOf(currentStep)).toBe(causes[timer]);
+    await press(...']'.repeat(timer + 1));
+    await poll(() => textOf(currentStep)).toBe(start);
   });
 
-  it('Tab reaches the search, tools, minimap, lanes, timeline and tabs', async () => {
-    const { page } = await fixture.openSynthetic();
+  it('[ says why the chain ends', async () => {
+    await press('ArrowDown');
+    await page.locator(currentStep).waitFor();
+    await press('[');
+    await poll(() => textOf('.toast')).toBe('The chain begins with the start of the program.');
+  });
+
+  it('a click on a step selects it, Enter goes to its source, and → to the next item of its task', async () => {
+    await selectHandler();
+    await page.getByRole('link', { name: /^renderPage/ }).click();
+    await poll(() => textOf(headline)).toMatch(/^renderPage #\d+ waited/);
+    await page.locator('.timeline').press('Enter');
+    await poll(() => textOf('.toast')).toContain('api.ts:12');
+    await press('ArrowRight');
+    await poll(() => textOf(headline)).toMatch(/^renderPage #\d+$/);
+  });
+
+  it('Shift+click compares the order of two items, until a plain click', async () => {
+    await selectHandler();
+    await page.locator('.timeline').click({ position: await runningIn('reader 2', 0.1), modifiers: ['Shift'] });
+    await poll(() => textOf(headline)).toMatch(/^B (happened|ran) first/);
+    await selectHandler();
+    expect(await page.locator('.letter').count()).toBe(0);
+  });
+
+  it('O compares the selection with the next one', async () => {
+    await selectHandler();
+    await press('o', '[');
+    await poll(() => textOf(headline)).toBe('B happened first, by 1 step');
+  });
+
+  it('the hover card disappears when the view moves', async () => {
+    await page.locator('.timeline').hover({ position: await runningIn('reader 1', 0.5) });
+    await page.locator('.timeline .card').waitFor();
+    await press('w');
+    await waitForPaint(page);
+    expect(await page.locator('.timeline .card').isVisible()).toBe(false);
+  });
+
+  it('the tree of events leads from a thread to its events, selects them, and repeats no name', async () => {
+    const tree = page.getByRole('tree', { name: 'Events in causal order' });
+    await tree.focus();
+    await press('ArrowDown', 'ArrowRight', 'ArrowDown');
+    await poll(() => textOf('[data-page=selection] .subtitle')).toMatch(/^reader 1 · /);
+    const names = await tree.getByRole('treeitem').allTextContents();
+    expect(names.length).toBeGreaterThan(20);
+    expect(new Set(names).size).toBe(names.length);
+    await press('ArrowLeft', 'ArrowLeft');
+    await poll(() => tree.getByRole('treeitem').count()).toBe(4);
+  });
+
+  it('Tab reaches the minimap, lanes, timeline, tree of events and panel', async () => {
     const stops: string[] = [];
-    // Until the focus is back at the search field.
-    while (stops.length < 40 && stops.lastIndexOf('combobox') <= 0) {
-      await page.keyboard.press('Tab');
-      stops.push(
-        await page.evaluate(() => document.activeElement?.getAttribute('role') ?? document.activeElement?.tagName.toLowerCase() ?? ''),
-      );
+    await page.getByRole('combobox').focus();
+    while (stops.length < 40 && !stops.includes('ASIDE')) {
+      await press('Tab');
+      stops.push(await page.evaluate(() => document.activeElement?.role ?? document.activeElement?.tagName ?? ''));
     }
-    for (const role of ['combobox', 'button', 'slider', 'treeitem', 'application', 'separator', 'tab', 'tabpanel'])
-      expect(stops).toContain(role);
-    expect(stops.filter((role) => role === 'treeitem')).toHaveLength(1);
-  });
-
-  it('a link in the list of causes selects its target', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    await page.locator('.story [data-link=select]').click();
-    await waitForPaint(page);
-    expect(await page.locator('.headline').textContent()).toMatch(/^main #0/);
-  });
-
-  it('expands collapsed lanes to show a search result', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.getByRole('button', { name: 'Collapse crawler' }).click();
-    await waitForPaint(page);
-    await page.keyboard.press('/');
-    await page.keyboard.type('parsePage');
-    await page.waitForSelector('[role=option]');
-    await page.keyboard.press('Enter');
-    await waitForPaint(page);
-    expect(await page.getByRole('treeitem', { name: /parsePage/ }).count()).toBe(1);
-    expect(await page.locator('.headline').textContent()).toMatch(/^parsePage/);
-  });
-
-  it('search lists and counts the matches, and Enter selects the next one', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('/');
-    await page.keyboard.type('settle');
-    await page.waitForSelector('[role=option]');
-    await expect.poll(() => page.locator('.search .count').textContent()).toBe('24');
-    await page.keyboard.press('Enter');
-    await waitForPaint(page);
-    expect(await page.locator('.search .count').textContent()).toBe('1 of 24');
-    const first = await page.locator('.headline').textContent();
-    await page.keyboard.press('Enter');
-    await waitForPaint(page);
-    expect(await page.locator('.search .count').textContent()).toBe('2 of 24');
-    expect(await page.locator('.headline').textContent()).not.toBe(first);
-    await page.keyboard.press('Escape');
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('application');
-  });
-
-  it('Enter selects a match even before the list of matches appears', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('/');
-    await page.keyboard.insertText('settle');
-    await page.keyboard.press('Enter');
-    await page.waitForSelector('.headline');
-    expect(await page.locator('.headline').textContent()).toMatch(/^settle/);
-  });
-
-  it('search shows a message if nothing matches', async () => {
-    const { page } = await fixture.openSynthetic();
-    await page.keyboard.press('/');
-    await page.keyboard.type('zebra');
-    await page.getByText('No results found for “zebra”.').waitFor();
-    expect(await page.locator('[role=option]').count()).toBe(0);
-  });
-
-  it('shows a tooltip for the slice under the pointer', async () => {
-    const { page } = await fixture.openSynthetic();
-    const point = await findColor(page, fetchPageRow, await themeColor(page, 'hue-0'), 10);
-    await page.locator('.timeline').hover({ position: point });
-    await page.waitForSelector('.card:not([hidden])');
-    expect(await page.locator('.card').textContent()).toMatch(/^fetchPage #\d+slice of task.*ran1.84 ms in 4 slices/);
-  });
-
-  it('highlights the arrows of the selected slice', async () => {
-    const { page } = await fixture.openSynthetic();
-    const accent = await themeColor(page, 'accent');
-    const accentPixels = async (): Promise<number> => {
-      const rows = await Promise.all([3, 4, 5].map((row) => pixelRow(page, 0, row * 28 + 1, 0, 1100)));
-      return rows.flat().filter((color) => isNear(color, accent, 30)).length;
-    };
-    expect(await accentPixels()).toBe(0);
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    await page.keyboard.press('ArrowDown');
-    await waitForPaint(page);
-    expect(await accentPixels()).toBeGreaterThan(2);
-  });
-
-  it('a click on a group of messages zooms to them', async () => {
-    const { page } = await fixture.openSynthetic();
-    const before = await page.locator('.minimap .window').boundingBox();
-    const card = await themeColor(page, 'card');
-    const pixels = await pixelRow(page, 0, 4 * 28 + 8, 0, 1100);
-    const x = pixels.findIndex((color) => isNear(color, card, 2));
-    expect(x).toBeGreaterThan(0);
-    await clickAt(page, { x: x + 6, y: 4 * 28 + 13 });
-    expect((await page.locator('.minimap .window').boundingBox())!.width).toBeLessThan(before!.width / 4);
+    expect(stops).toEqual(expect.arrayContaining(['slider', 'treeitem', 'application', 'tree', 'ASIDE']));
   });
 });

@@ -92,7 +92,7 @@ describe('a debug session', () => {
     await press('F5');
     await waitForStop('reserve #4');
     await shown('.debug-bar', /awaited by order debugged.ts:13/);
-    await shown('.panel', 'Why did it wait');
+    await shown('.panel', 'Why did it happen then?');
     await rowsOf('repl', 'reserve #2 reached debugged.ts:9').first().waitFor();
     await workbench.takeScreenshot('debug-stop');
   });

@@ -34,14 +34,14 @@ describe('display language', () => {
     await timeline.getByRole('complementary', { name: 'Detalhes' }).waitFor();
     const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
     await row.waitFor();
-    const detail = timeline.locator('.detail');
+    const detail = timeline.locator('[data-page=selection]');
     // Press the key again if VS Code moves the focus to another editor.
     await waitFor(async () => {
       await timeline.locator('.timeline').press('ArrowDown');
       await detail.waitFor({ timeout: 5000 });
       return true;
     }, 'the detail');
-    expect(await detail.locator('h2').first().innerText()).toMatch(/^selecionado · /i);
+    expect(await detail.locator('h3').first().innerText()).toMatch(/^Por que /);
     expect(await detail.innerText()).toContain('executou');
     await workbench.takeScreenshot('language');
   });

@@ -22,7 +22,7 @@ export interface CauseChain {
   readonly block: SliceIndex;
 }
 
-const maxHops = 2000;
+const maxHops = 1000;
 /** Node.js runs these callbacks as a continuation of the code just before them. */
 const continuations = /^(?:stream\.finished|http request)$/;
 const maxBreakNs = 1e6;

@@ -32,7 +32,8 @@ const maxHops = 50_000;
 export function findConnection(clocks: ClockIndex, first: EventIndex, second: EventIndex): Connection {
   const { trace } = clocks;
   const [from, to] = [pointOfEvent(trace, first), pointOfEvent(trace, second)];
-  if (from !== null && from.block === to?.block) return { kind: 'synchronous', steps: [] };
+  // An event outside of all blocks has the end of the previous one as its point.
+  if (from !== null && from.block === to?.block) return { kind: to.atNs === trace.events.timeNs.at(second) ? 'synchronous' : 'undecided', steps: [] };
   const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to);
   if (typeof path === 'string') return { kind: path, steps: edgesBetween(clocks, first, second) };
   const hops: Hop[] = [];
@@ -45,26 +46,27 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
   return { kind: 'causal', steps: collector.steps.reverse() };
 }
 
-/** Breadth first, back from `to`. */
+/** Depth first, back from `to`, and the latest hop first: if the chain of causes of `to` passes `from`, that is the path. */
 function searchPath(trace: Trace, from: Point, to: Point): Path | 'scheduled' | 'undecided' {
   const { slices, header } = trace;
   const reachedNs = new Map<number, number>();
-  const queue: [Point, Path | null][] = [[to, null]];
+  const stack: Path[] = [];
   let work = 0;
-  for (const [point, rest] of queue) {
-    for (const hop of hopsInto(trace, point)) {
-      if (work++ > maxHops) return 'undecided';
-      if (hop.isPresumed || hop.to.atNs > point.atNs) continue;
-      // A block runs to its end before the next one of its thread starts.
-      const atNs = threadOfSlice(trace, hop.block) === threadOfSlice(trace, point.block) ? slices.endNs.at(hop.block) : hop.atNs;
-      if (hop.block === from.block && atNs >= from.atNs) return { hop, rest };
-      if (atNs + header.clockErrorNs < from.atNs || atNs <= (reachedNs.get(hop.block) ?? -1)) continue;
-      reachedNs.set(hop.block, atNs);
-      queue.push([
-        { block: hop.block, atNs },
-        { hop, rest },
-      ]);
-    }
+  const expand = (point: Point, rest: Path | null): void => {
+    const hops = hopsInto(trace, point);
+    work += hops.length;
+    for (const hop of hops.toReversed()) if (!hop.isPresumed && hop.to.atNs <= point.atNs) stack.push({ hop, rest });
+  };
+  expand(to, null);
+  for (let path = stack.pop(); path !== undefined; path = stack.pop()) {
+    const { hop } = path;
+    // A block runs to its end before the next one of its thread starts.
+    const atNs = threadOfSlice(trace, hop.block) === threadOfSlice(trace, hop.to.block) ? slices.endNs.at(hop.block) : hop.atNs;
+    if (hop.block === from.block && atNs >= from.atNs) return path;
+    if (work > maxHops) return 'undecided';
+    if (atNs + header.clockErrorNs < from.atNs || atNs <= (reachedNs.get(hop.block) ?? -1)) continue;
+    reachedNs.set(hop.block, atNs);
+    expand({ block: hop.block, atNs }, path);
   }
   return header.level === 'full' && trace.threads.every(({ complete }) => complete) ? 'scheduled' : 'undecided';
 }

@@ -21,10 +21,12 @@ export function hopsInto(trace: Trace, { block, atNs }: Point): readonly Hop[] {
     const to = { block, atNs: events.timeNs.at(event) };
     return from === null || from.block === block ? [] : [{ ...from, what, event, isPresumed: false, to }];
   });
-  const others = dependenciesOf(trace, block).flatMap((dependency): Hop[] => {
+  const others = dependenciesOf(trace, block).flatMap((dependency, at): Hop[] => {
     const isArrival = dependency.event >= 0 && dependency.what !== 'started';
     if (isArrival && arrived.length > 0) return [];
-    return [{ ...dependency, to: { block, atNs: isArrival ? events.timeNs.at(dependency.event) : startNs } }];
+    // A block is ready only after its latest dependency.
+    const what = dependency.what === 'ready' && at > 0 ? 'waited' : dependency.what;
+    return [{ ...dependency, what, to: { block, atNs: isArrival ? events.timeNs.at(dependency.event) : startNs } }];
   });
   return [...arrived.reverse(), ...others].sort((a, b) => b.atNs - a.atNs);
 }

@@ -29,6 +29,7 @@ export function anchorOf(index: TraceIndex, selection: Selection): Anchor | null
     case 'slice':
       return anchorOfSlice(trace, selection.index);
     case 'task': {
+      if (event === trace.tasks.settleEvent[selection.index]) return anchorOfEvent(trace, event);
       const first = firstSliceAfter(trace, selection.index, -Infinity);
       return first < 0 ? { ...anchorOfEvent(trace, event), code: null } : anchorOfSlice(trace, first);
     }

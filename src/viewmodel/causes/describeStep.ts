@@ -89,7 +89,9 @@ function codeName(index: TraceIndex, slice: SliceIndex): string {
   const { tasks, slices, strings } = index.trace;
   const task = slices.task[slice];
   if (tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root') return taskTitle(index, task);
-  return t('{0} in {1}', strings[tasks.name[task]] || taskTitle(index, task), threadTitle(index.trace, tasks.thread[task]));
+  const name = strings[tasks.name[task]] || taskTitle(index, task);
+  const isResource = taskKinds[tasks.kind[task]] === 'io' && name !== 'callback';
+  return t('{0} in {1}', isResource ? t('{0} callback', name) : name, threadTitle(index.trace, tasks.thread[task]));
 }
 
 function wordEvent(index: TraceIndex, event: EventIndex): Wording {

@@ -8,11 +8,11 @@ import { firstSliceAfter, lastSliceBy } from '../../model/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { eventsOfSlice } from '../detail/sliceEvents.ts';
 
-/** The start of a task or slice, the end of a wait, activity or stall, the send of a message. −1 for other items. */
+/** The start of a task or slice, the end of a rejected task, wait, activity or stall, the send of a message. −1 for other items. */
 export function eventOfItem(index: TraceIndex, selection: Selection): EventIndex {
   const { trace } = index;
   const { tasks, slices, waits, messages, spans } = trace;
@@ -23,6 +23,7 @@ export function eventOfItem(index: TraceIndex, selection: Selection): EventIndex
     case 'slice':
       return eventOfSlice(index, at);
     case 'task':
+      if (outcomes[tasks.outcome[at]] === 'rejected' && tasks.settleEvent[at] >= 0) return tasks.settleEvent[at];
       return tasks.lastSlice[at] < 0 ? tasks.createEvent[at] : eventOfSlice(index, firstSliceAfter(trace, at, -Infinity));
     case 'wait': {
       const slice = lastSliceBy(trace, waits.task[at], waits.endNs.at(at));

@@ -27,7 +27,8 @@ export function describeTask(index: TraceIndex, task: TaskIndex): Description {
     title: taskTitle(index, task),
     kind: taskKindLabel(tasks.kind[task]),
     source: sourceOrTask(index.trace, 0, task),
-    facts: taskFacts(index, task),
+    // The first one links to the task itself.
+    facts: taskFacts(index, task).slice(1),
     story: storyOfTask(index, task),
     messages: messagesOfTask(index, task),
   };

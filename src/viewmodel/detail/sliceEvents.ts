@@ -20,6 +20,9 @@ const send = codeOf(eventKinds, 'send');
 const receive = codeOf(eventKinds, 'receive');
 /** Maximum number of highlighted arrows. */
 const maxMessages = 200;
+/** Only the start of a very long slice or task is searched, because this runs for each hover. */
+const maxEvents = 50_000;
+const maxSlices = 5000;
 
 /** O(log events + events of the slice). `skipped`: the number of the thread's first events to ignore. */
 export function eventsOfSlice(index: TraceIndex, slice: SliceIndex, skipped = 0): SliceEvents {
@@ -31,7 +34,7 @@ export function eventsOfSlice(index: TraceIndex, slice: SliceIndex, skipped = 0)
   const sent: number[] = [];
   const received: number[] = [];
   let passed = Math.max(skipped, countEventsBefore(index.trace, thread, slices.startNs.at(slice)));
-  for (; passed < thread.eventCount; passed++) {
+  for (const end = Math.min(thread.eventCount, passed + maxEvents); passed < end; passed++) {
     const event = eventAt(thread, passed + 1);
     if (events.timeNs.at(event) > endNs) break;
     if (events.task[event] !== task) continue;
@@ -45,7 +48,7 @@ export function eventsOfSlice(index: TraceIndex, slice: SliceIndex, skipped = 0)
 export function messagesOfTask(index: TraceIndex, task: TaskIndex): readonly number[] {
   const found: number[] = [];
   let from = 0;
-  for (const slice of slicesOf(index.trace, task)) {
+  for (const slice of slicesOf(index.trace, task).slice(0, maxSlices)) {
     if (found.length >= maxMessages) break;
     // Slices at the same time share their events.
     const { messages, passed } = eventsOfSlice(index, slice, from);

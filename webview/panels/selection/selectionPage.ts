@@ -1,8 +1,8 @@
 // The page of the selection: what it is, its causes and effects, its facts, the history of its task, and its vector clock.
 
 import { shortLocation } from '../../../src/model/sourceLocation.ts';
-import type { Detail } from '../../../src/protocol/timelineSource.ts';
-import { formatCount, formatInstant } from '../../../src/text/format.ts';
+import type { Detail, TimelinePosition } from '../../../src/protocol/timelineSource.ts';
+import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
@@ -27,11 +27,15 @@ export function selectionPage(detail: Detail, selected: Selected, actions: Selec
 }
 
 function heading({ title, kind, source, lead }: Detail, { causes, position }: Selected, actions: SelectionActions): HTMLElement {
-  const place = causes === null || position === null ? [kind] : [ownThread(causes), formatInstant(position.fromNs)];
+  const place = causes === null || position === null ? [kind] : [ownThread(causes), timeText(position)];
   const link = source === null ? [] : [' · ', sourceLink(source, actions.reveal, shortLocation(source))];
   const head = pageHeading(title, place.join(' · '), ...link);
   for (const sentence of lead) head.append(element('p', { class: 'lead' }, ...phraseNodes(sentence, actions)));
   return head;
+}
+
+function timeText({ fromNs, toNs }: TimelinePosition): string {
+  return toNs > fromNs ? t('{0} at {1}', formatDuration(toNs - fromNs), formatInstant(fromNs)) : t('at {0}', formatInstant(fromNs));
 }
 
 function orderButton({ reference, pair }: Selected, actions: SelectionActions): HTMLElement {

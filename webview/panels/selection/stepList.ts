@@ -29,7 +29,7 @@ export function threadDot({ hue, thread }: Pick<CauseStep, 'hue' | 'thread'>): H
 
 function stepItem({ step, go, name }: StepItem, links: LinkActions): HTMLElement {
   const source = step.source && sourceLink(step.source, links.reveal, shortLocation(step.source));
-  const thread = name === undefined ? null : element('span', { class: 'dim' }, `${step.thread} `);
+  const thread = name === undefined ? null : element('span', { class: 'dim' }, `(${step.thread}) `);
   return element(
     'li',
     { 'aria-current': go === null ? 'step' : null },
