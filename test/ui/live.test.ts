@@ -83,7 +83,10 @@ describe('live timeline', () => {
     expect(await page.locator('.status .recording').textContent()).toMatch(/^recording \d.*s · [\d,]+ events$/);
     expect(await page.locator('[data-command=follow]').getAttribute('aria-pressed')).toBe('true');
     await takeScreenshot(page, '1-live');
-    await page.getByRole('treeitem', { name: /parser/ }).waitFor();
+    await page
+      .getByRole('treeitem', { name: /parser/ })
+      .first()
+      .waitFor();
     expect(traced.exitCode).toBeNull();
     await takeScreenshot(page, '2-worker');
     await writeFile(stopFile, '');
@@ -92,7 +95,7 @@ describe('live timeline', () => {
     await waitForPaint(page);
     expect(await page.locator('.status .counts').textContent()).toContain('2 threads');
     expect(await page.locator('[data-command=follow]').isVisible()).toBe(false);
-    await page.getByRole('button', { name: 'hang never settled' }).waitFor();
+    await page.getByRole('button', { name: 'hang never settled' }).first().waitFor();
     await takeScreenshot(page, '3-ended');
     const ages = (await page.evaluate(() => (window as unknown as { paints: { durationNs: number; atMs: number }[] }).paints))
       .map(({ durationNs, atMs }) => atMs - startedAtMs - durationNs / 1e6)
@@ -139,25 +142,29 @@ describe('live timeline', () => {
   it('keeps selection, collapsed lanes and scroll position when new lanes appear', async () => {
     const { page, grow, pageErrors } = await openPartialRun(0.15);
     await page.locator('.timeline').focus();
-    for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
+    await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);
+    await page.keyboard.press('ArrowDown');
     await page.waitForSelector('[data-page=selection] .headline');
-    const facts = async () => [await page.locator('[data-page=selection] .headline').textContent(), await page.locator('.clock').textContent()];
+    const facts = async () => [
+      await page.locator('[data-page=selection] .headline').textContent(),
+      await page.locator('.clock').textContent(),
+    ];
     const before = await facts();
     await takeScreenshot(page, '3b-selected');
-    await page.getByRole('button', { name: /^Collapse main thread/ }).click();
+    await page.getByRole('button', { name: /^Collapse crawl.mjs/ }).click();
     await waitForPaint(page);
     const lanes = await page.locator('[role=treeitem]').count();
     await grow(0.6);
     await grow(0.9);
     expect(await facts()).toEqual(before);
-    expect(await page.getByRole('treeitem', { name: /main thread/ }).getAttribute('aria-expanded')).toBe('false');
+    expect(await page.getByRole('treeitem', { name: /crawl.mjs.*top level/ }).getAttribute('aria-expanded')).toBe('false');
     expect(await page.locator('[role=treeitem]').count()).toBeGreaterThan(lanes);
     expect(await page.getByRole('treeitem', { name: /fetchPage/ }).count()).toBe(0);
     await takeScreenshot(page, '4-kept');
     expect(pageErrors).toEqual([]);
   });
 
-  it('follows the latest events until the user navigates, and again after N', async () => {
+  it('follows the latest events until the user navigates, and again after G', async () => {
     const { page, grow } = await openPartialRun(0.3);
     const initialWindow = await windowText(page);
     await grow(0.5);
@@ -178,7 +185,7 @@ describe('live timeline', () => {
     await takeScreenshot(page, '5-following');
   });
 
-  it('P pauses live updates while the program runs and ends, and then shows the rest', async () => {
+  it('U pauses live updates while the program runs and ends, and then shows the rest', async () => {
     const { page, push, end } = await openPartialRun(0.3);
     await page.keyboard.press('u');
     await waitForPaint(page);

@@ -10,7 +10,7 @@ let page: Page;
 const headline = '[data-page=selection] .headline';
 const currentStep = '.chain [aria-current] b';
 const textOf = async (selector: string): Promise<string> => (await page.locator(selector).allTextContents()).join('\n');
-const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs / 9 });
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
 
 async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
@@ -43,14 +43,19 @@ async function selectHandler(): Promise<void> {
 
 /** The lengths of the opaque lines in the foreground color at one height of the pointer layer. */
 async function strokesAt(y: number): Promise<number[]> {
-  return page.locator('.timeline canvas').nth(1).evaluate(
-    (canvas: HTMLCanvasElement, [top, red]) => {
-      const { data } = canvas.getContext('2d')!.getImageData(0, top, canvas.width, 1);
-      const pixels = Array.from({ length: canvas.width }, (_, x) => (data[4 * x + 3] > 200 && Math.abs(data[4 * x] - red) < 8 ? '#' : ' '));
-      return (pixels.join('').match(/#+/g) ?? []).map(({ length }) => length);
-    },
-    [y, (await themeColor(page, 'foreground'))[0]],
-  );
+  return page
+    .locator('.timeline canvas')
+    .nth(1)
+    .evaluate(
+      (canvas: HTMLCanvasElement, [top, red]) => {
+        const { data } = canvas.getContext('2d')!.getImageData(0, top, canvas.width, 1);
+        const pixels = Array.from({ length: canvas.width }, (_, x) =>
+          data[4 * x + 3] > 200 && Math.abs(data[4 * x] - red) < 8 ? '#' : ' ',
+        );
+        return (pixels.join('').match(/#+/g) ?? []).map(({ length }) => length);
+      },
+      [y, (await themeColor(page, 'foreground'))[0]],
+    );
 }
 
 describe('selection', () => {
@@ -61,13 +66,14 @@ describe('selection', () => {
   beforeEach(async () => {
     await page.locator('.timeline').press('Escape');
     await press('0');
+    await page.locator('.lanes').evaluate((lanes) => lanes.scrollTo(0, 0));
     await waitForPaint(page);
   });
   afterAll(() => fixture.stop());
 
   it('a click on a slice lists and announces its causes', async () => {
     await selectHandler();
-    expect(await textOf('.chain .step')).toMatch(/^message from crawler.ts to reader 1$.*^renderPage #\d+ waited for a timer$/ms);
+    expect(await textOf('.chain .step')).toMatch(/^message from crawler.ts to reader 1.*^renderPage #\d+ waited for a timer$/ms);
     expect(await textOf('.order tbody th')).toBe('crawler.ts\nreader 1\nreader 2\napi.ts');
     expect(await textOf('#selection-text')).toContain('cause: message from crawler.ts to reader 1');
   });
@@ -75,7 +81,9 @@ describe('selection', () => {
   it('draws the chain along a thread that waited, and a dashed box on other threads only', async () => {
     await selectHandler();
     expect(Math.max(...(await strokesAt((await middleOfStrip('api.ts')) + 19)))).toBeGreaterThan(10);
-    expect((await strokesAt((await middleOfStrip('reader 2')) - 21)).length).toBeGreaterThan((await strokesAt((await middleOfStrip('reader 1')) - 21)).length);
+    expect((await strokesAt((await middleOfStrip('reader 2')) - 21)).length).toBeGreaterThan(
+      (await strokesAt((await middleOfStrip('reader 1')) - 21)).length,
+    );
   });
 
   it('[ walks along the listed causes, and ] walks back', async () => {

@@ -33,7 +33,8 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
   const { trace } = clocks;
   const [from, to] = [pointOfEvent(trace, first), pointOfEvent(trace, second)];
   // An event outside of all blocks has the end of the previous one as its point.
-  if (from !== null && from.block === to?.block) return { kind: to.atNs === trace.events.timeNs.at(second) ? 'synchronous' : 'undecided', steps: [] };
+  if (from !== null && from.block === to?.block)
+    return { kind: to.atNs === trace.events.timeNs.at(second) ? 'synchronous' : 'undecided', steps: [] };
   const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to);
   if (typeof path === 'string') return { kind: path, steps: edgesBetween(clocks, first, second) };
   const hops: Hop[] = [];

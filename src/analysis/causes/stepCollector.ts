@@ -13,7 +13,7 @@ import type { Hop } from './hops.ts';
 import { arrivalStep, momentOfPoint, type Step } from './step.ts';
 
 /** Shorter times in which code ran or was ready, and shorter waits inside of Node.js and libraries, are no steps. */
-const minNs = 2e6;
+export const minStepNs = 2e6;
 const maxSearchedSlices = 1000;
 const functionCodes = taskCodesOf('function');
 
@@ -40,7 +40,7 @@ export class StepCollector {
     const trace = this.#trace;
     while (this.#chain !== null && trace.waits.startNs.at(this.#chain.wait) >= sinceNs) this.#chain = this.#chain.outer;
     this.#chain = extendChain(trace, this.#chain, waitBefore(trace, point.block));
-    if (point.atNs - sinceNs < minNs) return;
+    if (point.atNs - sinceNs < minStepNs) return;
     const to = momentOfPoint(trace, point);
     this.steps.push({ kind: 'ran', slice: mainSlice(trace, point, sinceNs), from: { ...to, atNs: sinceNs }, to });
   }
@@ -66,7 +66,8 @@ export class StepCollector {
     const isLastStep = (this.steps.at(-1)?.from.atNs ?? Infinity) >= waits.endNs.at(outer);
     const isWhole = isLastStep && 2 * (to.atNs - from.atNs) >= waits.endNs.at(outer) - waits.startNs.at(outer);
     const isUsers = kind === 'waited' && !hop.isPresumed && (tasks.source[waits.task[wait]] !== 0 || (awaited >= 0 && isWhole));
-    if (isUsers || to.atNs - from.atNs >= minNs || from.thread !== to.thread) this.#addOrRepeat({ kind, wait, outer, isWhole, from, to });
+    if (isUsers || to.atNs - from.atNs >= minStepNs || from.thread !== to.thread)
+      this.#addOrRepeat({ kind, wait, outer, isWhole, from, to });
   }
 
   #addOrRepeat(step: Step & { readonly outer: WaitIndex; readonly wait: WaitIndex }): void {

@@ -13,9 +13,10 @@ import { spanKindLabel } from '../kindLabels.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { type Anchor, anchorOf } from './anchor.ts';
 import { describeOrder } from './describeOrder.ts';
-import { describeStep, lanePoint } from './describeStep.ts';
+import { describeStep } from './describeStep.ts';
 import { effectsOf } from './effectsOf.ts';
 import { eventOfItem } from './eventOfItem.ts';
+import { lanePoint } from './lanePoint.ts';
 
 const maxCauses = 6;
 const maxEffects = 4;
@@ -82,7 +83,8 @@ function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseCh
 function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor): Causes['effect'] {
   const effects = effectsOf(index, selection, anchor);
   const steps = effects.slice(0, maxEffects).map((step) => describeStep(index, step));
-  if (steps.length > 0) return { steps, end: effects.length > maxEffects ? t('… at least {0} more', formatCount(effects.length - maxEffects)) : '' };
+  if (steps.length > 0)
+    return { steps, end: effects.length > maxEffects ? t('… at least {0} more', formatCount(effects.length - maxEffects)) : '' };
   if (anchor.step.kind === 'waited') return { steps, end: t('The task has not resumed.') };
   const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
   return {

@@ -3,13 +3,14 @@
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import type { ClockIndex } from '../../analysis/clocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
+import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { EventIndex } from '../../model/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { threadTitle } from '../labels.ts';
-import { lanesOfThreads } from './describeStep.ts';
+import { lanesOfThreads } from './lanePoint.ts';
 
 const maxThreads = 256;
 
@@ -38,5 +39,10 @@ export function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Cause
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
   ];
-  return { order: all.filter((row) => shown.has(row)), orderSummary: sentences.filter(Boolean).join(' ') };
+  return {
+    order: foldThreads(trace)
+      .flatMap((band) => band.map((thread) => all[thread]))
+      .filter((row) => shown.has(row)),
+    orderSummary: sentences.filter(Boolean).join(' '),
+  };
 }

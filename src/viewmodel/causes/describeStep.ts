@@ -1,16 +1,14 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
 import type { Moment, Step } from '../../analysis/causes/step.ts';
-import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
-import { waitBefore } from '../../analysis/path/blocks.ts';
+import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
-import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
-import type { CauseStep, LanePoint, ThreadLanes } from '../../protocol/causes.ts';
+import type { CauseStep } from '../../protocol/causes.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
@@ -18,6 +16,7 @@ import { eventPhrases } from '../detail/story.ts';
 import { waitTargetPhrases } from '../detail/waitTarget.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { messageTitle, plainText, taskTitle, threadTitle } from '../labels.ts';
+import { lanePoint } from './lanePoint.ts';
 
 const functionCodes = taskCodesOf('function');
 
@@ -42,18 +41,8 @@ export function describeStep(index: TraceIndex, step: Step): CauseStep {
   };
 }
 
-export function lanePoint(trace: Trace, { thread, atNs }: Moment): LanePoint {
-  return { ...lanesOfThreads(trace)[thread], atNs };
-}
-
-export const lanesOfThreads: (trace: Trace) => readonly ThreadLanes[] = oncePerTrace((trace) => {
-  const lanes = trace.threads.map(({ lane }) => ({ lane, band: lane }));
-  for (const band of foldThreads(trace)) for (const thread of band) lanes[thread].band = lanes[band[0]].lane;
-  return lanes;
-});
-
 function wordingOf(index: TraceIndex, step: Step): Wording {
-  const { slices, tasks, waits } = index.trace;
+  const { slices, waits } = index.trace;
   const taskOf = (slice: SliceIndex): string => taskTitle(index, slices.task[slice]);
   switch (step.kind) {
     case 'event':
@@ -62,16 +51,8 @@ function wordingOf(index: TraceIndex, step: Step): Wording {
       return wordArrival(index, step.event, step);
     case 'ran':
       return wordSlice(index, step.slice, t('{0} ran', codeName(index, step.slice)));
-    case 'resumed': {
-      const name = codeName(index, step.slice);
-      return wordSlice(
-        index,
-        step.slice,
-        slices.previous[step.slice] < 0 || !functionCodes.has(tasks.kind[slices.task[step.slice]])
-          ? t('{0} started', name)
-          : t('{0} resumed', name),
-      );
-    }
+    case 'resumed':
+      return wordSlice(index, step.slice, resumeText(index, step.slice));
     case 'woke':
       return wordSlice(index, step.slice, t('{0} woke {1}', taskOf(step.slice), taskTitle(index, waits.task[step.wait])));
     case 'waited':
@@ -82,6 +63,14 @@ function wordingOf(index: TraceIndex, step: Step): Wording {
     default:
       return assertUnreachable(step);
   }
+}
+
+function resumeText(index: TraceIndex, slice: SliceIndex): string {
+  const { slices, tasks } = index.trace;
+  const name = codeName(index, slice);
+  const kind = tasks.kind[slices.task[slice]];
+  if (taskKinds[kind] === 'timer' || taskKinds[kind] === 'interval') return t('{0} fired', name);
+  return slices.previous[slice] >= 0 && functionCodes.has(kind) ? t('{0} resumed', name) : t('{0} started', name);
 }
 
 /** Code without a source location has no name that users know, so it is named with its thread. */
@@ -113,10 +102,18 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: Step): 
   const own = { ...wordEvent(index, event), source: sourceOfEvent(trace, cause) };
   if (kind === 'join') return { ...own, text: t('{0} exited', threadTitle(trace, from.thread)) };
   if (own.select.kind !== 'message') return own;
-  const receiver = threadTitle(trace, to.thread);
+  const receiver = cause < 0 ? threadTitle(trace, to.thread) : receiverText(index, from.atNs, to);
   if (cause < 0 || trace.messages.name[own.select.index] !== 0)
     return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
   return { ...own, text: t('message from {0} to {1}', threadTitle(trace, from.thread), receiver) };
+}
+
+/** Explains the delay of a slow message. */
+function receiverText(index: TraceIndex, sentNs: number, { thread, atNs }: Moment): string {
+  const name = threadTitle(index.trace, thread);
+  if (atNs - sentNs < minStepNs) return name;
+  if (sentNs < index.trace.threads[thread].startNs) return t('{0}, which was still starting', name);
+  return 2 * busyTime(index.trace, thread, sentNs, atNs) > atNs - sentNs ? t('{0}, which was busy', name) : name;
 }
 
 function wordSlice({ trace }: TraceIndex, slice: SliceIndex, text: string): Wording {

@@ -10,8 +10,9 @@ import { t, translatable, translateCount } from '../../text/translate.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { anchorOf } from './anchor.ts';
 import { ownStep } from './causesOf.ts';
-import { describeStep, lanePoint } from './describeStep.ts';
+import { describeStep } from './describeStep.ts';
 import { eventOfItem } from './eventOfItem.ts';
+import { lanePoint } from './lanePoint.ts';
 
 const maxSteps = 30;
 

@@ -78,7 +78,10 @@ describe('causes', () => {
   it('property: never end silently, and link only to existing items, whatever was recorded', async () => {
     await fc.assert(
       fc.asyncProperty(randomRun, fc.nat(), async ({ threads, sizes }, choice) => {
-        const trace = replay(testManifest, threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 })));
+        const trace = replay(
+          testManifest,
+          threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 })),
+        );
         const source = sourceOfTrace(trace);
         for (const kind of ['task', 'slice', 'wait', 'event', 'message', 'span'] as const) {
           const selection = { kind, index: choice % trace[`${kind}s`].count };
@@ -96,7 +99,9 @@ describe('causes', () => {
 
 describe('order', () => {
   it('does not call a task ready while it waits for something else', async () => {
-    const trace = traceFromText('A: promise(p) init(t,Timeout) enter(f) await(f) resume(f) a await(f,p) before(t) settle(p) after(t) resume(f) x exit(f) exit');
+    const trace = traceFromText(
+      'A: promise(p) init(t,Timeout) enter(f) await(f) resume(f) a await(f,p) before(t) settle(p) after(t) resume(f) x exit(f) exit',
+    );
     const { steps } = (await sourceOfTrace(trace).order(mark(trace, 'a'), mark(trace, 'x')))!;
     expect(steps?.map(({ text }) => text)).toEqual(['f waited for timer']);
   });
@@ -109,7 +114,13 @@ describe('order', () => {
     ['concurrent events', relay, 'c', 'x', 'Neither happened before the other'],
     ['unrelated callbacks of one thread', twoSockets, 'a', 'b', 'A ran first in this run'],
     ['two callbacks of one handle', twoSockets, 'b', 'c', 'A ran first in this run'],
-    ['an event and the message of an unrelated callback', `${twoSockets}\nB: ${' '.repeat(90)} recv(m) x exit`, 'a', 'x', 'A ran first in this run'],
+    [
+      'an event and the message of an unrelated callback',
+      `${twoSockets}\nB: ${' '.repeat(90)} recv(m) x exit`,
+      'a',
+      'x',
+      'A ran first in this run',
+    ],
   ])('answers for %s', async (_, drawing, a, b, verdict) => {
     const trace = traceFromText(drawing);
     expect((await sourceOfTrace(trace).order(mark(trace, a), mark(trace, b)))?.verdict).toBe(verdict);
