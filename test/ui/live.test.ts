@@ -157,7 +157,7 @@ describe('live timeline', () => {
     await grow(0.6);
     await grow(0.9);
     expect(await facts()).toEqual(before);
-    expect(await page.getByRole('treeitem', { name: /crawl.mjs.*top level/ }).getAttribute('aria-expanded')).toBe('false');
+    expect(await page.getByRole('button', { name: /^Expand crawl.mjs/ }).count()).toBe(1);
     expect(await page.locator('[role=treeitem]').count()).toBeGreaterThan(lanes);
     expect(await page.getByRole('treeitem', { name: /fetchPage/ }).count()).toBe(0);
     await takeScreenshot(page, '4-kept');

@@ -173,7 +173,7 @@ export function createSyntheticSource(settings: SyntheticOptions): TimelineSourc
     locate: async (selection) => placeOf(selection),
     neighbor: async (selection, direction) => {
       if (selection.kind !== 'slice') return null;
-      const index = selection.index + (direction === 'next' || direction === 'effect' ? 1 : -1);
+      const index = selection.index + (direction === 'next' ? 1 : -1);
       return slices[index]?.row === slices[selection.index].row ? { kind: 'slice', index } : null;
     },
     search: async (query, limit) => {
@@ -312,15 +312,13 @@ function detailOf(selection: Selection, name: string, message: number): Detail {
     story: {
       title: 'Why did it wait 38.4 ms?',
       lines: [
-        { time: '38.4 ms', indent: 0, text: [{ text: 'await fetch(url) ' }, { text: 'crawler.ts:52', source: { ...place, line: 52 } }] },
+        { time: '38.4 ms', text: [{ text: 'await fetch(url) ' }, { text: 'crawler.ts:52', source: { ...place, line: 52 } }] },
         {
           time: '31.7 ms',
-          indent: 1,
           text: [{ text: 'handler ' }, { text: 'answer()', select: { kind: 'slice', index: 0 } }, { text: ' in process api' }],
         },
         {
           time: '26.2 ms',
-          indent: 2,
           text: [{ text: 'event loop stalled by JSON.parse ' }, { text: 'settle.ts:12', source: { ...place, line: 12 } }],
         },
       ],

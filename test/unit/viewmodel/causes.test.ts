@@ -6,7 +6,7 @@ import type { Trace } from '../../../src/model/trace.ts';
 import type { Selection } from '../../../src/protocol/selection.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
-import { testManifest } from '../../support/recordStream.ts';
+import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 
@@ -51,6 +51,28 @@ describe('causes', () => {
     ['a thread whose creator was not traced', 'A: a exit\nB:  x exit'],
   ])('say so if they begin with %s', async (end, drawing) => {
     expect((await listOf('cause', drawing)).at(-1)).toContain(end);
+  });
+
+  it('end at a gap in the recording', async () => {
+    const segment = segmentOf({}, (records) => {
+      records.checkpoint(40, {
+        records: 9,
+        lost: 0,
+        strings: 1,
+        sites: 4,
+        shared: 0,
+        series: 0,
+        tasks: 5,
+        task: 0,
+        promises: 8,
+        asyncId: 0,
+        endpoints: 0,
+      });
+      records.resume(50, 4);
+      records.mark(60, 0, 'x');
+    });
+    const trace = replay(testManifest, [segment]);
+    expect((await sourceOfTrace(trace).causes(mark(trace, 'x')))?.cause.end).toContain('gap');
   });
 
   it('of a wait for a timer do not list that wait again', async () => {
