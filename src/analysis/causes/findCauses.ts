@@ -11,7 +11,7 @@ import { decidingHop, type Hop } from './hops.ts';
 import { arrivalStep, momentOfPoint, resumeStep, type Step } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
 
-/** `sender`: the send of the last step's message is unknown. `limit`: the chain goes on before its last step. */
+/** `sender`: the send of the last step's message is unknown. `limit`: the chain continues before its last step. */
 export type ChainEnd = 'programStart' | 'threadStart' | 'interval' | 'io' | 'sender' | 'gap' | 'unknown' | 'limit';
 
 export interface CauseChain {
@@ -44,7 +44,7 @@ export function findCauses(trace: Trace, start: Point): CauseChain {
   return { steps: steps.length > 1 ? steps : [...steps, resumeStep(trace, point.block)], end: 'limit', block: point.block };
 }
 
-/** Null if the chain goes on. */
+/** Null if the chain continues. */
 function followHop(trace: Trace, collector: StepCollector, hop: Hop): ChainEnd | null {
   const { tasks, slices, events } = trace;
   const { block } = hop.to;

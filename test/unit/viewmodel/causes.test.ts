@@ -58,8 +58,8 @@ describe('causes', () => {
       records.checkpoint(40, {
         records: 9,
         lost: 0,
-        strings: 1,
-        sites: 4,
+        strings: 0,
+        sites: 0,
         shared: 0,
         series: 0,
         tasks: 5,
