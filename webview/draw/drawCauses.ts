@@ -61,7 +61,8 @@ function drawLine(ctx: CanvasRenderingContext2D, segments: CauseShapes['segments
   ctx.strokeStyle = theme.background;
   ctx.stroke();
   ctx.lineWidth = 3;
-  ctx.strokeStyle = theme.foreground;
+  // In high contrast, the outlines of the strips have the foreground color.
+  ctx.strokeStyle = theme.outlined ? theme.accent : theme.foreground;
   ctx.stroke();
 }
 

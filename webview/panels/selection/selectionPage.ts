@@ -27,15 +27,16 @@ export function selectionPage(detail: Detail, selected: Selected, actions: Selec
 }
 
 function heading({ title, kind, source, lead }: Detail, { causes, position }: Selected, actions: SelectionActions): HTMLElement {
-  const place = causes === null || position === null ? [kind] : [ownThread(causes), timeText(position)];
+  const place = causes === null || position === null ? [kind] : [ownThread(causes), timeText(position, title)];
   const link = source === null ? [] : [' · ', sourceLink(source, actions.reveal, shortLocation(source))];
   const head = pageHeading(title, place.join(' · '), ...link);
   for (const sentence of lead) head.append(element('p', { class: 'lead' }, ...phraseNodes(sentence, actions)));
   return head;
 }
 
-function timeText({ fromNs, toNs }: TimelinePosition): string {
-  return toNs > fromNs ? t('{0} at {1}', formatDuration(toNs - fromNs), formatInstant(fromNs)) : t('at {0}', formatInstant(fromNs));
+function timeText({ fromNs, toNs }: TimelinePosition, title: string): string {
+  const duration = formatDuration(toNs - fromNs);
+  return toNs > fromNs && !title.includes(duration) ? t('{0} at {1}', duration, formatInstant(fromNs)) : t('at {0}', formatInstant(fromNs));
 }
 
 function orderButton({ reference, pair }: Selected, actions: SelectionActions): HTMLElement {
