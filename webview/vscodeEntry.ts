@@ -76,7 +76,8 @@ function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNo
     async copy(text) {
       post({ kind: 'copy', text });
     },
-    keys: {},
+    // F1 opens the Command Palette.
+    keys: { help: ['?'] },
     doubleClick: 'source',
     savedView: (editor.getState() as PersistedState | undefined)?.savedView ?? null,
     saveView(savedView) {

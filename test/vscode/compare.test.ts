@@ -43,7 +43,18 @@ it('Compare Traces… shows a swap, which leads to its source line and to its wa
   await page.locator('.part.statusbar').getByText('Ln 3, Col 3').waitFor();
   await panel.getByText('B: withdraw resumed at bank.mjs:7').click();
   const timeline = await workbench.timeline();
-  await expect.poll(() => timeline.locator('.panel').first().innerText()).toContain('bank.mjs:7');
+  await expect.poll(() => timeline.locator('[data-page=selection]').innerText()).toContain('bank.mjs:7');
   await workbench.takeScreenshot('comparison');
   await panel.getByRole('button', { name: 'Close Comparison' }).click();
+});
+
+it('Compare… in the header of a timeline asks only for the other run', async () => {
+  const { page } = workbench;
+  await workbench.command('View: Close All Editors');
+  await workbench.command('Trace Concurrency: Open Latest Timeline');
+  await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
+  await page.getByPlaceholder('Select the run to compare with').waitFor();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'bank.mjs' }).first().click();
+  await page.getByText('In A, deposit resumed at bank.mjs:3 before').waitFor();
+  await page.getByRole('button', { name: 'Close Comparison' }).click();
 });

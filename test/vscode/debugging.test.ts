@@ -40,7 +40,7 @@ async function expandScope(name: string): Promise<void> {
 async function selectBySearch(query: string, title: string): Promise<void> {
   await timeline.getByRole('combobox').fill(query);
   await timeline.getByRole('option', { name: title }).first().click();
-  await shown('.headline', title);
+  await shown('.headline:visible', title);
 }
 
 async function addBreakpoint(kind: string, line: number): Promise<void> {
@@ -57,7 +57,7 @@ describe('a debug session', () => {
     await press('F5');
     await pick(workbench, 'Node.js with Timeline');
     await waitForStop('reserve');
-    await shown('.headline', 'reserve');
+    await shown('.headline:visible', 'reserve');
     await shown('.now', 'now');
   });
 
@@ -77,7 +77,7 @@ describe('a debug session', () => {
   });
 
   it('logs only the selected task, and stops at an inline breakpoint in the original column', async () => {
-    await shown('.headline', 'reserve #2');
+    await shown('.headline:visible', 'reserve #2');
     await addBreakpoint('Log this task', 9);
     await toggleBreakpoint(workbench, 6);
     await press('F5');
@@ -92,20 +92,20 @@ describe('a debug session', () => {
     await press('F5');
     await waitForStop('reserve #4');
     await shown('.debug-bar', /awaited by order debugged.ts:13/);
-    await shown('.panel', 'Why did it happen then?');
+    await shown('[data-page=selection]', 'Why did it wait');
     await rowsOf('repl', 'reserve #2 reached debugged.ts:9').first().waitFor();
     await workbench.takeScreenshot('debug-stop');
   });
 
   it('selects the task of the stack frame that the user selects', async () => {
     await rowsOf('debug-call-stack', 'order').first().click();
-    await shown('.headline', 'order #4 has been waiting');
+    await shown('.headline:visible', 'order #4 has been waiting');
   });
 
   it('steps a thread from its lane', async () => {
     await controlsAt(8).getByRole('button', { name: 'Step Over' }).click();
     await controlsAt(9).waitFor();
-    await shown('.headline', 'reserve #4');
+    await shown('.headline:visible', 'reserve #4');
   });
 
   it('stops in a worker thread and a child process, and continues only one of them', async () => {

@@ -20,7 +20,7 @@ describe('findings', () => {
   const pollOptions = { timeout: 40_000, interval: 300 };
 
   const status = (text: string | RegExp): Locator => workbench.page.locator('.statusbar-item', { hasText: text });
-  const detailOf = (timeline: Frame): Promise<string> => timeline.locator('.panel').first().innerText();
+  const detailOf = (timeline: Frame): Promise<string> => timeline.locator('[data-page=selection]').innerText();
   /** Moves the cursor of the active editor to a line. */
   const goToLine = async (line: number): Promise<void> => {
     // Try again, because an editor that was just opened may still take the focus.
@@ -56,6 +56,11 @@ describe('findings', () => {
     await problems.filter({ hasText: '2 calls of hang never settled' }).waitFor();
     await waitFor(async () => tracesIn(workspace).length === 1, 'the trace');
     await workbench.takeScreenshot('problems');
+  });
+
+  it('the status bar shows the most important finding, and a click selects its evidence', async () => {
+    await status('Unhandled rejection in fails').click();
+    await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('boom');
   });
 
   it('Show in Timeline selects the evidence of a problem', async () => {

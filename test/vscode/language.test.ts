@@ -31,7 +31,7 @@ describe('display language', () => {
     await workbench.command('Trace Concurrency: Executar o arquivo atual');
     const timeline = await workbench.timeline();
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.getByRole('complementary', { name: 'Detalhes' }).waitFor();
+    await timeline.locator('summary', { hasText: 'Estatísticas' }).waitFor();
     const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
     await row.waitFor();
     const detail = timeline.locator('[data-page=selection]');
@@ -41,7 +41,7 @@ describe('display language', () => {
       await detail.waitFor({ timeout: 5000 });
       return true;
     }, 'the detail');
-    expect(await detail.locator('h3').first().innerText()).toMatch(/^Por que /);
+    expect(await detail.innerText()).toMatch(/propriedades/i);
     expect(await detail.innerText()).toContain('executou');
     await workbench.takeScreenshot('language');
   });

@@ -152,7 +152,7 @@ describe('error messages', () => {
       .poll(
         async () => {
           await timeline.locator('.timeline').press('ArrowDown');
-          return timeline.locator('.panel').first().innerText();
+          return timeline.locator('[data-page=selection]').innerText();
         },
         { timeout: 30_000, interval: 500 },
       )

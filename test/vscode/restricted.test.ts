@@ -51,10 +51,10 @@ describe('Restricted Mode', () => {
     const timeline = await workbench.timeline();
     await waitFor(async () => {
       await timeline.locator('.timeline').press('ArrowDown');
-      return /outside\.ts:\d/.test(await timeline.locator('.panel').first().innerText());
+      return /outside\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
     }, 'details with a source location');
     await timeline
-      .locator('.panel .link, .panel a', { hasText: /outside\.ts:\d/ })
+      .locator('[data-page=selection] .link', { hasText: /outside\.ts:\d/ })
       .first()
       .click();
     const dialog = workbench.page.locator('.monaco-dialog-box');

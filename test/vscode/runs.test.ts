@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import { root } from '../support/vscode/server.ts';
 import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -123,6 +124,35 @@ describe('runs and traces', () => {
     await workbench.clearNotifications();
   });
 
+  it('a note is still there when the trace is opened again', async () => {
+    const timeline = await workbench.timeline();
+    await timeline.locator('.timeline').press('Shift+M');
+    const field = timeline.getByRole('textbox', { name: 'Note' });
+    await field.fill('a mistake');
+    await field.press('Control+z');
+    expect(await field.inputValue()).toBe('');
+    await field.fill('look here');
+    await field.press('Enter');
+    await workbench.command('View: Close All Editors');
+    await waitFor(() => timeline.isDetached(), 'the timeline to close');
+    await workbench.open('one.ctrace');
+    await workbench.timeline('.notes:has-text("look here")');
+  });
+
+  it('Share writes an HTML file that opens with the notes', async () => {
+    const timeline = await workbench.timeline();
+    await timeline.getByRole('button', { name: 'Share', exact: true }).click();
+    await workbench.takeScreenshot('share');
+    await timeline.getByRole('button', { name: 'Save HTML file' }).click();
+    await workbench.enterPath(join(workspace, 'shared.html'));
+    await workbench.waitForNotification('Exported to shared.html');
+    const page = await workbench.page.context().newPage();
+    await page.goto(pathToFileURL(join(workspace, 'shared.html')).href);
+    await page.locator('.notes', { hasText: 'look here' }).waitFor();
+    await page.close();
+    await workbench.clearNotifications();
+  });
+
   it('menus offer to run programs, but not traces', async () => {
     expect(await workbench.listMenuItems(await workbench.findInExplorer('slow.ts'))).toContain('Run Current File with Timeline');
     const traceItems = await workbench.listMenuItems(await workbench.findInExplorer('one.ctrace'));
@@ -177,7 +207,7 @@ describe('runs and traces', () => {
     await waitFor(async () => {
       await timeline.locator('.timeline').focus({ timeout: 5000 });
       await page.keyboard.press('ArrowDown');
-      return /greet/.test(await timeline.locator('.panel').first().innerText());
+      return /greet/.test(await timeline.locator('[data-page=selection]').innerText());
     }, 'the function in the detail');
     // Try again, because a tab that was just activated may take the focus. But an editor that opens late must not lose it.
     await waitFor(async () => {
@@ -192,7 +222,7 @@ describe('runs and traces', () => {
   it('writes no other files into the workspace', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
-    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
+    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json', 'shared.html'];
     expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });

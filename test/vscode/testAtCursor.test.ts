@@ -24,6 +24,6 @@ it('Run Test at Cursor with Timeline reports a hanging test, and its problem ope
   await workbench.command('Problems: Focus on Problems View');
   const problem = workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'Test "shop › hangs" failed' });
   await problem.locator('a', { hasText: 'Show in Timeline' }).click();
-  await expect.poll(() => timeline.locator('.panel').first().innerText()).toContain('failed · test timed out');
+  await expect.poll(() => timeline.locator('[data-page=selection]').innerText()).toContain('failed · test timed out');
   await workbench.takeScreenshot('failed-test');
 });

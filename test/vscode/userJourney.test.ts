@@ -20,6 +20,7 @@ const pollOptions = { timeout: timeoutMs, interval: 200 };
 
 /** Returns the visible time range as text, or null before the first paint. */
 const visibleRange = (timeline: Frame): Promise<string | null> => timeline.locator('.minimap .window').getAttribute('aria-valuetext');
+const callsOfStep = (timeline: Frame): Promise<string> => timeline.locator('.labels .row:has-text("step") .facts').innerText();
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
@@ -68,7 +69,7 @@ describe('packaged extension', () => {
     const timeline = await runSlow();
     expect(tracesIn(workspace)).toEqual(earlier);
     await timeline.locator('.status .recording', { hasText: /^recording/ }).waitFor();
-    const countTasks = async (): Promise<string> => (await timeline.locator('.status .counts').textContent()) ?? '';
+    const countTasks = (): Promise<string> => callsOfStep(timeline);
     const first = await countTasks();
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor();
     await waitFor(async () => (await countTasks()) !== first, 'more tasks');
@@ -88,7 +89,7 @@ describe('packaged extension', () => {
     // The rows are replaced when the recording ends.
     const { y, height } = await waitFor(() => row.boundingBox(), 'the row');
     const lanes = (await timeline.locator('.timeline').boundingBox())!;
-    const detail = timeline.locator('.panel', { hasText: /step #\d/ });
+    const detail = timeline.locator('[data-page=selection]', { hasText: /step #\d/ });
     // On a busy machine, the start and the exit of the program can fill much of the run.
     const parts = [0.8, 0.5, 0.9, 0.65, 0.3];
     let attempt = 0;
@@ -154,13 +155,24 @@ describe('packaged extension', () => {
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
   });
 
-  it('P pauses live updates, and P again resumes them', async () => {
+  it('Ctrl+Z goes back in the timeline, and F1 opens only the Command Palette', async () => {
+    const timeline = await workbench.timeline();
+    const before = await visibleRange(timeline);
+    await timeline.locator('.timeline').press('0');
+    await expect.poll(() => visibleRange(timeline), pollOptions).not.toBe(before);
+    await timeline.locator('.timeline').press('Control+z');
+    await expect.poll(() => visibleRange(timeline), pollOptions).toBe(before);
+    await workbench.clearNotifications();
+    expect(await timeline.getByRole('dialog').count()).toBe(0);
+  });
+
+  it('U pauses live updates, and U again resumes them', async () => {
     const timeline = await runSlow();
     await timeline.locator('.timeline').focus();
     await workbench.page.keyboard.press('ArrowDown');
     await workbench.page.keyboard.press('u');
     await timeline.locator('.status .recording', { hasText: /^updates paused · recording/ }).waitFor();
-    const counts = (): Promise<string | null> => timeline.locator('.status .counts').textContent();
+    const counts = (): Promise<string> => callsOfStep(timeline);
     // Updates that were already on their way still arrive.
     const pausedCounts = await waitUntilStable(counts, 'updates to pause');
     await workbench.page.waitForTimeout(1000);
@@ -176,7 +188,7 @@ describe('packaged extension', () => {
     // Zooming in stops following the latest events.
     await timeline.locator('.timeline').focus();
     for (let i = 0; i < 4; i++) await workbench.page.keyboard.press('w');
-    const counts = async (): Promise<string | null> => (await workbench.timeline()).locator('.status .counts').textContent();
+    const counts = async (): Promise<string> => callsOfStep(await workbench.timeline());
     const selectedRange = await waitUntilStable(() => visibleRange(timeline), 'a stable time range');
     const earlier = await counts();
     // Opening a file in the same group hides the timeline and disposes its page.

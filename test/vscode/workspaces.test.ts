@@ -80,10 +80,10 @@ describe('workspaces', () => {
     expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
     await waitFor(async () => {
       await timeline.locator('.timeline').press('ArrowDown');
-      return /two words\.ts:\d/.test(await timeline.locator('.panel').first().innerText());
+      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
     }, 'details with a source location');
     await timeline
-      .locator('.panel .link, .panel a', { hasText: /two words\.ts:\d/ })
+      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
       .first()
       .click();
     await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();

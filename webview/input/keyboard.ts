@@ -20,10 +20,12 @@ export function listenToKeys<Id>(
 ): void {
   page.addEventListener('keydown', (event) => {
     const target = event.target instanceof Element ? event.target : document.body;
-    if (target.closest('input, select, textarea, dialog[open]') !== null) return;
     const name = keyName(event);
     const command = commands.find(({ keys }) => keys.includes(name));
     if (command === undefined) return;
+    // VS Code listens on the window, and would run its own Undo or Go Back. It still gets plain keys, which can end a chord.
+    if (event.ctrlKey || event.metaKey || event.altKey) event.stopPropagation();
+    if (target.closest('input, select, textarea, dialog[open]') !== null) return;
     if (command.scope === 'timeline' && !timeline.contains(target) && target !== document.body) return;
     event.preventDefault();
     run(command.id);
