@@ -18,12 +18,10 @@ const launchArguments = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
 ];
 
-const executablePath = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
-
 /** Launches a browser with a temporary profile on disk, where it caches the compiled code of VS Code for all windows. */
 export async function launchBrowser(): Promise<BrowserContext> {
   const browser = await chromium.launchPersistentContext('', {
-    executablePath,
+    executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium',
     args: launchArguments,
     viewport: { width: 1400, height: 900 },
     reducedMotion: 'reduce',

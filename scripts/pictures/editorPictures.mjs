@@ -1,0 +1,81 @@
+// The pictures of VS Code with the packaged extension, each in a new window on the sample programs.
+
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { toggleBreakpoint } from '../../test/support/vscode/debugging.ts';
+import { packExtension } from '../../test/support/vscode/packedExtension.ts';
+import { openWorkbench } from '../../test/support/vscode/workbench.ts';
+import { ensureVscode } from '../ensureVscode.mjs';
+import { runCommandLine } from './recordings.mjs';
+import { selectFetch } from './samplePictures.mjs';
+import { pressKeys, takeScreenshot } from './timelinePage.mjs';
+
+const settings = {
+  'workbench.colorTheme': 'Dark Modern',
+  'debug.internalConsoleOptions': 'neverOpen',
+  'debug.toolBarLocation': 'commandCenter',
+  'editor.minimap.enabled': false,
+  'editor.fontSize': 13,
+  'breadcrumbs.enabled': false,
+  'traceConcurrency.codeLens': false,
+};
+
+async function inEditor(arrange) {
+  ensureVscode();
+  const parent = mkdtempSync(join(tmpdir(), 'pictures-'));
+  const folder = join(parent, 'sample');
+  cpSync('media/sample', folder, { recursive: true });
+  const workbench = await openWorkbench(folder, { extension: packExtension(), settings }, 'default');
+  try {
+    await arrange(workbench, folder);
+    await workbench.clearNotifications();
+    return await takeScreenshot(workbench.page);
+  } finally {
+    await workbench.stop();
+    rmSync(parent, { recursive: true, force: true });
+  }
+}
+
+async function widenTimeline(workbench) {
+  await workbench.command('View: Focus First Editor Group');
+  for (let i = 0; i < 2; i++) await workbench.command('Decrease Editor Width');
+}
+
+async function stopAtBreakpoint(workbench) {
+  await workbench.page.setViewportSize({ width: 1640, height: 920 });
+  await workbench.open('shop.ts');
+  await toggleBreakpoint(workbench, 13);
+  await workbench.command('Debug Current File with Timeline');
+  await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
+  await widenTimeline(workbench);
+}
+
+async function runProgram(workbench) {
+  await workbench.command('View: Toggle Primary Side Bar Visibility');
+  await workbench.open('crawler.ts');
+  await workbench.command('Trace Concurrency: Run Current File');
+  await workbench.timeline('.status .outcome');
+  await widenTimeline(workbench);
+}
+
+async function goToSource(workbench) {
+  await runProgram(workbench);
+  await workbench.command('View: Toggle Panel Visibility');
+  const timeline = await workbench.timeline();
+  await selectFetch(timeline);
+  await pressKeys(timeline, 'Enter');
+}
+
+async function openEarlierRun(workbench, folder) {
+  for (const program of ['crawler.ts', 'shop.ts', 'crawler.ts']) runCommandLine(folder, 'run', '--quiet', program);
+  await (await workbench.runs()).filter({ hasText: 'crawler.ts' }).first().click();
+  await workbench.timeline('.findings >> nth=0');
+}
+
+export const editorPictures = {
+  debugging: () => inEditor(stopAtBreakpoint),
+  'walkthrough-run': () => inEditor(runProgram),
+  'walkthrough-source': () => inEditor(goToSource),
+  'walkthrough-runs': () => inEditor(openEarlierRun),
+};

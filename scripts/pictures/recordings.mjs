@@ -1,0 +1,48 @@
+// Records the programs of the pictures, each at most once, and exports their traces.
+
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+
+const folder = resolve('build/pictures');
+
+export function deleteRecordings() {
+  rmSync(folder, { recursive: true, force: true });
+}
+
+/** Returns the path of the trace. */
+export function recordSample() {
+  return record('sample', 'crawler.ts', (project) => cpSync('media/sample', project, { recursive: true }));
+}
+
+/** Returns the path of the trace. */
+export function recordTemplate(name) {
+  const { start } = JSON.parse(readFileSync(`src/templates/${name}/template.json`, 'utf8'));
+  return record(name, start, (project) => runCommandLine('.', 'new', name, project));
+}
+
+/** Returns the path of the exported file. */
+export function exportTrace(trace, format) {
+  const file = trace.replace(/ctrace$/, format);
+  runCommandLine('.', 'export', trace, '--format', format, '--out', file);
+  return file;
+}
+
+export function runCommandLine(cwd, ...args) {
+  execFileSync(process.execPath, [resolve('dist/cli.cjs'), ...args], { cwd, stdio: ['ignore', 'ignore', 'pipe'] });
+}
+
+function record(name, program, createProject) {
+  const trace = join(folder, `${name}.ctrace`);
+  if (existsSync(trace)) return trace;
+  mkdirSync(folder, { recursive: true });
+  const parent = mkdtempSync(join(tmpdir(), 'pictures-'));
+  try {
+    createProject(join(parent, name));
+    runCommandLine(join(parent, name), 'run', '--quiet', '--out', trace, program);
+  } finally {
+    rmSync(parent, { recursive: true });
+  }
+  return trace;
+}
