@@ -36,7 +36,7 @@ export async function selectMatch(timeline, query, ordinal) {
   await timeline.getByRole('option').nth(ordinal).click();
   await timeline.locator('[data-page=selection]').waitFor();
   await timeline.getByRole('button', { name: 'Clear the filter' }).click();
-  await pressKeys(timeline, 'f', 's');
+  await pressKeys(timeline, 'f', 's', 's', 's');
 }
 
 export async function pressKeys(timeline, ...keys) {

@@ -41,6 +41,7 @@ async function selectBySearch(query: string, title: string): Promise<void> {
   await timeline.getByRole('combobox').fill(query);
   await timeline.getByRole('option', { name: title }).first().click();
   await shown('.headline:visible', title);
+  await timeline.getByRole('button', { name: 'Clear the filter' }).click();
 }
 
 async function addBreakpoint(kind: string, line: number): Promise<void> {
@@ -92,7 +93,7 @@ describe('a debug session', () => {
     await press('F5');
     await waitForStop('reserve #4');
     await shown('.debug-bar', /awaited by order debugged.ts:13/);
-    await shown('[data-page=selection]', 'Why did it wait');
+    await shown('[data-page=selection]', /Why did it happen then.*reserve #4 waited/);
     await rowsOf('repl', 'reserve #2 reached debugged.ts:9').first().waitFor();
     await workbench.takeScreenshot('debug-stop');
   });
@@ -115,7 +116,7 @@ describe('a debug session', () => {
     await workbench.takeScreenshot('debug-threads');
     await toggleBreakpoint(workbench, 18);
     await timeline
-      .getByRole('group', { name: /Paused thread (?!main)/ })
+      .getByRole('group', { name: /Paused thread .*worker/ })
       .getByRole('button', { name: 'Continue' })
       .press('Enter');
     await expect.poll(() => controlsAt(18).count()).toBe(1);

@@ -1,4 +1,4 @@
-// The buttons on the lane of each stopped thread: continue, step, and go to its line.
+// The buttons below the name of each stopped thread: continue, step, and go to its line.
 
 import type { LaneIndex } from '../../src/model/indexes.ts';
 import { shortLocation } from '../../src/model/sourceLocation.ts';
@@ -59,10 +59,10 @@ export class ThreadControls {
       const row = rows.findIndex(({ kind, key, lane }) => kind === 'thread' && key === lane && this.#threadOf(lane) === thread);
       group.hidden = row < 0;
       if (row < 0) continue;
-      group.style.top = `${rows[row].y + rows[row].barTop - scrollTop}px`;
+      group.style.top = `${rows[row].y + rows[row].barTop + rows[row].barHeight / 2 - scrollTop}px`;
       // Tab can move the focus to a thread that is scrolled out of view.
       group.onkeyup = () => this.#context.navigation.scrollToRow(row);
-      group.ariaLabel = t('Paused thread {0}', rows[row].label);
+      group.ariaLabel = t('Paused thread {0}', `${rows[row].label} (${rows[row].subtitle})`);
     }
   }
 

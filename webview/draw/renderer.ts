@@ -16,8 +16,8 @@ import { drawStrips } from './drawStrips.ts';
 import { drawWaits } from './drawWaits.ts';
 import type { Scale } from './scale.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
-import { drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
-import { drawThreadStrips } from './threads/drawThreadStrips.ts';
+import { areSparse, drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
+import { drawThreadColumns, drawThreadTints } from './threads/drawThreadStrips.ts';
 import { messagePaths } from './threads/messagePaths.ts';
 
 interface Scene {
@@ -48,8 +48,11 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawRows(sceneContext, background, scale, theme);
       if (tile === null) return;
       const messages = { lines: tile.messages, paths: messagePaths(tile, scale) };
-      drawMessages(sceneContext, messages, scale, theme);
-      drawThreadStrips(sceneContext, tile, scale, theme);
+      // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
+      if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
+      drawThreadTints(sceneContext, tile, scale, theme);
+      if (areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
+      drawThreadColumns(sceneContext, tile, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);
       drawCounterScales(sceneContext, background.rows, scale, theme);
       drawCharts(sceneContext, tile, scale, theme);

@@ -22,6 +22,11 @@ export function slowPaths({ lines, paths }: VisibleMessages): readonly MessagePa
   return Array.from(Map.groupBy(slanted, ({ line }) => lines.toRow[line]).values(), ([slowest]) => slowest).slice(0, maxSlowLines);
 }
 
+/** Whether there are so few lines that the user can follow each one. */
+export function areSparse({ paths }: VisibleMessages, scale: Scale): boolean {
+  return paths.length * sparsePixels <= scale.width;
+}
+
 export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, scale: Scale, theme: Theme): void {
   const room = scale.width / sparsePixels / paths.length;
   const opacity = Math.max(theme.outlined ? 0.6 : 0.1, room >= 1 ? 0.8 : 0.5 * Math.sqrt(room));

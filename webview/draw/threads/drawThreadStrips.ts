@@ -14,17 +14,25 @@ const minSolidWidth = 3;
 const minShortenedWidth = 56;
 const textPadding = 5;
 
-export function drawThreadStrips(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
-  const scale = { ...screen, fromNs: screen.fromNs - tile.originNs, scrollTop: Math.round(screen.scrollTop) };
+export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
+  const scale = scaleOf(tile, screen);
+  for (const strip of tile.threads) if (isRowVisible(scale, strip.row)) drawLives(ctx, strip, scale, theme);
+}
+
+export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
+  const scale = scaleOf(tile, screen);
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
-    drawLives(ctx, strip, scale, theme);
     ctx.fillStyle = theme.hues[grayHue].fill;
     drawColumns(ctx, sharesByPixel(strip.busy, scale), strip.row, scale);
     ctx.fillStyle = theme.hues[strip.hue].fill;
     drawColumns(ctx, sharesByPixel(strip.user, scale), strip.row, scale);
     drawNames(ctx, strip, scale, theme);
   }
+}
+
+function scaleOf(tile: Tile, screen: Scale): Scale {
+  return { ...screen, fromNs: screen.fromNs - tile.originNs, scrollTop: Math.round(screen.scrollTop) };
 }
 
 /** Ends just outside of the canvas, so that no edge appears where an interval continues. */
