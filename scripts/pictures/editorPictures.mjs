@@ -47,8 +47,9 @@ async function stopAtBreakpoint(workbench) {
   await workbench.open('shop.ts');
   await toggleBreakpoint(workbench, 13);
   await workbench.command('Debug Current File with Timeline');
-  await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
+  const timeline = await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
   await widenTimeline(workbench);
+  await pressKeys(timeline, 'e');
 }
 
 async function runProgram(workbench) {

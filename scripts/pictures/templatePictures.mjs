@@ -3,30 +3,30 @@
 import { recordTemplate } from './recordings.mjs';
 import { openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
+const threadRows = '.row[data-kind=thread]';
 const marks = ({ mark }) => mark === 'performance.mark';
 const callsOf = (name) => (item) => item.type === 'task' && item.name === name;
 
-/** A picture shows the threads, or all rows down to `lastRow`. */
+/** A picture shows all rows down to the last one that the selector `rows` matches. */
 const subjects = {
   actors: { zoomTo: marks },
   agreement: { zoomTo: marks },
   cloud: { zoomTo: marks },
-  fetch: { zoomTo: callsOf('fetchFromThreeOrigins') },
+  fetch: { zoomTo: callsOf('fetchFromThreeOrigins'), rows: `${threadRows}:has-text("origin")` },
   messages: { zoomTo: marks },
   raft: { zoomTo: marks },
-  rpc: { zoomTo: callsOf('placeOrder'), lastRow: 'placeOrder' },
+  rpc: { zoomTo: callsOf('placeOrder'), rows: '.row:has-text("placeOrder")' },
   threads: { zoomTo: marks },
 };
 
 const width = 1200;
 
 async function showThreads(browser, name) {
-  const { zoomTo, lastRow } = subjects[name];
+  const { zoomTo, rows = threadRows } = subjects[name];
   const page = await openTimeline(browser, recordTemplate(name), { width, height: 1100, zoomTo });
-  await pressKeys(page, 'v', 'i');
+  await pressKeys(page, 'v');
   const { y } = await page.locator('.axis').boundingBox();
-  const rows = lastRow === undefined ? page.locator('.row[data-kind=thread]') : page.locator('.row', { hasText: lastRow });
-  const bottoms = await rows.evaluateAll((all) => all.map((row) => row.getBoundingClientRect().bottom));
+  const bottoms = await page.locator(rows).evaluateAll((all) => all.map((row) => row.getBoundingClientRect().bottom));
   return takeScreenshot(page, { clip: { x: 0, y, width, height: Math.max(...bottoms) - y } });
 }
 

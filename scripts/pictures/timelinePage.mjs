@@ -12,7 +12,12 @@ const paintMs = 1500;
 export async function openTimeline(browser, trace, { width, height, scale = 1, zoomTo }) {
   const file = exportTrace(trace, 'html');
   if (zoomTo !== undefined) appendFileSync(file, viewElement(JSON.stringify(viewOf(trace, zoomTo))));
-  const page = await browser.newPage({ viewport: { width, height }, deviceScaleFactor: scale, colorScheme: 'dark', reducedMotion: 'reduce' });
+  const page = await browser.newPage({
+    viewport: { width, height },
+    deviceScaleFactor: scale,
+    colorScheme: 'dark',
+    reducedMotion: 'reduce',
+  });
   await page.goto(pathToFileURL(file).href);
   await page.locator('[data-page=run] section').first().waitFor();
   return page;
@@ -36,7 +41,7 @@ export async function selectMatch(timeline, query, ordinal) {
   await timeline.getByRole('option').nth(ordinal).click();
   await timeline.locator('[data-page=selection]').waitFor();
   await timeline.getByRole('button', { name: 'Clear the filter' }).click();
-  await pressKeys(timeline, 'f', 's', 's', 's');
+  await pressKeys(timeline, 'f', 's', 's');
 }
 
 export async function pressKeys(timeline, ...keys) {

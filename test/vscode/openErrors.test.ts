@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -87,7 +88,7 @@ describe('error messages', () => {
   it('shows the error of a program that fails immediately', async () => {
     await workbench.open('wrong words.ts');
     await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline('.notice');
+    const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
     await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
     await workbench.takeScreenshot('failed-program');
     await workbench.command('View: Close All Editors');
@@ -147,16 +148,7 @@ describe('error messages', () => {
     await workbench.open('given.ctrace');
     const timeline = await workbench.timeline();
     rmSync(join(workspace, 'given.ctrace'));
-    // Press the key again if VS Code moves the focus to another editor.
-    await expect
-      .poll(
-        async () => {
-          await timeline.locator('.timeline').press('ArrowDown');
-          return timeline.locator('[data-page=selection]').innerText();
-        },
-        { timeout: 30_000, interval: 500 },
-      )
-      .toContain('greet');
+    await selectWithKeys(timeline, 'greet');
     await workbench.command('View: Close All Editors');
     await workbench.command('View: Reopen Closed Editor');
     const again = await workbench.timeline('[data-state=unreadable]');

@@ -1,10 +1,11 @@
 // Runs and traces in VS Code: the Runs view, export, menus, several timelines side by side, and keyboard navigation.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
+import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -140,14 +141,15 @@ describe('runs and traces', () => {
   });
 
   it('Share writes an HTML file that opens with the notes', async () => {
+    rmSync(join(workspace, 'one.html'), { force: true });
     const timeline = await workbench.timeline();
     await timeline.getByRole('button', { name: 'Share', exact: true }).click();
     await workbench.takeScreenshot('share');
     await timeline.getByRole('button', { name: 'Save HTML file' }).click();
-    await workbench.enterPath(join(workspace, 'shared.html'));
-    await workbench.waitForNotification('Exported to shared.html');
+    await workbench.enterPath(join(workspace, 'one.html'));
+    await workbench.waitForNotification('Exported to one.html');
     const page = await workbench.page.context().newPage();
-    await page.goto(pathToFileURL(join(workspace, 'shared.html')).href);
+    await page.goto(pathToFileURL(join(workspace, 'one.html')).href);
     await page.locator('.notes', { hasText: 'look here' }).waitFor();
     await page.close();
     await workbench.clearNotifications();
@@ -204,11 +206,7 @@ describe('runs and traces', () => {
     await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
     // Focus the editor group, then the timeline; select the first slice of the function, and open its source.
     await page.keyboard.press('Control+Alt+L');
-    await waitFor(async () => {
-      await timeline.locator('.timeline').focus({ timeout: 5000 });
-      await page.keyboard.press('ArrowDown');
-      return /greet/.test(await timeline.locator('[data-page=selection]').innerText());
-    }, 'the function in the detail');
+    await selectWithKeys(timeline, 'greet');
     // Try again, because a tab that was just activated may take the focus. But an editor that opens late must not lose it.
     await waitFor(async () => {
       await timeline.locator('.timeline').focus({ timeout: 5000 });
@@ -222,7 +220,7 @@ describe('runs and traces', () => {
   it('writes no other files into the workspace', () => {
     expect(existsSync(join(workspace, 'one.ctrace'))).toBe(true);
     const programs = readdirSync(join(root, 'test/fixtures/workspace'));
-    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json', 'shared.html'];
+    const outputFiles = ['.trace-concurrency', 'one.ctrace', 'one.html', 'one.ndjson', 'other.ctrace', 'report.json'];
     expect(readdirSync(workspace).sort()).toEqual(['.vscode', ...programs, ...outputFiles].sort());
   });
 });

@@ -1,7 +1,7 @@
 // Follows a live trace: keeps the latest events at the right edge until the user navigates elsewhere.
 
 import type { Nanoseconds } from '../../src/model/units.ts';
-import { spanOf, type TimeWindow, wholeRun } from './timeWindow.ts';
+import { spanOf, type TimeWindow, wholeRun, windowFrom } from './timeWindow.ts';
 
 /** Shows the whole run up to this duration, then only its last part. */
 const maxFullRunNs = 10e9;
@@ -11,8 +11,8 @@ export interface Following {
   /** Keeps the length of `window`, or continues to show the whole run if `window` does. */
   start(window: TimeWindow, bounds: TimeWindow): void;
   stop(): void;
-  /** The time range to show when the run has reached this duration. */
-  windowFor(durationNs: Nanoseconds): TimeWindow;
+  /** The time range to show when the run has reached this duration. `workStartNs` is known when it has ended. */
+  windowFor(durationNs: Nanoseconds, workStartNs?: Nanoseconds): TimeWindow;
 }
 
 export function createFollowing(isActive: boolean): Following {
@@ -30,8 +30,8 @@ export function createFollowing(isActive: boolean): Following {
     stop() {
       following = false;
     },
-    windowFor(durationNs) {
-      const whole = wholeRun(durationNs);
+    windowFor(durationNs, workStartNs = 0) {
+      const whole = windowFrom(workStartNs, wholeRun(durationNs));
       const span = spanNs ?? maxFullRunNs;
       return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
     },

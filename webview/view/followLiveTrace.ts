@@ -98,7 +98,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     reloadSelection(live, store.get(), overview.ended !== null),
   ]);
   shown.generation = generation;
-  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs) : null);
+  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs, minimap.workStartNs) : null);
   activateTile();
   store.update({
     ...list,
