@@ -9,10 +9,6 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
-interface Builder {
-  buildTimeline(parts: { readonly entry: string; readonly worker: string | null; readonly outfile: string }): Promise<void>;
-}
-
 export interface UiFixture {
   /** Temporary folder of the test file. */
   readonly folder: string;
@@ -24,8 +20,6 @@ export interface UiFixture {
   openSample(options?: BrowserContextOptions): Promise<OpenPage>;
   /** The same for any trace file. */
   openTrace(trace: string, options?: BrowserContextOptions): Promise<OpenPage>;
-  /** Opens a page with the synthetic trace. `choices`: parameters of syntheticEntry.ts, as in a URL query. */
-  openSynthetic(choices?: string, options?: BrowserContextOptions): Promise<OpenPage>;
   stop(): Promise<void>;
 }
 
@@ -44,9 +38,6 @@ export const timeoutMs = 90_000;
 
 export async function createUiFixture(): Promise<UiFixture> {
   const folder = await mkdtemp(join(tmpdir(), 'timeline-ui-'));
-  const { buildTimeline } = (await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href)) as Builder;
-  const synthetic = join(folder, 'synthetic.html');
-  await buildTimeline({ entry: 'test/ui/support/syntheticEntry.ts', worker: null, outfile: synthetic });
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium', args: launchArguments });
 
   const openAddress = async (address: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
@@ -88,12 +79,6 @@ export async function createUiFixture(): Promise<UiFixture> {
     openTrace,
     openSample: (options) => openTrace('test/fixtures/sample.ctrace', options),
     openFile: (file, options = {}) => openAddress(pathToFileURL(file).href, options),
-    async openSynthetic(choices = '', options = {}) {
-      const opened = await openAddress(`${pathToFileURL(synthetic).href}#${choices}`, options);
-      await opened.page.waitForSelector('.view:not([aria-busy])');
-      await waitForPaint(opened.page);
-      return opened;
-    },
     async stop() {
       await browser.close();
       await rm(folder, { recursive: true, force: true });
