@@ -108,19 +108,6 @@ export async function windowWidth(page: Page): Promise<number> {
 
 export type Color = readonly [red: number, green: number, blue: number];
 
-/** Returns the color of a pixel of the timeline. `x`, `y`: CSS pixels. */
-export async function pixelAt(page: Page, x: number, y: number): Promise<Color> {
-  const [red, green, blue] = await page.evaluate(
-    ([px, py]) => {
-      const canvas = document.querySelector<HTMLCanvasElement>('.timeline canvas');
-      const ratio = devicePixelRatio;
-      return [...(canvas?.getContext('2d')?.getImageData(px * ratio, py * ratio, 1, 1).data ?? [])];
-    },
-    [x, y] as const,
-  );
-  return [red, green, blue];
-}
-
 /** Returns the colors of a horizontal line of pixels. `layer`: 0 for the timeline, 1 for the selection that is drawn over it. */
 export function pixelRow(page: Page, layer: 0 | 1, y: number, fromX: number, toX: number): Promise<Color[]> {
   return page.evaluate(
@@ -149,28 +136,4 @@ export async function themeColor(page: Page, name: string): Promise<Color> {
 
 export function isNear(one: Color, other: Color, slack = 6): boolean {
   return one.every((part, i) => Math.abs(part - other[i]) <= slack);
-}
-
-/** Finds the first `minLength` adjacent pixels of a color in a row of the timeline. Returns their middle. */
-export async function findColor(
-  page: Page,
-  row: number,
-  color: Color,
-  minLength: number,
-): Promise<{ readonly x: number; readonly y: number }> {
-  const y = row * 28 + 22;
-  const width = await page.evaluate(() => document.querySelector('.timeline')!.clientWidth);
-  const pixels = await pixelRow(page, 0, y, 0, width);
-  let length = 0;
-  for (let x = 0; x < pixels.length; x++) {
-    length = isNear(pixels[x], color) ? length + 1 : 0;
-    if (length === minLength) return { x: x - minLength / 2, y: row * 28 + 14 };
-  }
-  throw new Error(`row ${row} shows no ${minLength} pixels of ${color.join()}`);
-}
-
-/** Clicks a point of the timeline. */
-export async function clickAt(page: Page, point: { readonly x: number; readonly y: number }): Promise<void> {
-  await page.locator('.timeline').click({ position: point });
-  await waitForPaint(page);
 }
