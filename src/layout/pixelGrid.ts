@@ -5,15 +5,17 @@ import type { TileWindow } from './tileWindow.ts';
 import { durationOf, type Track } from './track.ts';
 import { walkTrack } from './walkTrack.ts';
 
+export type PixelRange = Pick<TileWindow, 'fromNs' | 'toNs' | 'stepNs'>;
+
 export class PixelGrid {
-  readonly #window: TileWindow;
+  readonly #window: PixelRange;
   readonly #firstCell: number;
   readonly #weight: Float64Array;
   readonly #count: Uint32Array;
   readonly #longest: Uint32Array;
   readonly #longestDuration: Float64Array;
 
-  constructor(window: TileWindow) {
+  constructor(window: PixelRange) {
     this.#window = window;
     this.#firstCell = Math.floor(window.fromNs / window.stepNs);
     const cells = Math.floor(window.toNs / window.stepNs) - this.#firstCell + 1;
@@ -29,6 +31,19 @@ export class PixelGrid {
       single: (item, from, to) => this.#add(from, to, to - from, item, durationOf(track.intervals, item), 1),
       merged: (from, to, weight, item, count) => this.#add(from, to, weight, item, durationOf(track.intervals, item), count),
     });
+  }
+
+  /** Each cell of `finer` must be within one cell of this grid. */
+  addGrid(finer: PixelGrid): void {
+    const step = finer.#window.stepNs;
+    const ratio = this.#window.stepNs / step;
+    const first = this.#firstCell * ratio - finer.#firstCell;
+    const end = Math.min(finer.#count.length, first + this.#count.length * ratio);
+    for (let cell = Math.max(0, first); cell < end; cell++) {
+      if (finer.#count[cell] === 0) continue;
+      const from = (cell + finer.#firstCell) * step;
+      this.#add(from, from + step, finer.#weight[cell], finer.#longest[cell], finer.#longestDuration[cell], finer.#count[cell]);
+    }
   }
 
   /** Distributes a weight evenly over the cells that [from, to) overlaps. */

@@ -11,6 +11,5 @@ export function drawWaits(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
   fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => theme.hues[hue].waiting });
   if (theme.outlined) fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => theme.hues[hue].fill, height: 1 });
   // Almost every wait ends with a moment of being ready. A whole pixel for each would look like an overloaded thread.
-  const ready = waits.ready.map((isReady, i) => (waits.to[i] - waits.from[i] >= scale.nsPerPixel / 3 ? isReady : 0));
-  fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => hatchOf(ctx, theme, hue), only: ready });
+  fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => hatchOf(ctx, theme, hue), only: waits.ready, minNs: scale.nsPerPixel / 3 });
 }

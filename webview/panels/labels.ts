@@ -21,26 +21,35 @@ export function createLabels(actions: LabelActions): Labels {
   /** By {@link identityOf}. */
   let items = new Map<string, HTMLElement>();
   column.addEventListener('keydown', (event) => moveAmongItems(column, event, actions));
+  /** What the items were last placed for. Panning and zooming change none of it. */
+  let placedFor: readonly unknown[] = [];
+
+  function placeItems({ rows, rowOptions }: ViewState, selected: number, scale: Scale): void {
+    const focusedKey = column.querySelector<HTMLElement>('.row:focus-within')?.dataset.key;
+    const before = items;
+    items = new Map();
+    for (const at of visibleLabels(rows, scale)) {
+      const isPinned = rowOptions.pinned.includes(rows[at].key);
+      const identity = identityOf(rows[at], isPinned);
+      const item = before.get(identity) ?? createItem(rows[at], isPinned, actions);
+      items.set(identity, item);
+      place(item, rows, at, scale);
+      if (item.role === 'treeitem') item.ariaSelected = String(at === selected);
+    }
+    arrange(column, [...items.values()]);
+    updateTabStop(column, focusedKey);
+  }
+
   return {
     element: column,
     show(state, scale, tile) {
-      const { rows, rowOptions } = state;
-      const focusedKey = column.querySelector<HTMLElement>('.row:focus-within')?.dataset.key;
+      const selected = labeledRow(state.rows, selectedRowOf(state));
+      const inputs = [state.rows, state.rowOptions, selected, scale.scrollTop, scale.height, document.activeElement];
+      if (inputs.some((input, at) => input !== placedFor[at])) placeItems(state, selected, scale);
+      placedFor = inputs;
       const isEmpty = tile && findEmptyRows(tile, scale);
-      const selected = labeledRow(rows, selectedRowOf(state));
-      const before = items;
-      items = new Map();
-      for (const at of visibleLabels(rows, scale)) {
-        const isPinned = rowOptions.pinned.includes(rows[at].key);
-        const identity = identityOf(rows[at], isPinned);
-        const item = before.get(identity) ?? createItem(rows[at], isPinned, actions);
-        items.set(identity, item);
-        place(item, rows, at, scale);
-        if (item.role === 'treeitem') item.ariaSelected = String(at === selected);
-        if (isEmpty !== null) item.classList.toggle('empty', isEmpty(rows, at));
-      }
-      arrange(column, [...items.values()]);
-      updateTabStop(column, focusedKey);
+      if (isEmpty !== null)
+        for (const item of items.values()) item.classList.toggle('empty', isEmpty(state.rows, Number(item.dataset.row)));
     },
   };
 }

@@ -34,8 +34,10 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
   const panel = element('div', { class: 'minimap' }, canvas, box);
   const context = context2d(canvas, { alpha: false });
   let shown = bounds;
+  /** Reading it in each frame would force a layout. */
+  let size = { width: 0, height: 0 };
 
-  const scale = (): MinimapScale => ({ bounds, durationNs, loaded, width: panel.clientWidth, height: panel.clientHeight });
+  const scale = (): MinimapScale => ({ bounds, durationNs, loaded, ...size });
   const show = (window: TimeWindow): void => {
     shown = window;
     box.classList.toggle('whole', window.fromNs <= 0 && window.toNs >= durationNs);
@@ -61,10 +63,11 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     element: panel,
     caption: createCaption(pathLength),
     paint(data, theme) {
+      size = { width: panel.clientWidth, height: panel.clientHeight };
       story = data.story;
       card.hidden = true;
       pathLength.textContent = story?.timeSpent.knownFromNs === null ? formatDuration(story.timeSpent.totalNs) : '';
-      resizeCanvas(canvas, context, panel.clientWidth, panel.clientHeight, devicePixelRatio);
+      resizeCanvas(canvas, context, size.width, size.height, devicePixelRatio);
       drawMinimap(context, data, scale(), theme);
     },
     setBounds(newBounds, overview) {

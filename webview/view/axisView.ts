@@ -32,13 +32,17 @@ export function createAxisView(): AxisView {
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const axis = element('div', { class: 'axis', 'aria-hidden': 'true' }, canvas);
   const context = context2d(canvas, { alpha: false });
+  let height = 0;
   return {
     element: axis,
-    measure: () => resizeCanvas(canvas, context, axis.clientWidth, axis.clientHeight, devicePixelRatio),
+    measure() {
+      height = axis.clientHeight;
+      resizeCanvas(canvas, context, axis.clientWidth, height, devicePixelRatio);
+    },
     paint({ window, cursorNs }, scale, theme) {
       const ticks = ticksOf(window, scale.width).map(({ at, label }) => ({ timeNs: at, label }));
       const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs, scale.nsPerPixel) };
-      drawAxis(context, { ticks, cursor }, { ...scale, height: axis.clientHeight }, theme);
+      drawAxis(context, { ticks, cursor }, { ...scale, height }, theme);
     },
   };
 }

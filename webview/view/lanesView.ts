@@ -74,7 +74,6 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
         theme,
       );
       labels.show(store.get(), now, tile);
-      axis.paint(store.get(), scale(), theme);
     },
     paintFocus(theme) {
       const { position, range, cursorNs, selection } = store.get();

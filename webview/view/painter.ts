@@ -39,9 +39,10 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     // While rows change, the row indexes of the source and the view may differ.
     if (trace.isOpen && !rowControl.pending && !live.updates?.isUpdating) tiles.setViewport(viewport);
     const tile = tiles.tileFor(viewport.generation);
+    // Before the labels change: drawing text on a canvas waits for the styles of the page.
+    lanes.paintFocus(theme.colors);
     lanes.paintScene(tile, theme.colors);
     timings.painted(tile !== null && viewport.rowCount > 0 && isSharp(tile.request, viewport));
-    lanes.paintFocus(theme.colors);
     const { window, rowOptions, selection, range } = store.get();
     area.flags.show(store.get(), lanes.scale());
     minimap.show(window);

@@ -3,13 +3,13 @@
 import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn, IntegerColumn } from '../columns.ts';
-import { PixelGrid } from '../pixelGrid.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
 import { offsetIn, type TileWindow } from '../tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { Track } from '../track.ts';
 import { walkTrack } from '../walkTrack.ts';
 import { labelSlices } from './labelSlices.ts';
+import { sumTracks } from './sumTracks.ts';
 import type { BusyColumns, Interval, ThreadStrip } from './threadGeometry.ts';
 import { lifeOf, maxAlive, mergeLives } from './threadLives.ts';
 
@@ -31,13 +31,13 @@ function gatherStrip(index: TraceIndex, threads: readonly ThreadIndex[], window:
   const userTracks = threads.map((thread) => index.userTrackOfThread(thread));
   return {
     lives: inTile(mergeLives(lives, window.stepNs)),
-    busy: gatherColumns(busyTracks, capacity, window),
-    user: gatherColumns(userTracks, capacity, window),
+    busy: gatherColumns(index, busyTracks, capacity, window),
+    user: gatherColumns(index, userTracks, capacity, window),
     labels: capacity === 1 ? inTile(threads.flatMap((thread) => labelSlices(index, thread, window))) : [],
   };
 }
 
-function gatherColumns(tracks: readonly Track[], capacity: number, window: TileWindow): BusyColumns {
+function gatherColumns(index: TraceIndex, tracks: readonly Track[], capacity: number, window: TileWindow): BusyColumns {
   const [from, to, share, slice] = [new FloatColumn(), new FloatColumn(), new FloatColumn(), new IntegerColumn()];
   function add(fromNs: Nanoseconds, toNs: Nanoseconds, ranNs: Nanoseconds, longest: SliceIndex): void {
     from.push(offsetIn(window, fromNs));
@@ -51,9 +51,7 @@ function gatherColumns(tracks: readonly Track[], capacity: number, window: TileW
       merged: add,
     });
   } else {
-    const grid = new PixelGrid(window);
-    for (const track of tracks) grid.addTrack(track);
-    grid.visitStrips(add);
+    sumTracks(index, tracks, window).visitStrips(add);
   }
   return { from: from.take(), to: to.take(), share: share.take(), slice: slice.take() };
 }

@@ -26,17 +26,19 @@ export function drawMessageLabels(
     const text = messages.lines.labels[path.line];
     if (text === undefined) continue;
     const places = placesBeside(path, { text, width: tagWidth(ctx, text) }, messages, scale);
-    const [tag] = places
+    const [best] = places
       .filter((place) => fitsAmong(place, tags, scale))
-      .sort((a, b) => coveredLines(a, messages) - coveredLines(b, messages));
-    if (tag === undefined) continue;
-    tags.push(tag);
-    drawTag(ctx, tag, theme.foreground, theme);
+      .map((tag) => ({ tag, covered: coveredLines(tag, messages) }))
+      .sort((a, b) => a.covered - b.covered);
+    if (best === undefined) continue;
+    tags.push(best.tag);
+    drawTag(ctx, best.tag, theme.foreground, theme);
   }
 }
 
 function coveredLines({ left, top, width }: Tag, { paths }: VisibleMessages): number {
-  return paths.filter(({ segments: [{ x0, y0, x1, y1 }] }) => {
+  return paths.filter(({ segments }) => {
+    const { x0, y0, x1, y1 } = segments[0];
     const part = (top + tagHeight / 2 - y0) / (y1 - y0);
     const x = x0 + part * (x1 - x0);
     return part >= 0 && part <= 1 && x >= left && x <= left + width;

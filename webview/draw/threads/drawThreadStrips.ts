@@ -3,8 +3,10 @@
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
 import type { BusyColumns, Interval, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
+import { countBefore } from '../../../src/model/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { fitText } from '../drawSlices.ts';
+import { fillColumns } from '../fillColumns.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
 
 /** So that the shortest slice is still visible. */
@@ -23,10 +25,7 @@ export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, scr
   const scale = scaleOf(tile, screen);
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
-    ctx.fillStyle = theme.hues[grayHue].fill;
-    drawColumns(ctx, sharesByPixel(strip.busy, scale), strip.row, scale);
-    ctx.fillStyle = theme.hues[strip.hue].fill;
-    drawColumns(ctx, sharesByPixel(strip.user, scale), strip.row, scale);
+    drawColumns(ctx, strip, scale, theme);
     drawNames(ctx, strip, scale, theme);
   }
 }
@@ -55,35 +54,48 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
 }
 
 /** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
-function sharesByPixel({ from, to, share }: BusyColumns, scale: Scale): Float32Array {
-  const shares = new Float32Array(Math.ceil(scale.width));
-  for (let i = 0; i < from.length; i++) {
-    let left = Math.max(0, xOf(scale, from[i]));
-    let right = Math.min(shares.length, xOf(scale, to[i]));
+function sharesByPixel({ from, to, share }: BusyColumns, { fromNs, nsPerPixel, width }: Scale): Float32Array {
+  const shares = new Float32Array(Math.ceil(width));
+  const end = countBefore(from.length, (i) => from[i] <= fromNs + shares.length * nsPerPixel);
+  for (let i = countBefore(end, (each) => to[each] < fromNs); i < end; i++) {
+    let left = Math.max(0, (from[i] - fromNs) / nsPerPixel);
+    let right = Math.min(shares.length, (to[i] - fromNs) / nsPerPixel);
     // Next to idle time, a wide slice has a straight edge instead of a lower column.
     if (right - left >= minSolidWidth) {
-      if (i === 0 || from[i] - to[i - 1] > scale.nsPerPixel) left = Math.round(left);
-      if (i === from.length - 1 || from[i + 1] - to[i] > scale.nsPerPixel) right = Math.round(right);
+      if (i === 0 || from[i] - to[i - 1] > nsPerPixel) left = Math.round(left);
+      if (i === from.length - 1 || from[i + 1] - to[i] > nsPerPixel) right = Math.round(right);
     }
     for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
   }
   return shares;
 }
 
-function drawColumns(ctx: CanvasRenderingContext2D, shares: Float32Array, row: number, scale: Scale): void {
-  const fullHeight = barHeightOf(scale, row);
-  const bottom = barTopOf(scale, row) + fullHeight;
-  for (let x = 0, left = 0, height = 0; x <= shares.length; x++) {
-    const next = x < shares.length && shares[x] > 0 ? Math.max(minColumnHeight, Math.round(Math.min(1, shares[x]) * fullHeight)) : 0;
-    if (next === height) continue;
-    if (height > 0) ctx.fillRect(left, bottom - height, x - left, height);
-    left = x;
-    height = next;
-  }
+function heightsOf(shares: Float32Array, fullHeight: number): Uint8Array {
+  const heights = new Uint8Array(shares.length);
+  for (let x = 0; x < shares.length; x++)
+    if (shares[x] > 0) heights[x] = Math.max(minColumnHeight, Math.round(Math.min(1, shares[x]) * fullHeight));
+  return heights;
+}
+
+/** Lowers or raises the columns that are hidden to their left neighbor, so that they need no rectangles of their own. */
+function levelHidden(heights: Uint8Array, inFront: Uint8Array): Uint8Array {
+  for (let x = 1; x < heights.length; x++) if (heights[x] <= inFront[x]) heights[x] = heights[x - 1] <= inFront[x] ? heights[x - 1] : 0;
+  return heights;
+}
+
+function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
+  const fullHeight = barHeightOf(scale, strip.row);
+  const bottom = barTopOf(scale, strip.row) + fullHeight;
+  const [busy, user] = [strip.busy, strip.user].map((columns) => heightsOf(sharesByPixel(columns, scale), fullHeight));
+  ctx.fillStyle = theme.hues[grayHue].fill;
+  fillColumns(ctx, levelHidden(busy, user), bottom);
+  ctx.fillStyle = theme.hues[strip.hue].fill;
+  fillColumns(ctx, user, bottom);
 }
 
 function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
   const [top, height] = [barTopOf(scale, strip.row), barHeightOf(scale, strip.row)];
+  if (strip.labels.length === 0) return;
   ctx.font = `600 12px ${theme.font}`;
   ctx.textBaseline = 'middle';
   for (const label of strip.labels) {

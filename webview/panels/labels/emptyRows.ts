@@ -3,8 +3,9 @@
 import type { Row, Tile } from '../../../src/layout/geometry.ts';
 import { endOfTracks } from '../../../src/layout/rows/pinnedRows.ts';
 import { type Scale, timeAt } from '../../draw/scale.ts';
+import { runsInTime } from '../../draw/visibleRuns.ts';
 
-/** Returns a test for rows with labels; null if the tile doesn't cover the time range. O(items of the tile). */
+/** Returns a test for rows with labels; null if the tile doesn't cover the time range. */
 export function findEmptyRows(tile: Tile, scale: Scale): ((rows: readonly Row[], at: number) => boolean) | null {
   const { request, originNs } = tile;
   const toNs = timeAt(scale, scale.width);
@@ -13,8 +14,8 @@ export function findEmptyRows(tile: Tile, scale: Scale): ((rows: readonly Row[],
   const isEmpty = new Uint8Array(scale.rows.length);
   for (const { request, slices, strips, waits, spans, charts } of [tile, ...(tile.pinned ?? [])]) {
     isEmpty.fill(1, request.firstRow, request.endRow);
-    for (const { from, to, row } of [slices, strips, waits, spans])
-      for (let i = 0; i < row.length; i++) if (to[i] >= start && from[i] <= end) isEmpty[row[i]] = 0;
+    for (const bars of [slices, strips, waits]) for (const { first } of runsInTime(bars, originNs, scale)) isEmpty[bars.row[first]] = 0;
+    for (let i = 0; i < spans.row.length; i++) if (spans.to[i] >= start && spans.from[i] <= end) isEmpty[spans.row[i]] = 0;
     for (const { row, from, count } of charts)
       if (count.some((value, i) => value > 0 && from[i + 1] >= start && from[i] <= end)) isEmpty[row] = 0;
   }
