@@ -4,6 +4,7 @@ import type { Trace } from '../model/trace.ts';
 import type { Finding, Severity } from './finding.ts';
 import { foldSymptoms } from './foldSymptoms.ts';
 import { withoutIgnored } from './ignoredFindings.ts';
+import { type Pausable, withoutPauses } from './pausable.ts';
 import { rules } from './rules.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
@@ -12,13 +13,20 @@ const ruleOrder: ReadonlyMap<string, number> = new Map(rules.map(({ name }, inde
 
 /** The most important first. O(size of the trace) for each rule. */
 export function collectFindings(trace: Trace): readonly Finding[] {
-  const found = rules.flatMap((rule) =>
-    rule.find(trace).map((each) => {
+  return withoutPauses(applyRules(trace));
+}
+
+/** Like {@link collectFindings}, with a pause after each rule. */
+export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
+  const found: Finding[] = [];
+  for (const rule of rules) {
+    for (const each of rule.find(trace)) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';
-      return { suggestion: isReduced ? null : rule.suggestion, ...each, rule: rule.name };
-    }),
-  );
+      found.push({ suggestion: isReduced ? null : rule.suggestion, ...each, rule: rule.name });
+    }
+    yield;
+  }
   return withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)));
 }
 

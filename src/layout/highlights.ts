@@ -22,9 +22,14 @@ export class Highlights {
     this.#untilNs = untilNs;
   }
 
-  /** In any order, but before the first tile. */
+  /** In any order, but before the first tile. In order of time, overlapping intervals need no memory. */
   add(row: number, fromNs: Nanoseconds, toNs: Nanoseconds): void {
     const times = this.#added.get(row) ?? { starts: [], ends: [] };
+    const last = times.starts.length - 1;
+    if (last >= 0 && fromNs >= times.starts[last] && fromNs <= Math.min(toNs, times.ends[last])) {
+      times.ends[last] = Math.max(times.ends[last], toNs);
+      return;
+    }
     if (times.starts.push(Math.min(fromNs, toNs)) === 1) this.#added.set(row, times);
     times.ends.push(toNs);
   }

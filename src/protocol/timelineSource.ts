@@ -252,7 +252,6 @@ export interface SearchResult {
     readonly selection: Selection;
     readonly title: string;
     readonly facts: string;
-    readonly startNs: Nanoseconds;
   }[];
   /** Why the request is invalid; null if it is valid. */
   readonly problem: string | null;

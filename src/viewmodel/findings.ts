@@ -1,7 +1,8 @@
 // The findings of a trace: as a list and by timeline item.
 
 import type { Finding } from '../analysis/finding.ts';
-import { collectFindings } from '../analysis/findings.ts';
+import { applyRules } from '../analysis/findings.ts';
+import type { Pausable } from '../analysis/pausable.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 
@@ -15,8 +16,8 @@ export interface Findings {
   readonly of: (selection: Selection) => Finding | null;
 }
 
-export function createFindings(trace: Trace): Findings {
-  const findings = collectFindings(trace);
+export function* createFindings(trace: Trace): Pausable<Findings> {
+  const findings = yield* applyRules(trace);
   let byEvidence: ReadonlyMap<string, Finding> | undefined;
   return {
     list: () => findings.map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),

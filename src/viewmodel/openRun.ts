@@ -6,7 +6,7 @@ import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { RunReplay } from '../replay/runReplay.ts';
 import { OpenTrace } from './openTrace.ts';
-import { createRunSource, type LoadedTrace } from './runSource.ts';
+import { createRunSource, type LoadedTrace, type Pause } from './runSource.ts';
 
 /** Records to replay before the first response. About a thousand for each of 10 to 15 threads, enough to show activity in every lane. */
 const firstRecords = 15_000;
@@ -18,9 +18,6 @@ const recordsPerThread = 200;
 const recordsPerTurn = 20_000;
 /** Each turn visits all threads. With fewer records for each, switching between them takes longer than replaying. */
 const minTurnRecordsPerThread = 50;
-
-/** Resolves after pending work, such as requests, has run. */
-type Pause = () => Promise<void>;
 
 /**
  * Returns a function that opens a source for one view. Each view shows one excerpt of a long run at a time, at first the end of the run.
@@ -34,7 +31,7 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
     if (!isLoaded) last = { part, trace: loadTrace(run, ranges[part], pause) };
     return last!.trace;
   };
-  return () => createRunSource(ranges, load);
+  return () => createRunSource(ranges, load, pause);
 }
 
 /** Replays the same steps each time, so that the rows of a file always have the same indexes. */

@@ -2,6 +2,7 @@
 
 import type { ClockIndex } from '../analysis/clocks.ts';
 import { indexClocks } from '../analysis/clocks.ts';
+import { Computation } from '../analysis/pausable.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Findings } from './findings.ts';
@@ -12,8 +13,8 @@ import { Search } from './search/search.ts';
 import { allTime, type LaneTimes, laneTimes } from './statistics/laneTimes.ts';
 
 interface Analyses {
-  findings?: Findings;
-  story?: Story;
+  findings?: Computation<Findings>;
+  story?: Computation<Story>;
   clocks?: ClockIndex;
   searches?: readonly Search[];
 }
@@ -33,12 +34,25 @@ export class OpenTrace {
   }
 
   get findings(): Findings {
-    this.#analyses.findings ??= createFindings(this.index.trace);
-    return this.#analyses.findings;
+    return this.#findings.finish();
   }
 
   get story(): Story {
-    this.#analyses.story ??= createStory(this.index, this.findings.list());
+    return this.#story.finish();
+  }
+
+  /** Computes a small part of the findings or the story, and returns whether there is more to do. Not for live traces. */
+  advanceAnalysis(): boolean {
+    return this.#findings.advance() || this.#story.advance();
+  }
+
+  get #findings(): Computation<Findings> {
+    this.#analyses.findings ??= new Computation(() => createFindings(this.index.trace));
+    return this.#analyses.findings;
+  }
+
+  get #story(): Computation<Story> {
+    this.#analyses.story ??= new Computation(() => createStory(this.index, this.findings.list()));
     return this.#analyses.story;
   }
 

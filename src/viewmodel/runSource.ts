@@ -8,6 +8,9 @@ import { bookmarkRows, findRows } from './bookmarks.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
 import type { OpenTrace } from './openTrace.ts';
 
+/** Resolves after pending work, such as requests, has run. */
+export type Pause = () => Promise<void>;
+
 export interface LoadedTrace {
   /** The first part, until the whole trace is loaded. */
   trace: OpenTrace;
@@ -18,7 +21,7 @@ export interface LoadedTrace {
 }
 
 /** @param load - loads the excerpt for one of the ranges */
-export function createRunSource(ranges: readonly TimeRange[], load: (part: number) => LoadedTrace): TimelineSource {
+export function createRunSource(ranges: readonly TimeRange[], load: (part: number) => LoadedTrace, pause: Pause): TimelineSource {
   let rowOptions = defaultRowOptions;
   let shown = show(ranges.length - 1);
   const source = createTimelineSource(() => shown.loaded.trace);
@@ -31,6 +34,11 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
     // Callers of `whenComplete` receive an error. Without a caller, it must not become an unhandled rejection.
     complete.catch(() => undefined);
     return { part, loaded, complete };
+  }
+
+  /** Waits for the whole trace, which findings need. A trace that was loaded with pauses is analyzed with pauses, so that tiles don't wait. */
+  async function analyze(): Promise<void> {
+    while ((await shown.complete) && shown.loaded.trace.advanceAnalysis()) await pause();
   }
 
   return {
@@ -54,16 +62,15 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       return source.findEvidence(address);
     },
     async runStory() {
-      await shown.complete;
+      await analyze();
       return source.runStory();
     },
     async areaSummary(area) {
-      await shown.complete;
+      await analyze();
       return source.areaSummary(area);
     },
     async findings() {
-      // Tasks that never settled are known only when the whole trace is loaded.
-      await shown.complete;
+      await analyze();
       return source.findings();
     },
   };

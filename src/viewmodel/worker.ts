@@ -27,11 +27,13 @@ serve(
 self.postMessage(null, []);
 
 const pauseChannel = new MessageChannel();
+const paused: (() => void)[] = [];
+pauseChannel.port1.onmessage = () => paused.shift()?.();
 
 /** Uses a message because browsers delay nested timers by at least 4 ms. */
 function pause(): Promise<void> {
   return new Promise((resolve) => {
-    pauseChannel.port1.onmessage = resolve;
+    paused.push(resolve);
     pauseChannel.port2.postMessage(null);
   });
 }

@@ -28,6 +28,11 @@ export function createResult(
   return { name, unit, median: sorted[sorted.length >> 1], minimum: sorted[0], maximum: sorted.at(-1)!, ...options };
 }
 
+export function percentile(values: readonly number[], part: number): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))];
+}
+
 const short = (value: number): string => (value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2));
 
 /** Formats a line with median, range, target, best possible result and baseline. */

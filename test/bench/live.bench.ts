@@ -137,24 +137,21 @@ async function measureSustained(workbench: Workbench, folder: string): Promise<{
   };
 }
 
-/** Runs in the page. Logs the visible time range, which ends with the run, whenever it is painted. */
+/** Runs in the page. Logs each update when it has been painted at full resolution. */
 function notePaints(): void {
-  const range = document.querySelector<HTMLElement>('.minimap .window')!;
-  const paints: [string, number][] = [];
+  const paints: Paint[] = [];
   Object.assign(window, { benchPaints: paints });
-  const note = (): unknown => paints.push([range.getAttribute('aria-valuetext') ?? '', performance.timeOrigin + performance.now()]);
-  new MutationObserver(note).observe(range, { attributeFilter: ['aria-valuetext'] });
+  new PerformanceObserver((list) => {
+    for (const { detail, startTime, duration } of list.getEntriesByName('timeline sharp') as PerformanceMeasure[])
+      paints.push([detail, performance.timeOrigin + startTime + duration]);
+  }).observe({ entryTypes: ['measure'] });
 }
 
-async function readPaints(timeline: Frame): Promise<readonly Paint[]> {
-  const ranges = await timeline.evaluate(() => (window as unknown as { benchPaints: [string, number][] }).benchPaints);
-  return ranges.flatMap(([text, atMs]): Paint[] => {
-    const match = /([\d.]+) (ms|s)$/.exec(text);
-    return match === null ? [] : [[Number(match[1]) * (match[2] === 's' ? 1e9 : 1e6), atMs]];
-  });
+function readPaints(timeline: Frame): Promise<readonly Paint[]> {
+  return timeline.evaluate(() => (window as unknown as { benchPaints: Paint[] }).benchPaints);
 }
 
-/** Returns the time until each millisecond of the run was painted, except for the first second, in ascending order. Accurate to 5 ms. */
+/** Returns the time until each millisecond of the run was painted, except for the first second, in ascending order. */
 function latenciesOf(paints: readonly (readonly [shownMs: number, atMs: number])[]): readonly number[] {
   const latencies: number[] = [];
   let next = 0;

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { clockOf, indexClocks } from '../../src/analysis/clocks.ts';
 import { readRun } from '../../src/model/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { launchBrowser, openTimeline, pageSize, type TimelinePage } from './timelinePage.ts';
 import { makeMix } from './workloads/makeMix.ts';
 
@@ -32,7 +32,12 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
     const opened: Opened[] = [];
     for (let round = 0; round < rounds; round++) opened.push(await measureOpening(await openTimeline(browser, file)));
     const moving = await openTimeline(browser, file);
-    return [...openingResults(opened, statSync(file).size), ...(await measureMoving(moving)), measureClock(trace)];
+    return [
+      ...openingResults(opened, statSync(file).size),
+      ...(await measureMoving(moving)),
+      ...(await measureQueries(moving)),
+      measureClock(trace),
+    ];
   } finally {
     await browser.close();
     rmSync(folder, { recursive: true });
@@ -48,6 +53,7 @@ function recordMix(folder: string): string {
 interface Opened {
   readonly firstFrameMs: number;
   readonly indexedMs: number;
+  readonly storyMs: number;
   readonly workerMb: number;
   readonly pageMb: number;
 }
@@ -56,9 +62,10 @@ async function measureOpening(timeline: TimelinePage): Promise<Opened> {
   await timeline.ask('whenComplete');
   await timeline.ask('search', 'order', 100);
   const { sinceOpeningMs } = await timeline.ask('statistics', null);
+  const storyMs = (await timeline.ask('runStory')).sinceOpeningMs;
   const { page, worker } = await timeline.memory();
   await timeline.close();
-  return { firstFrameMs: timeline.firstFrameMs, indexedMs: sinceOpeningMs, workerMb: worker / 1e6, pageMb: page / 1e6 };
+  return { firstFrameMs: timeline.firstFrameMs, indexedMs: sinceOpeningMs, storyMs, workerMb: worker / 1e6, pageMb: page / 1e6 };
 }
 
 function openingResults(opened: readonly Opened[], bytes: number): readonly BenchmarkResult[] {
@@ -67,6 +74,7 @@ function openingResults(opened: readonly Opened[], bytes: number): readonly Benc
   return [
     createResult(name('first frame'), 'ms', of('firstFrameMs'), { target: targets.firstFrameMs, note }),
     createResult(name('indexed'), 'ms', of('indexedMs'), { target: targets.indexedMs, note: 'until search and statistics have responded' }),
+    createResult(name('findings and story'), 'ms', of('storyMs')),
     createResult(name('memory of the worker'), 'MB', of('workerMb'), { target: targets.workerMb }),
     createResult(name('memory of the page'), 'MB', of('pageMb'), { target: 150 }),
   ];
@@ -74,25 +82,14 @@ function openingResults(opened: readonly Opened[], bytes: number): readonly Benc
 
 async function measureMoving(timeline: TimelinePage): Promise<readonly BenchmarkResult[]> {
   const { page } = timeline;
-  await timeline.ask('whenComplete');
+  await timeline.ask('runStory');
   await page.waitForTimeout(500);
   await page.mouse.move(pageSize.width / 2, pageSize.height / 2);
   // Warm up the code of the page.
   await moveByKeys(page, 1);
-  const keys = await timeline.watch(() => moveByKeys(page, 4));
-  const wheel = await timeline.watch(() => moveByWheel(page, 4));
-  const zooms = await timeline.watch(() => zoomInSteps(page));
-  const searches = await times(
-    ['order', 'fetchPage', 'rank image', 'lane:service again', 'job 500', 'nothing of this name'],
-    async (query) => {
-      return (await timeline.ask('search', query, 100)).tookMs;
-    },
-  );
-  const details = await times(
-    Array.from({ length: 200 }, (_, at) => at * 2_500 + 17),
-    async (index) => (await timeline.ask('detail', { kind: 'event', index })).tookMs,
-  );
-  await timeline.close();
+  const keys = await timeline.watch(() => moveByKeys(page, 2));
+  const wheel = await timeline.watch(() => moveByWheel(page, 2));
+  const zooms = await timeline.watch(() => zoomInSteps(timeline));
   const scripts = [...keys.scripts, ...wheel.scripts];
   const frames = [...keys.frames, ...wheel.frames];
   const note = `${frames.length} frames, keys and wheel`;
@@ -104,8 +101,21 @@ async function measureMoving(timeline: TimelinePage): Promise<readonly Benchmark
       target: targets.sharpMs,
       note: `${zooms.sharp.length} zooms`,
     }),
+  ];
+}
+
+async function measureQueries({ ask }: TimelinePage): Promise<readonly BenchmarkResult[]> {
+  const searches = await times(
+    ['user', 'job', 'order', 'fetchPage', 'rank image', 'lane:service again', 'job 500', 'nothing of this name'],
+    async (query) => (await ask('search', query, 100)).tookMs,
+  );
+  const selections = await times(
+    Array.from({ length: 60 }, (_, at) => ({ kind: 'event', index: Math.floor((at * events) / 120) + 17 })),
+    async (selection) => (await ask('detail', selection)).tookMs + (await ask('causes', selection)).tookMs,
+  );
+  return [
     createResult(name('search p95'), 'ms', [percentile(searches, 0.95)], { target: targets.searchMs }),
-    createResult(name('detail of an event p95'), 'ms', [percentile(details, 0.95)]),
+    createResult(name('selection p95'), 'ms', [percentile(selections, 0.95)], { note: 'details and causes of an event' }),
   ];
 }
 
@@ -153,11 +163,15 @@ async function moveByWheel(page: Page, turns: number): Promise<void> {
 }
 
 /** Zooms in steps, and waits after each one until the page is idle. */
-async function zoomInSteps(page: Page): Promise<void> {
-  for (let step = 0; step < 80; step++) {
+async function zoomInSteps({ page, ask }: TimelinePage): Promise<void> {
+  for (let step = 0; step < 40; step++) {
     const key = step % 20 < 10 ? 'w' : 's';
     for (let press = 0; press < 4; press++) await page.keyboard.press(key);
-    await page.waitForTimeout(120);
+    // The last tile may be requested only when the one before it has arrived.
+    for (let tile = 0; tile < 2; tile++) {
+      await ask('overview');
+      await page.waitForTimeout(60);
+    }
   }
 }
 
@@ -165,11 +179,6 @@ async function times<Item>(items: readonly Item[], measure: (item: Item) => Prom
   const measured: number[] = [];
   // Warm up: the first queries build indexes that the others use.
   for (const item of items.slice(0, 2)) await measure(item);
-  for (const item of items) measured.push(await measure(item));
+  for (const item of items.slice(2)) measured.push(await measure(item));
   return measured;
-}
-
-function percentile(values: readonly number[], part: number): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))];
 }

@@ -7,7 +7,7 @@ import type { Trace } from '../../src/model/trace.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../support/syntheticTrace.ts';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 
 interface Size {
   readonly name: string;
@@ -36,7 +36,7 @@ async function measure(size: Size): Promise<readonly BenchmarkResult[]> {
   const trace = syntheticTrace({ events: size.events });
   const openTimes: number[] = [];
   let source = sourceOfTrace(trace);
-  for (let round = 0; round < 5; round++)
+  for (let round = 0; round < 3; round++)
     openTimes.push(
       await timed(async () => {
         source = sourceOfTrace(trace);
@@ -68,6 +68,27 @@ async function measure(size: Size): Promise<readonly BenchmarkResult[]> {
     createResult(`viewing/tile p95 ${size.name}`, 'ms', [percentile(tiles, 0.95)], { target: size.tileMs }),
     createResult(`viewing/search ${size.name}`, 'ms', await searchTimes(source), { target: size.searchMs }),
     createResult(`viewing/clock p99 ${size.name}`, 'ms', [percentile(clocks, 0.99)], { target: size.clockMs }),
+    ...(await measureAnalyses(source, trace, size)),
+  ];
+}
+
+async function measureAnalyses(source: TimelineSource, trace: Trace, { name }: Size): Promise<readonly BenchmarkResult[]> {
+  const story = await timed(() => source.runStory());
+  const next = random(3);
+  const selections: number[] = [];
+  for (let round = 0; round <= 40; round++) {
+    const selection = { kind: 'slice', index: Math.floor(next() * trace.slices.count) } as const;
+    selections.push(await timed(() => Promise.all([source.detail(selection), source.locate(selection), source.causes(selection)])));
+  }
+  const search = await timed(() => source.search('e', 100));
+  await source.rows({ ...defaultRowOptions, filter: 'e' });
+  const filtered = await timed(() => randomTile(source, trace, 0, random(1)));
+  return [
+    createResult(`viewing/findings and story ${name}`, 'ms', [story]),
+    createResult(`viewing/first selection ${name}`, 'ms', selections.slice(0, 1)),
+    createResult(`viewing/selection p95 ${name}`, 'ms', [percentile(selections.slice(1), 0.95)]),
+    createResult(`viewing/search for one letter ${name}`, 'ms', [search]),
+    createResult(`viewing/first filtered tile ${name}`, 'ms', [filtered], { note: 'almost everything matches' }),
   ];
 }
 
@@ -119,11 +140,6 @@ async function clockTimes(trace: Trace): Promise<number[]> {
     times.push(await timed(async () => clockOf(index, event)));
   }
   return times;
-}
-
-function percentile(values: readonly number[], part: number): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))];
 }
 
 function random(seed: number): () => number {

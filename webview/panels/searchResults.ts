@@ -1,7 +1,7 @@
 // The list of matches below the search box, according to the ARIA combobox pattern.
 
 import type { SearchResult, Selection } from '../../src/protocol/timelineSource.ts';
-import { formatCount, formatInstant } from '../../src/text/format.ts';
+import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { element, replaceChildren } from '../dom/element.ts';
 
@@ -99,7 +99,7 @@ function fill(list: HTMLElement, answer: SearchResult, query: string, choose: (i
       'li',
       { role: 'option', id: `match-${index}`, 'aria-selected': 'false' },
       element('span', { class: 'name' }, match.title),
-      element('span', { class: 'facts' }, match.facts === '' ? formatInstant(match.startNs) : match.facts),
+      element('span', { class: 'facts' }, match.facts),
     );
     // Not `click`: the input would lose the focus before, which closes the list.
     option.addEventListener('pointerdown', (event) => {

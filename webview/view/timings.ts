@@ -8,14 +8,15 @@ export interface Timings {
   /** The whole trace has been read. */
   indexed(): void;
   /** A frame has been painted. `sharp`: at full resolution. */
-  painted(sharp: boolean): void;
+  painted(sharp: boolean, durationNs: number): void;
 }
 
 /**
  * Creates these performance entries:
  * - mark `timeline first frame`: the first lanes with their slices have been on screen for one frame
  * - mark `timeline indexed`: the whole trace has been read
- * - measure `timeline sharp`: from the last change of the time range or rows to the first frame at full resolution; only the latest is kept
+ * - measure `timeline sharp`: from the last change of the time range or rows to the first frame at full resolution; only the latest is kept.
+ *   Its `detail` is the duration of the trace in that frame
  */
 export function createTimings(frames: FrameScheduler): Timings {
   let movedMs: number | null = 0;
@@ -26,10 +27,10 @@ export function createTimings(frames: FrameScheduler): Timings {
       movedMs = performance.now();
     },
     indexed: () => void performance.mark('timeline indexed'),
-    painted(sharp) {
+    painted(sharp, durationNs) {
       if (!sharp || movedMs === null) return;
       performance.clearMeasures('timeline sharp');
-      performance.measure('timeline sharp', { start: movedMs, end: performance.now() });
+      performance.measure('timeline sharp', { start: movedMs, end: performance.now(), detail: durationNs });
       movedMs = null;
       if (!isFirst) return;
       isFirst = false;

@@ -5,6 +5,7 @@ import { openWaitOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { type Pausable, withoutPauses } from '../pausable.ts';
 import { blocksOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
 import { PathSearch } from './pathSearch.ts';
 import type { PathStep } from './pathSteps.ts';
@@ -33,9 +34,13 @@ const maxOpenWaits = 64;
  * more than about `maxBlocks` blocks. O(slices + events) once per trace, then O(steps × log slices).
  */
 export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): readonly PathStep[] {
+  return withoutPauses(searchCriticalPath(trace, end, maxBlocks));
+}
+
+export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: number): Pausable<readonly PathStep[]> {
   const { fromNs, toNs, last, open } = boundsOf(trace, end);
   const search = new PathSearch(trace, fromNs, toNs);
-  if (last !== null) search.search(last, open, maxBlocks);
+  if (last !== null) yield* search.search(last, open, maxBlocks);
   return search.steps.reverse();
 }
 

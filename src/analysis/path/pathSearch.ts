@@ -6,6 +6,7 @@ import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
+import type { Pausable } from '../pausable.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
@@ -14,6 +15,8 @@ import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, t
 /** The work of a search is measured in blocks. */
 const costOfStep = 1 / 10;
 const costOfRow = 1 / 1000;
+/** A few milliseconds. */
+const costBetweenPauses = 1_000;
 
 export class PathSearch {
   /** Latest first. */
@@ -32,15 +35,20 @@ export class PathSearch {
   }
 
   /** `open`: the waits that lasted from `last` until the end of the path, the outermost first. */
-  search(last: Point, open: readonly WaitIndex[], maxBlocks: number): void {
+  *search(last: Point, open: readonly WaitIndex[], maxBlocks: number): Pausable<void> {
     const trace = this.#trace;
     const thread = threadOfSlice(trace, last.block);
     for (const wait of open) this.#chain = extendChain(trace, this.#chain, wait);
     const innermost = open.at(-1);
     if (innermost === undefined) this.#add('waited', { name: threadTitle(trace, thread), source: 0 }, thread, null, last.atNs);
     else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
-    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < maxBlocks; this.#cost++)
+    let pausedAtCost = 0;
+    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < maxBlocks; this.#cost++) {
       point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
+      if (this.#cost < pausedAtCost + costBetweenPauses) continue;
+      pausedAtCost = this.#cost;
+      yield;
+    }
   }
 
   /** Synchronous calls, such as `spawnSync`, receive in the middle of a block what was sent after its start. */

@@ -24,10 +24,18 @@ export class Concurrency {
   /** Call it before reading. O(n log n) for n new and open intervals, plus those that start after the earliest change. */
   update({ start, end }: Pick<Intervals, 'start' | 'end'>): void {
     const unfinished = this.#open.concat(this.#added);
-    const ended = unfinished.filter((item) => !Number.isNaN(end.at(item)));
-    const firstStartNs = this.#starts.merge(new Float64Array(this.#added).map((item) => start.at(item)));
-    const firstEndNs = this.#ends.merge(new Float64Array(ended).map((item) => end.at(item)));
-    this.#open = unfinished.filter((item) => Number.isNaN(end.at(item)));
+    const starts = new Float64Array(this.#added.length);
+    for (let at = 0; at < starts.length; at++) starts[at] = start.at(this.#added[at]);
+    const ends = new Float64Array(unfinished.length);
+    let ended = 0;
+    this.#open = [];
+    for (let at = 0; at < unfinished.length; at++) {
+      const endNs = end.at(unfinished[at]);
+      if (Number.isNaN(endNs)) this.#open.push(unfinished[at]);
+      else ends[ended++] = endNs;
+    }
+    const firstStartNs = this.#starts.merge(starts);
+    const firstEndNs = this.#ends.merge(ends.subarray(0, ended));
     this.#added = [];
     this.#recount(this.#starts.countBefore(Math.min(firstStartNs, firstEndNs)));
   }

@@ -6,13 +6,13 @@ import type { Nanoseconds } from '../../model/units.ts';
 import type { MessageLookup, MessagePair } from '../messageLookup.ts';
 
 const blockSize = 64;
+const noMessages = new Uint32Array(0);
 const routes = new WeakMap<MessagePair, MessageRoute>();
 
 /** O(messages of the pair) on the first call. */
 export function routeOf(lookup: MessageLookup, pair: MessagePair): MessageRoute {
-  const route = routes.get(pair) ?? new MessageRoute(lookup, pair);
-  routes.set(pair, route);
-  return route;
+  if (!routes.has(pair)) routes.set(pair, new MessageRoute(lookup, pair));
+  return routes.get(pair)!;
 }
 
 export class MessageRoute {
@@ -40,8 +40,10 @@ export class MessageRoute {
 
   /** The messages that started before a time and had not arrived by then. O(messages since the oldest of them). */
   inFlightAt(timeNs: Nanoseconds): Uint32Array {
-    const first = blockSize * countBefore(this.#latestEndNs.length, (block) => this.#latestEndNs[block] < timeNs);
-    return this.messages.subarray(first, this.positionAt(timeNs)).filter((message) => this.#lookup.endOf(message) >= timeNs);
+    let first = blockSize * countBefore(this.#latestEndNs.length, (block) => this.#latestEndNs[block] < timeNs);
+    const end = this.positionAt(timeNs);
+    while (first < end && this.#lookup.endOf(this.messages[first]) < timeNs) first++;
+    return first >= end ? noMessages : this.messages.subarray(first, end).filter((message) => this.#lookup.endOf(message) >= timeNs);
   }
 
   /** Among the positions [first, end), which must not be empty. */

@@ -1,6 +1,7 @@
 // Computes the story of a run once, and that of any time range from it.
 
 import type { Finding } from '../../analysis/finding.ts';
+import type { Pausable } from '../../analysis/pausable.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
@@ -28,10 +29,11 @@ const maxParts = 7;
 const minPartShare = 0.01;
 
 /** O(size of the trace). The result stays usable when `index` has been replaced by that of a later snapshot. */
-export function createStory(index: TraceIndex, findings: readonly Finding[]): Story {
+export function* createStory(index: TraceIndex, findings: readonly Finding[]): Pausable<Story> {
   const { trace } = index;
-  const path = criticalSteps(trace);
+  const path = yield* criticalSteps(trace);
   const trafficIn = createTraffic(trace);
+  yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {
     const totals = totalsByAction(path, range, ({ select }) => isOnLanes(trace, select, lanes));
     const totalNs = sumOf(totals);

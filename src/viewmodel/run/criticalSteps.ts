@@ -1,7 +1,8 @@
 // The steps of a run's critical path, with the names and colors of the timeline.
 
-import { criticalPath } from '../../analysis/path/criticalPath.ts';
+import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import type { Pausable } from '../../analysis/pausable.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -12,22 +13,28 @@ import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
 import type { Step } from './steps.ts';
 
-/** Tiles and live updates wait while the path is computed. */
+/** The steps stay in memory, and live updates wait while they are computed. */
 const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
+const stepsBetweenPauses = 10_000;
 const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
-export function criticalSteps(trace: Trace): readonly Step[] {
+export function* criticalSteps(trace: Trace): Pausable<readonly Step[]> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
   const actionOf = createActions();
-  return criticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks).map((step) => ({
-    fromNs: step.startNs,
-    toNs: step.endNs,
-    action: actionOfStep(trace, step, actionOf),
-    hue: hueOfThread(trace, step.thread),
-    select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
-  }));
+  const steps: Step[] = [];
+  for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {
+    steps.push({
+      fromNs: step.startNs,
+      toNs: step.endNs,
+      action: actionOfStep(trace, step, actionOf),
+      hue: hueOfThread(trace, step.thread),
+      select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
+    });
+    if (steps.length % stepsBetweenPauses === 0) yield;
+  }
+  return steps;
 }
 
 function actionOfStep(trace: Trace, { what, name, location, thread, row }: PathStep, actionOf: ActionOf): Action {

@@ -102,7 +102,9 @@ function scanMessages({ index, query, names, lanes, sources }: Scan, found: Inte
   const isAtLocation = (event: EventIndex): boolean => sources[event < 0 ? 0 : events.source[event]] === 1;
   for (const { from, to, bySend, byReceive } of index.messages.pairs) {
     if (![from, to].some((thread) => thread >= 0 && lanes[threads[thread].lane] === 1)) continue;
-    for (const message of bySend.length > 0 ? bySend : byReceive) {
+    const ofPair = bySend.length > 0 ? bySend : byReceive;
+    for (let at = 0; at < ofPair.length; at++) {
+      const message = ofPair[at];
       if (names[messages.name[message]] === 0 || !isAtLocation(messages.send[message])) continue;
       if (matchesDuration(query, index.messages.endOf(message) - index.messages.startOf(message))) found.push(message);
     }

@@ -20,15 +20,21 @@ export function listMatches(index: TraceIndex, lists: readonly MatchList[], limi
   for (const { kind, items } of lists) {
     for (let at = 0; at < items.length; at++) {
       const selection = { kind, index: items[at] };
-      first.offer(kind === 'lane' ? at - items.length : timeOf(index, selection)[0], () => selection);
+      first.offer(kind === 'lane' ? at - items.length : startOf(index, selection), () => selection);
     }
   }
   return { total: first.total, matches: first.take().map((selection) => toMatch(index, selection)) };
 }
 
+/** Most matches are tasks, whose ends take longer to find. */
+function startOf(index: TraceIndex, selection: Selection): number {
+  return selection.kind === 'task' ? index.trace.tasks.createdNs.at(selection.index) : timeOf(index, selection)[0];
+}
+
 function toMatch(index: TraceIndex, selection: Selection): Match {
-  const [startNs, endNs] = timeOf(index, selection);
-  return { selection, startNs, ...describeMatch(index, selection, formatDuration(endNs - startNs)) };
+  // The duration of a lane is not shown, and depends on all its tasks.
+  const [startNs, endNs] = selection.kind === 'lane' ? [0, 0] : timeOf(index, selection);
+  return { selection, ...describeMatch(index, selection, formatDuration(endNs - startNs)) };
 }
 
 function describeMatch(index: TraceIndex, selection: Selection, duration: string): { readonly title: string; readonly facts: string } {

@@ -4,6 +4,7 @@ import { Highlights } from '../../layout/highlights.ts';
 import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask, rowOfThread } from '../../layout/rows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, LaneIndex, SliceIndex } from '../../model/indexes.ts';
+import { taskEnd } from '../../model/taskHistory.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Selection } from '../../protocol/selection.ts';
@@ -18,10 +19,11 @@ export function lanesOfMatches(index: TraceIndex, lists: readonly MatchList[]): 
   return lanes;
 }
 
-/** Running code is also highlighted on the strip of its thread, and a message at both ends. O(matches and their slices). */
+/** Running code is also highlighted on the strip of its thread, and a message at both ends. O(matches + slices). */
 export function placeMatches(index: TraceIndex, layout: RowLayout, lists: readonly MatchList[], untilNs: Nanoseconds): Highlights {
   const { tasks, slices, waits, events, messages } = index.trace;
   const highlights = new Highlights(untilNs);
+  const isMatch = new Uint8Array(tasks.count);
   const onRow = (row: number, item: Selection): void => highlights.add(row, ...timeOf(index, item));
   const onStrip = (slice: SliceIndex): void =>
     highlights.add(rowOfThread(index, layout, tasks.thread[slices.task[slice]]), slices.startNs.at(slice), slices.endNs.at(slice));
@@ -31,8 +33,8 @@ export function placeMatches(index: TraceIndex, layout: RowLayout, lists: readon
   };
   const place: Readonly<Record<MatchList['kind'], (item: number) => void>> = {
     task(task) {
-      onRow(rowOfTask(index, layout, task), { kind: 'task', index: task });
-      for (let slice = tasks.lastSlice[task]; slice >= 0; slice = slices.previous[slice]) onStrip(slice);
+      highlights.add(rowOfTask(index, layout, task), tasks.createdNs.at(task), taskEnd(index.trace, task));
+      isMatch[task] = 1;
     },
     slice(slice) {
       onRow(rowOfTask(index, layout, slices.task[slice]), { kind: 'slice', index: slice });
@@ -49,5 +51,6 @@ export function placeMatches(index: TraceIndex, layout: RowLayout, lists: readon
     },
   };
   for (const { kind, items } of lists) items.forEach(place[kind]);
+  for (let slice = 0; slice < slices.count; slice++) if (isMatch[slices.task[slice]] === 1) onStrip(slice);
   return highlights;
 }

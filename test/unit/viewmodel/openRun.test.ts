@@ -24,6 +24,15 @@ describe('openRun', () => {
     expect((await source.rows(defaultRowOptions)).generation).toBeGreaterThan(before.generation);
   });
 
+  it('answers other requests while it analyzes a large recording', async () => {
+    const source = openRun(longRun(120), pause)();
+    await source.whenComplete();
+    const story = source.runStory();
+    await pause();
+    expect(await Promise.race([story, source.detail({ kind: 'task', index: 1 })])).toHaveProperty('facts');
+    expect(await story).toHaveProperty('headline');
+  });
+
   it('opens a small recording in one step', async () => {
     const source = openRun(longRun(3), pause)();
     expect(await source.whenComplete()).toBe(false);

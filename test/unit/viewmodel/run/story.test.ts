@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../../src/analysis/findings.ts';
+import { withoutPauses } from '../../../../src/analysis/pausable.ts';
 import { loadTrace } from '../../../../src/host/loadTrace.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import type { RunManifest } from '../../../../src/model/launch.ts';
@@ -13,7 +14,7 @@ import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
 import { segmentOf, testManifest } from '../../../support/recordStream.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
-const storyOf = (trace: Trace): Story => createStory(new TraceIndex(trace), collectFindings(trace));
+const storyOf = (trace: Trace): Story => withoutPauses(createStory(new TraceIndex(trace), collectFindings(trace)));
 const exit = (code: number) => ({ ended: { atNs: 2e9, code, signal: null } });
 const signal = (name: string) => ({ ended: { atNs: 2e9, code: null, signal: name } });
 
