@@ -285,6 +285,7 @@ describe('LiveTrace, for reactions that run in the reverse order of their creati
     const live = new LiveTrace(testManifest, new ManualClock());
     for (const payload of parts) live.push('one', [{ payload }]);
     const { matches } = await live.open().search('kind:task then', 9);
-    expect(matches.map(({ title, startNs }) => `${title} at ${startNs}`)).toEqual(['then #1 at 10', 'then #2 at 20', 'then #3 at 30']);
+    const texts = matches.map(async ({ title, selection }) => `${title} at ${(await live.open().locate(selection)).fromNs}`);
+    expect(await Promise.all(texts)).toEqual(['then #1 at 10', 'then #2 at 20', 'then #3 at 30']);
   });
 });
