@@ -1,6 +1,6 @@
 // View host for a plain HTML page. Without an editor, it copies source locations to the clipboard.
 
-import { storedNotes, withRunNotes } from '../src/protocol/notes.ts';
+import { applyNoteChange, storedNotes } from '../src/protocol/notes.ts';
 import { createPageSharing } from './share/pageSharing.ts';
 import type { ViewHost } from './view/host.ts';
 
@@ -23,7 +23,7 @@ export function createPageHost(page: () => BlobPart[]): ViewHost {
     get savedNotes() {
       return storedNotes(readStorage());
     },
-    saveNotes: async (notes) => localStorage.setItem(notesKey, JSON.stringify(withRunNotes(readStorage(), notes))),
+    saveNote: async (change) => localStorage.setItem(notesKey, JSON.stringify(applyNoteChange(readStorage(), change))),
     sharing: createPageSharing(page),
     compare: null,
     live: null,

@@ -85,7 +85,7 @@ function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNo
       saveTimer = setTimeout(() => editor.setState({ savedView } satisfies PersistedState), 100);
     },
     savedNotes,
-    saveNotes: async (notes) => post({ kind: 'saveNotes', notes }),
+    saveNote: async (change) => post({ kind: 'saveNote', change }),
     sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
     compare: () => post({ kind: 'compare' }),
     live,

@@ -4,7 +4,7 @@ import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
-import { isRunNotes, type RunNotes } from './notes.ts';
+import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
 import type { SourceRange } from './timelineSource.ts';
 
 /** From the webview. */
@@ -19,7 +19,7 @@ export type ViewMessage =
    * Both are 0 if nothing was found.
    */
   | { readonly kind: 'shown'; readonly id: number; readonly at: number; readonly total: number }
-  | { readonly kind: 'saveNotes'; readonly notes: RunNotes }
+  | { readonly kind: 'saveNote'; readonly change: NoteChange }
   /** Exports an HTML file that opens with this view, which is JSON. */
   | { readonly kind: 'share'; readonly view: string }
   | { readonly kind: 'compare' }
@@ -61,7 +61,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),
-  saveNotes: shape({ notes: isRunNotes }),
+  saveNote: shape({ change: isNoteChange }),
   share: shape({ view: text(10_000_000) }),
   compare: isRecord,
   reopen: isRecord,

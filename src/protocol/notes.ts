@@ -2,7 +2,7 @@
 
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark } from './bookmark.ts';
-import { type Check, isNumber, listOf, nullOr, shape, text } from './checks.ts';
+import { type Check, isBoolean, isNumber, listOf, nullOr, shape, text } from './checks.ts';
 
 export interface Note {
   readonly timeNs: Nanoseconds;
@@ -19,23 +19,53 @@ export interface RunNotes {
   readonly dismissed: readonly Note[];
 }
 
+/** Views save single changes, so that two views of a run don't overwrite each other's notes. */
+export interface NoteChange extends Pick<RunNotes, 'startedAt'> {
+  readonly removed: Note | null;
+  readonly added: Note | null;
+  /** Whether the removed note came from a shared view. */
+  readonly wasShared: boolean;
+}
+
 export const maxNotes = 200;
 export const maxNoteLength = 1000;
-const maxRuns = 200;
 
-export const areNotes: Check<readonly Note[]> = listOf(
-  shape({ timeNs: isNumber, text: text(maxNoteLength), item: nullOr(shape({ title: text(maxNoteLength), bookmark: isBookmark })) }),
-  maxNotes,
-);
-export const isRunNotes: Check<RunNotes> = shape({ startedAt: text(), notes: areNotes, dismissed: areNotes });
+export const isNote: Check<Note> = shape({
+  timeNs: isNumber,
+  text: text(maxNoteLength),
+  item: nullOr(shape({ title: text(maxNoteLength), bookmark: isBookmark })),
+});
+export const isNoteChange: Check<NoteChange> = shape({
+  startedAt: text(),
+  removed: nullOr(isNote),
+  added: nullOr(isNote),
+  wasShared: isBoolean,
+});
+const isRunNotes: Check<RunNotes> = shape({ startedAt: text(), notes: listOf(isNote), dismissed: listOf(isNote) });
 
 /** The valid entries of a host's storage. */
 export function storedNotes(stored: unknown): readonly RunNotes[] {
   return Array.isArray(stored) ? stored.filter(isRunNotes) : [];
 }
 
-/** The new content of a host's storage. If it is full, drops the run whose notes are the oldest. */
-export function withRunNotes(stored: unknown, run: RunNotes): readonly RunNotes[] {
-  const others = storedNotes(stored).filter(({ startedAt }) => startedAt !== run.startedAt);
-  return run.notes.length + run.dismissed.length === 0 ? others : [run, ...others].slice(0, maxRuns);
+export function notesOfRun(runs: readonly RunNotes[], startedAt: string): RunNotes {
+  return runs.find((run) => run.startedAt === startedAt) ?? { startedAt, notes: [], dismissed: [] };
+}
+
+/** Returns the new content of a host's storage. */
+export function applyNoteChange(stored: unknown, change: NoteChange): readonly RunNotes[] {
+  const runs = storedNotes(stored);
+  const run = notesOfRun(runs, change.startedAt);
+  const notes = replaceNote(run.notes, change.removed, change.added);
+  const dismissed = replaceNote(run.dismissed, change.added, change.wasShared ? change.removed : null);
+  const others = runs.filter((other) => other !== run);
+  return notes.length + dismissed.length === 0 ? others : [{ ...run, notes, dismissed }, ...others];
+}
+
+export function replaceNote(notes: readonly Note[], removed: Note | null, added: Note | null): readonly Note[] {
+  return notes.filter((note) => !includesNote([removed, added], note)).concat(added ?? []);
+}
+
+export function includesNote(notes: readonly (Note | null)[], { timeNs, text, item }: Note): boolean {
+  return notes.some((note) => note?.timeNs === timeNs && note.text === text && note.item?.title === item?.title);
 }

@@ -1,6 +1,6 @@
 // Adds notes to a view: their list, their flags, and the commands that add and restore one.
 
-import { maxNoteLength, maxNotes, type Note } from '../../src/protocol/notes.ts';
+import { maxNoteLength, maxNotes, type Note, notesOfRun } from '../../src/protocol/notes.ts';
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { zoomToInterval } from '../state/timeWindow.ts';
@@ -20,9 +20,8 @@ interface Notes {
 export function connectNotes(parts: ViewParts): Notes {
   const { context, area, panels, trace } = parts;
   const { host, store, announcer, onError } = context;
-  const { startedAt } = trace.overview;
-  const saved = host.savedNotes.find((run) => run.startedAt === startedAt) ?? { startedAt, notes: [], dismissed: [] };
-  const notebook = createNotebook(saved, (notes) => void host.saveNotes(notes).catch(onError));
+  const saved = notesOfRun(host.savedNotes, trace.overview.startedAt);
+  const notebook = createNotebook(saved, (change) => void host.saveNote(change).catch(onError));
   const goTo = (note: Note): void =>
     void showCompletePart(parts, note.timeNs)
       .then(() => showNote(context, note))

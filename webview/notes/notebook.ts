@@ -1,6 +1,6 @@
 // The notes of the shown run: changes them, saves them, and merges those of a shared view.
 
-import { maxNotes, type Note, type RunNotes } from '../../src/protocol/notes.ts';
+import { includesNote, maxNotes, type Note, type NoteChange, type RunNotes, replaceNote } from '../../src/protocol/notes.ts';
 import { createStore, type Store } from '../state/viewState.ts';
 
 interface NotebookState {
@@ -16,28 +16,26 @@ export interface Notebook extends Omit<Store<NotebookState>, 'update'> {
   addShared(notes: readonly Note[]): void;
 }
 
-export function createNotebook(saved: RunNotes, save: (notes: RunNotes) => void): Notebook {
-  const { get, subscribe, update } = createStore<NotebookState>({ notes: saved.notes, deleted: null });
+export function createNotebook(saved: RunNotes, save: (change: NoteChange) => void): Notebook {
+  const { get, subscribe, update } = createStore<NotebookState>({ notes: byTime(saved.notes), deleted: null });
   let received = saved.dismissed;
-  const show = (notes: readonly Note[], deleted: Note | null): void =>
-    update({ notes: notes.slice(0, maxNotes).sort((a, b) => a.timeNs - b.timeNs), deleted });
   return {
     get,
     subscribe,
-    replace(before, after) {
-      const others = get().notes.filter((note) => note !== before);
-      show(others.concat(after ?? []), after === null ? before : null);
-      const { notes } = get();
-      save({ startedAt: saved.startedAt, notes, dismissed: without(received, notes).slice(-maxNotes) });
+    replace(removed, added) {
+      update({ notes: byTime(replaceNote(get().notes, removed, added)), deleted: added === null ? removed : null });
+      save({ startedAt: saved.startedAt, removed, added, wasShared: removed !== null && includesNote(received, removed) });
     },
     addShared(shared) {
-      const added = without(shared, received);
-      received = received.concat(added);
-      show(get().notes.concat(without(added, get().notes)), null);
+      const { notes } = get();
+      const unseen = shared.filter((note) => !includesNote(received, note));
+      received = received.concat(unseen);
+      const added = unseen.filter((note) => !includesNote(notes, note)).slice(0, Math.max(0, maxNotes - notes.length));
+      update({ notes: byTime(notes.concat(added)), deleted: null });
     },
   };
 }
 
-function without(notes: readonly Note[], others: readonly Note[]): Note[] {
-  return notes.filter((note) => !others.some(({ timeNs, text }) => timeNs === note.timeNs && text === note.text));
+function byTime(notes: readonly Note[]): readonly Note[] {
+  return notes.toSorted((a, b) => a.timeNs - b.timeNs);
 }

@@ -2,8 +2,8 @@
 
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
-import { type Check, isIndex, isNumber, nullOr, shape, text } from '../../src/protocol/checks.ts';
-import { areNotes, type Note } from '../../src/protocol/notes.ts';
+import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/protocol/checks.ts';
+import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Notebook } from '../notes/notebook.ts';
@@ -34,7 +34,7 @@ const isSharedView: Check<SharedView> = shape({
   selection: nullOr(isBookmark),
   reference: nullOr(isBookmark),
   rows: isRowsBookmark,
-  notes: areNotes,
+  notes: listOf(isNote, maxNotes),
 });
 
 /** Resolves to JSON. */
@@ -49,7 +49,7 @@ export async function captureSharedView({ context: { store, source }, trace }: V
     selection: selection && (await source.bookmark(selection)),
     reference: reference && (await source.bookmark(reference)),
     rows: await source.bookmarkRows(rowOptions),
-    notes: notebook.get().notes,
+    notes: notebook.get().notes.slice(0, maxNotes),
   } satisfies SharedView);
 }
 

@@ -3,7 +3,7 @@
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SourceLocation } from '../../src/model/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
-import type { RunNotes } from '../../src/protocol/notes.ts';
+import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { Overview, Selection } from '../../src/protocol/timelineSource.ts';
 import type { KeyBindings } from '../input/commands.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
@@ -38,7 +38,7 @@ export interface ViewHost {
   readonly savedView: SavedView | null;
   saveView(savedView: SavedView): void;
   readonly savedNotes: readonly RunNotes[];
-  saveNotes(notes: RunNotes): Promise<void>;
+  saveNote(change: NoteChange): Promise<void>;
   readonly sharing: Sharing;
   /** Lets the user compare the run with another one. Null if the view has to do this itself. */
   readonly compare: (() => void) | null;

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
 import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
-import { storedNotes, withRunNotes } from '../../protocol/notes.ts';
+import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
 import { shareView } from '../runs/exportTrace.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
@@ -122,8 +122,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           return timeline.answered(message.id, message);
         case 'copy':
           return void vscode.env.clipboard.writeText(message.text);
-        case 'saveNotes':
-          return void globalState.update(notesKey, withRunNotes(globalState.get(notesKey), message.notes));
+        case 'saveNote':
+          return void globalState.update(notesKey, applyNoteChange(globalState.get(notesKey), message.change));
         case 'share':
           return void shareView(trace.uri, message.view, this.#context.asAbsolutePath('dist')).catch((error: Error) =>
             vscode.window.showErrorMessage(error.message),
