@@ -10,7 +10,7 @@ import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import type { SavedView, ViewHost } from './view/host.ts';
-import type { ShowTargets } from './view/showTargets.ts';
+import { showCompletePart, type ViewParts } from './view/showTrace.ts';
 import { startView } from './view/startView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
@@ -39,7 +39,7 @@ let view: Promise<View> | null = null;
 let saveTimer: ReturnType<typeof setTimeout> | undefined;
 
 interface View {
-  readonly targets: ShowTargets;
+  readonly parts: ViewParts;
   readonly showDebugState: ShowDebugState;
 }
 
@@ -97,12 +97,17 @@ async function open({ live, notes }: EditorMessage & { kind: 'opened' }): Promis
   current = await openChannel();
   const { client } = current;
   const parts = await startView(root, client, createEditorHost(live ? client : null, notes));
-  return { targets: parts.context.showTargets, showDebugState: addDebugView(parts, post) };
+  return { parts, showDebugState: addDebugView(parts, post) };
 }
 
 /** Selects `target` and replies to the extension. An error counts as no match. */
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
-  const shown = await view?.then(({ targets }) => targets.show(target, step)).catch(() => null);
+  const shown = await view
+    ?.then(async ({ parts }) => {
+      if (target.kind === 'bookmark') await showCompletePart(parts, target.bookmark.startNs);
+      return parts.context.showTargets.show(target, step);
+    })
+    .catch(() => null);
   post({ kind: 'shown', id, ...(shown ?? { at: 0, total: 0 }) });
 }
 

@@ -1,6 +1,6 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
-import { timeOfEvidence } from '../analysis/evidenceAddress.ts';
+import { timeOfEvidence } from '../analysis/evidenceTime.ts';
 import type { Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
 import { criticalPath } from '../analysis/path/criticalPath.ts';

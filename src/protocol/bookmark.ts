@@ -3,11 +3,10 @@
 import type { RowOptions } from '../layout/rows.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Check, isIndex, isNumber, oneOf, shape, text } from './checks.ts';
-
-const kinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane', 'counter'] as const;
+import { itemKinds, type Selection } from './selection.ts';
 
 export interface Bookmark {
-  readonly kind: (typeof kinds)[number];
+  readonly kind: Selection['kind'];
   readonly startNs: Nanoseconds;
   /** Distinguishes items that start at the same time. */
   readonly signature: string;
@@ -15,7 +14,12 @@ export interface Bookmark {
   readonly ordinal: number;
 }
 
-export const isBookmark: Check<Bookmark> = shape({ kind: oneOf(kinds), startNs: isNumber, signature: text(), ordinal: isIndex });
+export const isBookmark: Check<Bookmark> = shape({
+  kind: oneOf([...itemKinds, 'counter'] as const),
+  startNs: isNumber,
+  signature: text(),
+  ordinal: isIndex,
+});
 
 export interface RowsBookmark {
   /** Its lanes are indexes into `lanes`. */

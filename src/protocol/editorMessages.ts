@@ -1,7 +1,7 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
-import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Bookmark } from './bookmark.ts';
 import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
 import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
@@ -52,7 +52,7 @@ export type EditorMessage =
 export type ShowTarget =
   | { readonly kind: 'finding'; readonly id: string }
   | { readonly kind: 'source'; readonly range: SourceRange }
-  | { readonly kind: 'evidence'; readonly address: EvidenceAddress };
+  | { readonly kind: 'bookmark'; readonly bookmark: Bookmark };
 
 const isOrdinal = integer(1);
 

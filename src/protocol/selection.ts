@@ -5,7 +5,7 @@ import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Check, isIndex, isNumber, oneOf, shape } from './checks.ts';
 
-const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const;
+export const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const;
 type ItemKind = (typeof itemKinds)[number];
 
 export type Selection =

@@ -4,7 +4,6 @@
 // Every call settles: a promise may reject with an Error that describes the problem, but never hangs.
 
 import type { Comparison } from '../analysis/diff/difference.ts';
-import type { EvidenceAddress } from '../analysis/evidenceAddress.ts';
 import type { Finding } from '../analysis/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
@@ -62,8 +61,6 @@ export interface TimelineSource {
   /** The target of keyboard navigation: the next or previous item of the same task. */
   neighbor(selection: Selection, direction: (typeof directions)[number]): Promise<Selection | null>;
   search(query: string, limit: number): Promise<SearchResult>;
-  /** The row that another reader of the run has found; null if it is not in the loaded part. */
-  findEvidence(address: EvidenceAddress): Promise<Selection | null>;
   bookmark(selection: Selection): Promise<Bookmark>;
   /** Null if the item is not in the loaded part. */
   findBookmark(bookmark: Bookmark): Promise<Selection | null>;
@@ -124,7 +121,6 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   locate: [isSelection],
   neighbor: [isSelection, oneOf(directions)],
   search: [text(10_000), isLimit],
-  findEvidence: [shape({ kind: oneOf(['task', 'wait', 'event', 'span'] as const), startNs: isNumber, signature: text() })],
   bookmark: [isSelection],
   findBookmark: [isBookmark],
   bookmarkRows: [isRowOptions],

@@ -1,21 +1,21 @@
 // Converts selections and row options to bookmarks and back.
 
-import { addressOfEvidence, timeOfEvidence } from '../analysis/evidenceAddress.ts';
-import type { Evidence } from '../analysis/finding.ts';
 import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
-import type { EventIndex, LaneIndex, MessageIndex } from '../model/indexes.ts';
+import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Bookmark, RowsBookmark } from '../protocol/bookmark.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
+import { countItems } from './checkSelection.ts';
 
 type Kind = Bookmark['kind'];
 
 /** O(items of its kind). */
 export function bookmarkOf(trace: Trace, selection: Selection): Bookmark {
   const { kind, index } = selection;
-  const startNs = selection.kind === 'counter' ? selection.atNs : startOf(trace, kind, index);
+  const startNs = selection.kind === 'counter' ? selection.atNs : (startTimes(trace, kind)?.at(index) ?? 0);
   const address = { kind, startNs, signature: signatureOf(trace, kind, index) };
   return { ...address, ordinal: itemsAt(trace, address).indexOf(index) };
 }
@@ -29,27 +29,42 @@ export function findBookmark(trace: Trace, bookmark: Bookmark): Selection | null
 }
 
 function itemsAt(trace: Trace, { kind, startNs, signature }: Omit<Bookmark, 'ordinal'>): number[] {
-  const isLane = kind === 'lane' || kind === 'counter';
-  const count = isLane ? trace.lanes.length : trace[`${kind}s`].count;
+  const starts = startTimes(trace, kind);
   const found: number[] = [];
-  for (let index = 0; index < count; index++)
-    if ((isLane || startOf(trace, kind, index) === startNs) && signatureOf(trace, kind, index) === signature) found.push(index);
+  for (let index = 0, count = countItems(trace, kind); index < count; index++)
+    if ((starts === null || starts.at(index) === startNs) && signatureOf(trace, kind, index) === signature) found.push(index);
   return found;
 }
 
-function startOf(trace: Trace, kind: Kind, index: number): Nanoseconds {
-  if (kind === 'lane' || kind === 'counter') return 0;
-  return kind === 'slice' ? trace.slices.startNs.at(index) : timeOfEvidence(trace, evidenceOf(trace, kind, index))[0];
+function startTimes(trace: Trace, kind: Kind): { at(index: number): Nanoseconds } | null {
+  if (kind === 'lane' || kind === 'counter') return null;
+  if (kind === 'message') return { at: (message) => trace.events.timeNs.at(eventOf(trace, message)) };
+  if (kind === 'event') return trace.events.timeNs;
+  return kind === 'task' ? trace.tasks.createdNs : trace[`${kind}s`].startNs;
 }
 
+/** Includes the thread, because only the rows of one thread have the same order in every replay. */
 function signatureOf(trace: Trace, kind: Kind, index: number): string {
-  if (kind === 'lane' || kind === 'counter') return laneSignature(trace, index);
-  return addressOfEvidence(trace, evidenceOf(trace, kind, index)).signature;
-}
-
-function evidenceOf(trace: Trace, kind: Exclude<Kind, 'lane' | 'counter'>, index: number): Evidence {
-  if (kind === 'slice') return { kind: 'task', index: trace.slices.task[index] };
-  return kind === 'message' ? { kind: 'event', index: eventOf(trace, index) } : { kind, index };
+  const { threads, tasks, events, spans } = trace;
+  const inThread = (thread: ThreadIndex, task: TaskIndex, code = 0): string =>
+    [threads[thread].pid, threads[thread].threadId, tasks.id[task], code].join(' ');
+  switch (kind) {
+    case 'task':
+      return inThread(tasks.thread[index], index);
+    case 'slice':
+      return signatureOf(trace, 'task', trace.slices.task[index]);
+    case 'wait':
+      return signatureOf(trace, 'task', trace.waits.task[index]);
+    case 'event':
+      return inThread(threadOfEvent(trace, index), events.task[index], events.kind[index]);
+    case 'message':
+      return signatureOf(trace, 'event', eventOf(trace, index));
+    case 'span':
+      return inThread(spans.thread[index], spans.task[index], spans.kind[index]);
+    case 'lane':
+    case 'counter':
+      return laneSignature(trace, index);
+  }
 }
 
 /** Prefers the receive, because the messages of a broadcast share their send. */

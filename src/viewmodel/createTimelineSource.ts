@@ -1,6 +1,5 @@
 // Answers the requests of one timeline view.
 
-import { findEvidence } from '../analysis/evidenceAddress.ts';
 import { keepRows } from '../layout/rows/keepRows.ts';
 import type { RowLayout, RowOptions } from '../layout/rows.ts';
 import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
@@ -58,7 +57,6 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
     siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query).list(current().index, limit),
-    findEvidence: async (address) => findEvidence(current().index.trace, address),
     bookmark: async (selection) => bookmarkOf(current().index.trace, checked(selection)),
     findBookmark: async (bookmark) => findBookmark(current().index.trace, bookmark),
     bookmarkRows: async (options) => bookmarkRows(current().index.trace, options),

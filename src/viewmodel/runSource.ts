@@ -57,9 +57,9 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
       rowOptions = options;
       return source.rows(options);
     },
-    async findEvidence(address) {
+    async findBookmark(bookmark) {
       await shown.complete;
-      return source.findEvidence(address);
+      return source.findBookmark(bookmark);
     },
     async runStory() {
       await analyze();

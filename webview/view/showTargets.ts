@@ -19,7 +19,7 @@ const maxTargets = 1000;
 
 /** @param enqueue - runs its argument while the trace does not change */
 export function createShowTargets(
-  source: Pick<TimelineSource, 'findings' | 'findBySource' | 'findEvidence'>,
+  source: Pick<TimelineSource, 'findings' | 'findBySource' | 'findBookmark'>,
   selecting: Pick<SelectControl, 'select'>,
   enqueue: <Result>(work: () => Promise<Result>) => Promise<Result>,
 ): ShowTargets {
@@ -29,8 +29,8 @@ export function createShowTargets(
 
   async function find(target: ShowTarget): Promise<{ readonly total: number; readonly selections: readonly Selection[] }> {
     if (target.kind === 'source') return source.findBySource(target.range, maxTargets);
-    if (target.kind === 'evidence') {
-      const row = await source.findEvidence(target.address);
+    if (target.kind === 'bookmark') {
+      const row = await source.findBookmark(target.bookmark);
       return row === null ? { total: 0, selections: [] } : { total: 1, selections: [row] };
     }
     const finding = (await source.findings()).find(({ id }) => id === target.id);

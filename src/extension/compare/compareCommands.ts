@@ -44,8 +44,8 @@ function traceFileOf(target: unknown): readonly string[] {
 
 async function showEvidence(timelines: Timelines, row: unknown): Promise<void> {
   if (!(row instanceof ComparisonRow) || row.target === null) return;
-  const { file, address } = row.target;
-  const shown = await showTarget(timelines, vscode.Uri.file(file), { kind: 'evidence', address }, { step: 1, preserveFocus: false });
+  const { file, bookmark } = row.target;
+  const shown = await showTarget(timelines, vscode.Uri.file(file), { kind: 'bookmark', bookmark }, { step: 1, preserveFocus: false });
   if (shown?.total === 0)
     void vscode.window.showInformationMessage(
       vscode.l10n.t('The timeline shows another part of this run. Go to its start, then try again.'),

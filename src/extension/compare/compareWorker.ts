@@ -5,8 +5,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { compareTraces } from '../../analysis/diff/compareTraces.ts';
 import type { RunName } from '../../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../../analysis/diff/step.ts';
-import { addressOfEvidence } from '../../analysis/evidenceAddress.ts';
 import { loadForComparison } from '../../host/loadTrace.ts';
+import { bookmarkOf } from '../../viewmodel/bookmarks.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { ComparedFiles, CompareMessage } from './shownComparison.ts';
 
@@ -25,6 +25,6 @@ post({ kind: 'aligning' });
 const comparison = compareTraces(runs.A, runs.B);
 const differences = comparison.differences.map((difference) => ({
   ...difference,
-  places: difference.places.map(({ evidence, ...place }) => ({ ...place, address: addressOfEvidence(runs[place.run].trace, evidence) })),
+  places: difference.places.map(({ evidence, ...place }) => ({ ...place, bookmark: bookmarkOf(runs[place.run].trace, evidence) })),
 }));
 post({ kind: 'done', comparison: { ...comparison, differences } });

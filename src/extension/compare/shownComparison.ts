@@ -1,13 +1,13 @@
 // A comparison as the worker sends it to the extension host: independent of the worker's tables.
 
 import type { Comparison, Difference, Place, RunName } from '../../analysis/diff/difference.ts';
-import type { EvidenceAddress } from '../../analysis/evidenceAddress.ts';
+import type { Bookmark } from '../../protocol/bookmark.ts';
 
 /** Paths of `.ctrace` files. */
 export type ComparedFiles = Readonly<Record<RunName, string>>;
 
 export interface ShownPlace extends Omit<Place, 'evidence'> {
-  readonly address: EvidenceAddress;
+  readonly bookmark: Bookmark;
 }
 
 export interface ShownDifference extends Omit<Difference, 'places'> {

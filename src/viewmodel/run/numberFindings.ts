@@ -1,6 +1,6 @@
 // Numbers the findings of a run and places their flags.
 
-import { timeOfEvidence } from '../../analysis/evidenceAddress.ts';
+import { timeOfEvidence } from '../../analysis/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/finding.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';

@@ -24,8 +24,8 @@ const finding: Finding = {
 
 function showTargets(): { readonly targets: ShowTargets; readonly selected: readonly Selection[] } {
   const selected: Selection[] = [];
-  const source: Pick<TimelineSource, 'findings' | 'findBySource' | 'findEvidence'> = {
-    findEvidence: async () => null,
+  const source: Pick<TimelineSource, 'findings' | 'findBySource' | 'findBookmark'> = {
+    findBookmark: async () => null,
     findings: async () => [finding],
     findBySource: async ({ line: sourceLine }) =>
       sourceLine === 1 ? { scope: 'line', total: 3, selections } : { scope: 'line', total: 0, selections: [] },
