@@ -6,26 +6,32 @@ import { t, translateText } from '../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../dom/element.ts';
 import { readTraceFile } from '../embeddedTrace.ts';
 import { showDialog } from '../panels/dialogs.ts';
-import type { ViewParts } from '../view/showTrace.ts';
+import { showCompletePart, type ViewParts } from '../view/showTrace.ts';
 
 /** Returns a function that opens the dialog. It keeps its last result, so that the user can visit one difference after the other. */
-export function createCompareDialog({ context: { source, links }, trace }: ViewParts): () => void {
+export function createCompareDialog(parts: ViewParts): () => void {
+  const { context, trace } = parts;
   const input = element('input', { type: 'file', accept: '.ctrace,.html', hidden: true });
   const result = element('div', { class: 'comparison', 'aria-live': 'polite' });
   let numbering = '';
+  let latest: File | undefined;
   const select = ({ evidence }: Place): void => {
     result.closest('dialog')?.close();
-    links.select(evidence);
+    context.links.select(evidence);
   };
   async function compare(file: File): Promise<void> {
     replaceChildren(result, element('p', {}, t('Comparing with {0}…', file.name)));
-    await source.whenComplete();
-    const comparison = await source.compare(await readTraceFile(file));
-    replaceChildren(result, ...describe(comparison, file.name, select));
+    latest = file;
+    const content = await compareFromStart(parts, file).then(
+      (comparison) => describe(comparison, file.name, select),
+      (error: Error) => [element('h2', {}, t('This trace cannot be read')), error.message],
+    );
+    if (file !== latest) return;
+    numbering = trace.overview.numbering;
+    replaceChildren(result, ...content);
   }
   input.addEventListener('change', () => {
-    for (const file of input.files ?? [])
-      compare(file).catch((error: Error) => replaceChildren(result, element('h2', {}, t('This trace cannot be read')), error.message));
+    for (const file of input.files ?? []) compare(file).catch(context.onError);
     input.value = '';
   });
   return () => {
@@ -35,6 +41,13 @@ export function createCompareDialog({ context: { source, links }, trace }: ViewP
     const choose = button({ class: 'outlined', autofocus: true }, () => input.click(), t('Browse…'));
     showDialog(t('Compare with another run'), element('p', {}, hint), input, choose, result);
   };
+}
+
+/** Of long runs, compares the first parts. */
+async function compareFromStart(parts: ViewParts, file: File): Promise<Comparison> {
+  const bytes = await readTraceFile(file);
+  await showCompletePart(parts, 0);
+  return parts.context.source.compare(bytes);
 }
 
 function describe({ headline, differences, omitted, missing }: Comparison, name: string, select: (place: Place) => void): Child[] {

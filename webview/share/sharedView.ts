@@ -16,6 +16,8 @@ interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
   /** The rows of the selected area, as the `toggled` ones; null for all rows. */
   readonly areaRows: RowsBookmark | null;
   readonly startedAt: string;
+  /** A time in the loaded part of a long run. The window may cover several parts. */
+  readonly loadedNs: number;
   readonly selection: Bookmark | null;
   readonly reference: Bookmark | null;
   readonly rows: RowsBookmark;
@@ -27,6 +29,7 @@ const hasTimes = shape({ fromNs: isTime, toNs: isTime });
 const isWindow = (value: unknown): value is TimeWindow => hasTimes(value) && value.fromNs <= value.toNs;
 const isSharedView: Check<SharedView> = shape({
   startedAt: text(),
+  loadedNs: isTime,
   window: isWindow,
   scrollTop: isIndex,
   range: nullOr(isWindow),
@@ -40,8 +43,10 @@ const isSharedView: Check<SharedView> = shape({
 /** Resolves to JSON. */
 export async function captureSharedView({ context: { store, source }, trace }: ViewParts, notebook: Notebook): Promise<string> {
   const { window, scrollTop, range, selection, reference, rowOptions } = store.get();
+  const loaded = trace.overview.excerpt ?? window;
   return JSON.stringify({
     startedAt: trace.overview.startedAt,
+    loadedNs: (Math.max(window.fromNs, loaded.fromNs) + Math.min(window.toNs, loaded.toNs)) / 2,
     window,
     scrollTop: Math.max(0, Math.round(scrollTop)),
     range: range && { fromNs: range.fromNs, toNs: range.toNs },
@@ -61,7 +66,7 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   notebook.addShared(view.notes);
   selecting.clear();
   navigation.show(view.window);
-  await showCompletePart(parts, (view.window.fromNs + view.window.toNs) / 2);
+  await showCompletePart(parts, view.loadedNs);
   await showNewLanes(parts, await source.findRows(view.rows));
   const rows = view.areaRows && (await source.findRows(view.areaRows)).toggled;
   store.update({ scrollTop: view.scrollTop, range: view.range && { ...view.range, rows } });

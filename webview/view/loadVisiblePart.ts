@@ -6,23 +6,17 @@ import { showPart, type ViewParts } from './showTrace.ts';
 const settleMs = 200;
 
 /** Returns a function to call after each change of the visible time range. */
-export function createPartLoader({ context, ...parts }: ViewParts): () => void {
+export function createPartLoader(parts: ViewParts): () => void {
+  const { context, excerptLoads } = parts;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let isLoading = false;
 
   async function loadVisiblePart(): Promise<void> {
     const { excerpt } = parts.trace.overview;
     const { fromNs, toNs } = context.store.get().window;
-    if (isLoading || excerpt === null || (fromNs < excerpt.toNs && toNs > excerpt.fromNs)) return;
-    isLoading = true;
-    try {
-      await showPart({ context, ...parts }, Math.min(Math.max(0, (fromNs + toNs) / 2), excerpt.runNs - 1));
-    } finally {
-      isLoading = false;
-    }
+    if (excerpt !== null && (fromNs >= excerpt.toNs || toNs <= excerpt.fromNs)) await showPart(parts, (fromNs + toNs) / 2);
   }
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => void loadVisiblePart().catch(context.onError), settleMs);
+    timer = setTimeout(() => void excerptLoads.enqueue(loadVisiblePart).catch(context.onError), settleMs);
   };
 }

@@ -5,6 +5,8 @@ import { runDuration } from '../../src/model/excerpt.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
+import type { SerialQueue } from '../state/serialQueue.ts';
+import { revealInterval } from '../state/timeWindow.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { LiveMode } from './liveMode.ts';
 import { fetchInitialData, initialState, type OpenedView } from './openedView.ts';
@@ -24,6 +26,8 @@ export interface ViewParts {
   readonly painter: Painter;
   readonly frame: PageFrame;
   readonly timings: Timings;
+  /** Loads one excerpt of a long run at a time. */
+  readonly excerptLoads: SerialQueue;
 }
 
 /** Call it once. */
@@ -61,7 +65,7 @@ async function showFullTrace(parts: ViewParts): Promise<void> {
 
 /** Loads the part of a long run that contains `atNs`, unless it is already loaded. */
 export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
-  const rowOptions = await parts.context.source.load(atNs);
+  const rowOptions = await parts.context.source.load(Math.min(Math.max(0, atNs), runDuration(parts.trace.overview) - 1));
   if (rowOptions === null) return;
   parts.context.selecting.clear();
   parts.context.store.update({ story: null });
@@ -72,21 +76,29 @@ export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<voi
 
 /** Resolves when all items at this time can be selected. */
 export async function showCompletePart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
-  const { excerpt } = parts.trace.overview;
-  if (excerpt !== null) await showPart(parts, Math.min(Math.max(0, atNs), excerpt.runNs - 1));
+  const { store, navigation } = parts.context;
+  if (parts.trace.overview.excerpt !== null) {
+    // Otherwise the visible part would be loaded again.
+    navigation.show(revealInterval(store.get().window, { fromNs: atNs, toNs: atNs }, navigation.bounds));
+    await parts.excerptLoads.enqueue(() => showPart(parts, atNs));
+  }
   if (parts.trace.overview.isPartial) await showFullTrace(parts);
 }
 
 /** Replaces everything on the page. */
 export async function showNewLanes({ context, area, panels, trace, painter }: ViewParts, rowOptions: RowOptions): Promise<void> {
   const { source, store, navigation } = context;
+  store.update({ rowOptions });
   const { overview, minimap, list } = await fetchInitialData(source, rowOptions);
-  const { rows, generation } = list;
-  (await area.tiles.prepare(area.lanes.viewport(list)))();
+  const activateTile = await area.tiles.prepare(area.lanes.viewport(list));
   trace.show(overview, minimap);
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();
-  store.update({ rowOptions, rows, generation });
+  // If the user has changed the rows meanwhile, the source already answers for those.
+  if (store.get().rowOptions === rowOptions) {
+    activateTile();
+    store.update(list);
+  }
   panels.search.refresh();
   panels.summaries.refresh(false);
   painter.paintAll();

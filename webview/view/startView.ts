@@ -3,6 +3,7 @@
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
+import { createSerialQueue } from '../state/serialQueue.ts';
 import { followTheme } from '../theme/currentTheme.ts';
 import { createCurrentTrace } from './currentTrace.ts';
 import type { ViewHost } from './host.ts';
@@ -76,7 +77,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   root.replaceChildren(frame.element);
   new ResizeObserver(painter.paintAll).observe(area.lanes.timeline);
   painter.paintAll();
-  const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings };
+  const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings, excerptLoads: createSerialQueue() };
   const loadVisiblePart = createPartLoader(parts);
   return parts;
 }
