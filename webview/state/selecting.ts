@@ -41,7 +41,8 @@ export function createSelectControl(
   };
   const expandAndLocate = async (selection: Selection): Promise<TimelinePosition> => {
     const position = await source.locate(selection);
-    if (position.row >= 0) return position;
+    // A later selection may be about to expand the same lanes, and toggling them twice would collapse them.
+    if (position.row >= 0 || store.get().selection !== selection) return position;
     if (position.lanes.length > 0) await rowControl.expand(position.lanes);
     if (store.get().rowOptions.hideUnmatched && (await source.locate(selection)).row < 0)
       await rowControl.setFilter({ hideUnmatched: false });

@@ -36,7 +36,11 @@ export function createLoadedPart<Subject, Data>(
     updatePage(part, ...render(answer.data, answer.subject));
     paintHistograms(part, theme.colors).catch(onError);
   };
-  const reload = createPacedLoader(request, onLoad, onError);
+  const reload = createPacedLoader(request, onLoad, (error) => {
+    // The content is still that of the previous subject.
+    if (shown === '') part.replaceChildren();
+    onError(error);
+  });
   const show = (subject: Subject | null): void => {
     if (subject === current) return;
     current = subject;

@@ -93,31 +93,36 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   const { rowOptions, rows, scrollTop } = store.get();
   // The source answers requests in order, so all can be sent at once without waiting for each response.
   const [generation, { overview, minimap, list }] = await Promise.all([live.advance(), fetchInitialData(live, rowOptions)]);
+  const before = store.get();
   const [activateTile, selected] = await Promise.all([
     tiles.prepare(dependencies.viewport(list)),
-    reloadSelection(live, store.get(), overview.ended !== null),
+    reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;
   navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs, minimap.workStartNs) : null);
   activateTile();
   store.update({
     ...list,
-    ...selected,
+    // Clearing the selection and undo don't wait for an update.
+    ...(store.get().selection === before.selection && store.get().reference === before.reference && selected),
     scrollTop: store.get().scrollTop + insertedHeight(rows, list.rows, scrollTop),
-    detail: keepIfEqual(store.get().detail, selected.detail ?? null),
   });
   dependencies.onUpdate(overview, minimap);
 }
 
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */
 async function reloadSelection(live: LiveSource, selected: Selected, hasEnded: boolean): Promise<Partial<Selected>> {
-  const { selection, position: before } = selected;
+  const { selection, reference, position: before } = selected;
   if (selection === null) return nothingSelected;
   const [detail, position] = await Promise.all([live.detail(selection), live.locate(selection)]).catch(() => [null, null] as const);
   // Another item may have taken its index.
   const isSame = position !== null && (before === null || (position.fromNs <= before.toNs && position.toNs >= before.fromNs));
   if (!isSame) return nothingSelected;
-  return { selection, detail, position, causes: hasEnded ? await live.causes(selection) : selected.causes };
+  const reloaded = { detail: keepIfEqual(selected.detail, detail), position };
+  if (!hasEnded) return reloaded;
+  // The reference may have disappeared, too.
+  const pair = selected.pair && reference && (await live.order(reference, selection).catch(() => null));
+  return { ...reloaded, causes: await live.causes(selection), pair };
 }
 
 /** The height of the new rows above the top visible lane, which should stay in place. */

@@ -15,9 +15,10 @@ export function captureView(state: ViewState, { startedAt, numbering }: Overview
 /** The part of the saved state that is still valid; null if it belongs to another run. */
 export function restoreView(saved: SavedView, { startedAt, numbering }: Overview): SavedView | null {
   if (saved.startedAt !== startedAt) return null;
-  return saved.numbering === numbering
-    ? saved
-    : { ...saved, rowOptions: { ...defaultRowOptions, filter: saved.rowOptions.filter }, selection: null };
+  // An earlier version may have saved fewer options.
+  const rowOptions = { ...defaultRowOptions, ...saved.rowOptions };
+  if (saved.numbering === numbering) return { ...saved, rowOptions };
+  return { ...saved, rowOptions: { ...rowOptions, toggled: [], oneTaskPerRow: [], pinned: [] }, selection: null };
 }
 
 /** A new view of a live trace follows the latest events; a restored one does so only if it did before. */

@@ -10,6 +10,7 @@ import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { threadTitle } from '../labels.ts';
+import { caveatOf } from '../statistics/scope.ts';
 import { lanesOfThreads } from './lanePoint.ts';
 
 const maxThreads = 256;
@@ -38,6 +39,7 @@ export function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Cause
       : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
+    caveatOf(trace),
   ];
   return {
     order: foldThreads(trace)
