@@ -108,7 +108,8 @@ describe('findings', () => {
     await workbench.command('View: Close All Editors');
     await workbench.command('Trace Concurrency: Open Latest Timeline');
     await workbench.timeline();
-    await workbench.open('wrong.ts');
+    // Quick Open lists the timeline under the same name.
+    await (await workbench.findInExplorer('wrong.ts')).dblclick();
     await goToLine(7);
     await workbench.page.keyboard.press('Control+Alt+J');
     await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
