@@ -21,6 +21,8 @@ const settings = {
   'traceConcurrency.codeLens': false,
 };
 
+const largeWindow = { width: 1640, height: 920 };
+
 async function inEditor(arrange) {
   ensureVscode();
   const parent = mkdtempSync(join(tmpdir(), 'pictures-'));
@@ -43,7 +45,7 @@ async function widenTimeline(workbench) {
 }
 
 async function stopAtBreakpoint(workbench) {
-  await workbench.page.setViewportSize({ width: 1640, height: 920 });
+  await workbench.page.setViewportSize(largeWindow);
   await workbench.open('shop.ts');
   await toggleBreakpoint(workbench, 13);
   await workbench.command('Debug Current File with Timeline');
@@ -61,6 +63,7 @@ async function runProgram(workbench) {
 }
 
 async function goToSource(workbench) {
+  await workbench.page.setViewportSize(largeWindow);
   await runProgram(workbench);
   await workbench.command('View: Toggle Panel Visibility');
   const timeline = await workbench.timeline();

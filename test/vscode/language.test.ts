@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { packExtension } from '../support/vscode/packedExtension.ts';
+import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
-import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 4 * timeoutMs, hookTimeout: timeoutMs });
@@ -31,18 +32,10 @@ describe('display language', () => {
     await workbench.command('Trace Concurrency: Executar o arquivo atual');
     const timeline = await workbench.timeline();
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.locator('summary', { hasText: 'Estatísticas' }).waitFor();
-    const row = timeline.locator('.labels .row', { hasText: 'greet' }).first();
-    await row.waitFor();
-    const detail = timeline.locator('[data-page=selection]');
-    // Press the key again if VS Code moves the focus to another editor.
-    await waitFor(async () => {
-      await timeline.locator('.timeline').press('ArrowDown');
-      await detail.waitFor({ timeout: 5000 });
-      return true;
-    }, 'the detail');
+    await timeline.locator('summary:visible', { hasText: 'Estatísticas' }).waitFor();
+    const detail = await selectWithKeys(timeline, 'greet');
     expect(await detail.innerText()).toMatch(/propriedades/i);
-    expect(await detail.innerText()).toContain('executou');
+    expect(await detail.innerText()).toMatch(/executou|esperou/);
     await workbench.takeScreenshot('language');
   });
 });

@@ -61,7 +61,10 @@ export function createSelectControl(
     if (store.get().selection !== selection) return;
     const position = row === undefined ? found : { ...found, row };
     store.update({ detail, causes, pair, reference, position, trail: move?.trail ?? noTrail });
-    if (reveal !== 'no') revealPosition(move === undefined ? position : positionOfStep(store.get(), move), reveal === 'zoom', goTo);
+    if (reveal === 'no') return;
+    // Going down the rows must not move the view to the start of a long item.
+    if (reveal === 'pan' && row !== undefined && isInView(store.get(), position)) navigation.scrollToRow(row);
+    else revealPosition(move === undefined ? position : positionOfStep(store.get(), move), reveal === 'zoom', goTo);
   };
   // A key can be pressed again before the causes of the last step have arrived.
   const steps = createSerialQueue();
@@ -91,4 +94,8 @@ async function step(
 
 function positionOfStep({ rows }: ViewState, { step: { from, to } }: Move): TimelinePosition {
   return { fromNs: Math.min(from.atNs, to.atNs), toNs: to.atNs, row: stripOf(rows, to), lanes: [] };
+}
+
+function isInView({ window }: ViewState, { fromNs, toNs }: TimelinePosition): boolean {
+  return fromNs < window.toNs && toNs > window.fromNs;
 }
