@@ -69,6 +69,16 @@ describe('lanes', () => {
     await poll(() => item('main').getAttribute('aria-selected')).toBe('true');
   });
 
+  it('I hides the lanes in which nothing ran, and shows them again', async () => {
+    const tasks = (): Promise<string[]> => page.getByRole('treeitem', { name: 'Node and libraries' }).allTextContents();
+    await poll(tasks).not.toEqual([]);
+    const all = await tasks();
+    await page.keyboard.press('i');
+    await poll(tasks).not.toEqual(all);
+    await page.keyboard.press('i');
+    await poll(tasks).toEqual(all);
+  });
+
   it('the arrow keys resize the label column', async () => {
     const width = () => page.locator('.labels').evaluate((column) => column.clientWidth);
     const before = await width();

@@ -96,6 +96,15 @@ describe('selection', () => {
     await poll(() => textOf(currentStep)).toBe(start);
   });
 
+  it('a click on a line between two strips selects its message', async () => {
+    const y = Math.round(((await middleOfStrip('reader 1')) + (await middleOfStrip('reader 2'))) / 2);
+    const background = await themeColor(page, 'background');
+    const findLine = async (): Promise<number> => (await pixelRow(page, 0, y, 0, 900)).findLastIndex((color) => !isNear(color, background));
+    await poll(findLine).toBeGreaterThan(0);
+    await page.locator('.timeline').click({ position: { x: await findLine(), y } });
+    await poll(() => textOf('.properties dt')).toContain('latency');
+  });
+
   it('[ says why the chain ends', async () => {
     await press('ArrowDown');
     await page.locator(currentStep).waitFor();

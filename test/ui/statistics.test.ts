@@ -119,3 +119,28 @@ it('the statistics of the run are drawn when they are opened, and a bar selects 
   await latency.getByRole('button').last().click();
   await page.locator('[data-page=selection]').waitFor();
 });
+
+it('the list of results says how many it omits, and selects one by arrow keys or by click', async () => {
+  const selected = () => page.locator('[data-page=selection] .headline').allTextContents();
+  await page.getByRole('combobox').fill('kind:task');
+  await page.getByText(/^Showing the first 50 of/).waitFor();
+  await page.getByRole('combobox').fill('kind:task fetchPage');
+  await page.getByText(/^Showing the first 50 of/).waitFor({ state: 'hidden' });
+  await page.getByRole('option', { name: 'fetchPage #3' }).click();
+  await eventually(selected).toEqual(['fetchPage #3']);
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  await eventually(selected).toEqual(['fetchPage #4']);
+});
+
+it('a link restores an area with its rows', async () => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await label('crawlPage').click();
+  await page.locator('[data-page=selection]').waitFor();
+  for (const key of ['r', 'Shift+ArrowDown', 'Shift+E']) await page.locator('.timeline').press(key);
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await eventually(areaTitle).toMatch(/of crawlPage, fetchPage$/);
+  const title = await areaTitle();
+  await page.getByRole('button', { name: 'The run', exact: true }).click();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await eventually(areaTitle).toBe(title);
+});

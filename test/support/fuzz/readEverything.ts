@@ -6,6 +6,7 @@ import { createCheckReport } from '../../../src/cli/checkReport.ts';
 import { checkLines } from '../../../src/cli/checkText.ts';
 import { styleFor } from '../../../src/cli/style.ts';
 import { summaryLines } from '../../../src/cli/summaryText.ts';
+import { packRun } from '../../../src/host/packRun.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { endOfRun, maxLoadedRecords } from '../../../src/model/excerpt.ts';
@@ -15,8 +16,12 @@ import type { Selection, TimelineSource } from '../../../src/protocol/timelineSo
 import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import { openBytes } from '../../../src/viewmodel/openBytes.ts';
+import { runOfWorkers } from '../generatedRuns.ts';
 
 const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume));
+
+/** A trace compared with itself has no differences to describe. */
+const otherRun = new Uint8Array(Buffer.concat(Array.from(packRun(runOfWorkers(2)), (part) => Buffer.from(part)))).buffer;
 
 function load(bytes: Uint8Array): Trace {
   const run = endOfRun(readRun(bytes), maxLoadedRecords);
@@ -48,6 +53,7 @@ async function view(bytes: Uint8Array): Promise<void> {
   await summarizeAndFilter(source, durationNs);
   await source.findings();
   await source.runStory();
+  await source.compare(otherRun);
   await source.search('a', 50);
   await source.findBySource({ files: ['/app/app.ts'], line: 1, body: null }, 50);
   for (const [kind, count] of Object.entries({ task: counts.tasks, slice: counts.slices, event: counts.events, message: counts.messages }))

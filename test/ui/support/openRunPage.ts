@@ -10,6 +10,7 @@ import { timelinePage } from '../../../src/cli/htmlExport.ts';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import type { RecordedRun } from '../../../src/model/recordedRun.ts';
 import type { Translations } from '../../../src/text/translate.ts';
+import type { SavedView } from '../../../webview/view/host.ts';
 import { type UiFixture, waitForPaint } from './openPage.ts';
 
 export interface PageChoices {
@@ -19,6 +20,7 @@ export interface PageChoices {
   readonly maxRecords?: number;
   /** What waits for {@link release}: the overview, or the rest of a large trace. */
   readonly hold?: 'overview' | 'rest';
+  readonly savedView?: SavedView;
 }
 
 export const sampleRun: RecordedRun = readRecordedRun('test/fixtures/sample.ctrace');

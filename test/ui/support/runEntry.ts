@@ -8,7 +8,13 @@ import { createPageHost } from '../../../webview/pageHost.ts';
 import { startView } from '../../../webview/view/startView.ts';
 import type { PageChoices } from './openRunPage.ts';
 
-const { texts = {}, language = 'en', maxRecords, hold } = JSON.parse(decodeURIComponent(location.hash.slice(1))) as PageChoices;
+const {
+  texts = {},
+  language = 'en',
+  maxRecords,
+  hold,
+  savedView = null,
+} = JSON.parse(decodeURIComponent(location.hash.slice(1))) as PageChoices;
 const released = new Promise<void>((resolve) => document.addEventListener('release', () => resolve()));
 const reach = async (stage: typeof hold): Promise<void> => (hold === stage ? released : undefined);
 
@@ -17,9 +23,5 @@ document.addEventListener('DOMContentLoaded', async () => {
   const bytes = await unpackTrace(document.getElementById('trace')!.textContent, () => undefined);
   const source = openRun(readRun(new Uint8Array(bytes)), () => reach('rest'), maxRecords)();
   const overview = (): ReturnType<typeof source.overview> => reach('overview').then(source.overview);
-  await startView(
-    document.getElementById('root')!,
-    { ...source, overview },
-    createPageHost(() => []),
-  );
+  await startView(document.getElementById('root')!, { ...source, overview }, { ...createPageHost(() => []), savedView });
 });

@@ -18,7 +18,8 @@ export function createOutline({ source, store, selecting, announcer, onError }: 
     await selecting.select(node.select, { reveal: node.parent === null ? 'no' : 'pan' });
   };
   const expand = async (node: OutlineNode): Promise<void> => {
-    if (!(await nodes.expand(node))) announcer.showToast(node.parent === null ? t('No events in or after the visible time') : t('No known effect'));
+    if (!(await nodes.expand(node)))
+      announcer.showToast(node.parent === null ? t('No events in or after the visible time') : t('No known effect'));
   };
   const keys: Readonly<Record<string, (node: OutlineNode) => unknown>> = {
     ArrowDown: (node) => goTo(nodes.beside(node, 1)),

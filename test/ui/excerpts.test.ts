@@ -1,0 +1,57 @@
+// A long run, of which one excerpt is loaded at a time: links, notes and the filter lead across excerpts.
+
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { runOfWorkers } from '../support/generatedRuns.ts';
+import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
+import { openRunPage } from './support/openRunPage.ts';
+
+let fixture: UiFixture;
+beforeAll(async () => {
+  fixture = await createUiFixture();
+});
+afterAll(() => fixture.stop());
+
+const [firstPart, lastPart] = ['from 0 s to 199 ns', 'from 399 ns to 600 ns'];
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
+const loaded = (page: Page, hasText: string): Promise<void> => page.locator('.notice', { hasText }).waitFor();
+const selectionOf = (page: Page): Promise<string[]> => page.locator('[data-page=selection] .page-heading').allTextContents();
+
+async function openAndSelect(): Promise<Page> {
+  const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
+  await page.getByRole('combobox').fill('kind:task f');
+  await page.keyboard.press('Enter');
+  await page.locator('[data-page=selection]').waitFor();
+  return page;
+}
+
+async function goToStart(page: Page): Promise<void> {
+  for (const key of ['w', 'w', 'w', 'Home']) await page.locator('.minimap .window').press(key);
+  await loaded(page, firstPart);
+}
+
+it('the filter applies to the next excerpt, and a note leads back to its item', async () => {
+  const page = await openAndSelect();
+  const selection = await selectionOf(page);
+  await page.locator('.timeline').press('Shift+M');
+  await page.getByRole('textbox', { name: 'Note' }).fill('slow');
+  await page.keyboard.press('Enter');
+  await goToStart(page);
+  await page.getByRole('combobox').press('Enter');
+  await poll(() => selectionOf(page)).toEqual([expect.stringMatching(/at 1\d+ ns/)]);
+  await page.locator('.notes .link').click();
+  await poll(() => selectionOf(page)).toEqual(selection);
+  await loaded(page, lastPart);
+});
+
+it('a link to the whole run loads the excerpt of its selection', async () => {
+  const page = await openAndSelect();
+  const selection = await selectionOf(page);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  for (const key of ['0', 'Shift+E']) await page.locator('.timeline').press(key);
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await goToStart(page);
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await poll(() => selectionOf(page)).toEqual(selection);
+  await loaded(page, lastPart);
+});

@@ -1,0 +1,51 @@
+// What the user does while requests are on their way is not undone by the answers.
+
+import { expect, it, vi } from 'vitest';
+import { createFollowing } from '../../../../webview/state/following.ts';
+import { createFrameScheduler } from '../../../../webview/state/frameScheduler.ts';
+import { createNavigation } from '../../../../webview/state/navigation.ts';
+import { createRowControl } from '../../../../webview/state/rowControl.ts';
+import { createSelectControl } from '../../../../webview/state/selecting.ts';
+import { createTileStore } from '../../../../webview/state/tileStore.ts';
+import { wholeRun } from '../../../../webview/state/timeWindow.ts';
+import { createStore } from '../../../../webview/state/viewState.ts';
+import { followLiveTrace } from '../../../../webview/view/followLiveTrace.ts';
+import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
+import { sampleTrace } from '../../../support/sampleTrace.ts';
+import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
+
+const trace = sampleTrace();
+const window = wholeRun(trace.header.durationNs);
+
+function createView() {
+  const source = sourceOfTrace(trace);
+  const store = createStore(initialState(emptyView, window));
+  const navigation = createNavigation(store, createFrameScheduler(vi.fn()), () => 500, vi.fn());
+  return { source, store, navigation, selecting: createSelectControl(store, source, navigation, createRowControl(store, source)) };
+}
+
+it('two quick selections in a collapsed lane leave it expanded', async () => {
+  const { source, store, selecting } = createView();
+  const { matches } = await source.search('kind:task promise reaction', 2);
+  await Promise.all(matches.map(({ selection }) => selecting.select(selection, { reveal: 'pan' })));
+  expect(store.get().position?.row).toBeGreaterThan(0);
+});
+
+it('a selection that is cleared during a live update stays cleared', async () => {
+  const { source, store, navigation, selecting } = createView();
+  await selecting.select({ kind: 'task', index: 0 }, { reveal: 'no' });
+  const first = { generation: 0, durationNs: 0, events: 0, live: true };
+  await new Promise((onUpdate, onError) =>
+    followLiveTrace({ ...source, advance: async () => 1, onChange: (notify) => notify({ ...first, generation: 1 }) }, first, {
+      store,
+      navigation,
+      following: createFollowing(false),
+      tiles: createTileStore((request) => source.tile(request).finally(selecting.clear), vi.fn(), onError),
+      viewport: ({ generation }) => ({ window, nsPerPixel: 1e7, firstRow: 0, endRow: 1, rowCount: 1, generation }),
+      onStateChange: vi.fn(),
+      onUpdate,
+      onError,
+    }),
+  );
+  expect(store.get()).toMatchObject({ selection: null, detail: null });
+});
