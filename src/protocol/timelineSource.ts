@@ -222,7 +222,7 @@ export interface Detail {
   readonly lead: readonly (readonly Phrase[])[];
   readonly facts: readonly { readonly name: string; readonly value: readonly Phrase[] }[];
   /** The history of the task or the causes of its wait, one line per step. `time` is formatted. */
-  readonly story: {
+  readonly history: {
     readonly title: string;
     readonly lines: readonly { readonly time: string; readonly text: readonly Phrase[] }[];
   };

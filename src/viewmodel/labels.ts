@@ -35,10 +35,8 @@ export function taskPhrase(index: TraceIndex, task: TaskIndex): Phrase {
   return { text: taskTitle(index, task), select: { kind: 'task', index: task } };
 }
 
-export const threadTitle: typeof shortThreadName = shortThreadName;
-
 export function threadPhrase(trace: Trace, thread: ThreadIndex): Phrase {
-  return { text: threadTitle(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };
+  return { text: shortThreadName(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };
 }
 
 /** The message's name, such as `GET /item/17`; without a name, its transport. */

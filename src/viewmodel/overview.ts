@@ -38,7 +38,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     isPartial,
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),
-    failed: hasFailed(header.ended),
+    failed: hasRunFailed(header.ended),
     stopped: isDetached(header.ended) || wasStopped(header.ended),
     gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
   };
@@ -48,7 +48,7 @@ export function wasStopped(ended: TraceHeader['ended']): boolean {
   return stopSignals.has(ended?.signal ?? '');
 }
 
-export function hasFailed(ended: TraceHeader['ended']): boolean {
+export function hasRunFailed(ended: TraceHeader['ended']): boolean {
   if (ended === null || isDetached(ended)) return false;
   return ended.signal === null ? ended.code !== 0 : !stopSignals.has(ended.signal);
 }

@@ -5,7 +5,7 @@ import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { listenToKeys } from '../input/keyboard.ts';
-import { spanOf, type TimeWindow } from '../state/timeWindow.ts';
+import { fractionAt, type TimeWindow } from '../state/timeWindow.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { createDebugBar } from './debugBar.ts';
@@ -50,7 +50,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
 }
 
 function placeNow(line: HTMLElement, state: DebugState | null, window: TimeWindow): void {
-  const fraction = state?.focus ? (state.focus.position.timeNs - window.fromNs) / spanOf(window) : -1;
+  const fraction = state?.focus ? fractionAt(window, state.focus.position.timeNs) : -1;
   line.hidden = fraction < 0 || fraction > 1;
   line.style.left = `${fraction * 100}%`;
 }

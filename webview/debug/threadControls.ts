@@ -5,8 +5,8 @@ import { shortLocation } from '../../src/model/sourceLocation.ts';
 import { type DebugStop, type StepAction, stepActions } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t, translatable } from '../../src/text/translate.ts';
-import { button, element } from '../dom/element.ts';
-import { icon } from '../dom/icons.ts';
+import { element } from '../dom/element.ts';
+import { iconButton } from '../dom/icons.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 
@@ -39,11 +39,7 @@ export class ThreadControls {
 
   #createGroup({ sessionId, location }: DebugStop): HTMLElement {
     const buttons = stepActions.map((action) =>
-      button(
-        { title: t(titles[action]), 'aria-label': t(titles[action]) },
-        () => this.#post({ kind: 'step', sessionId, action }),
-        icon(action),
-      ),
+      iconButton(action, t(titles[action]), () => this.#post({ kind: 'step', sessionId, action })),
     );
     return element(
       'div',

@@ -1,5 +1,7 @@
 // Icons as inline SVG, which doesn't depend on the glyphs of a font.
 
+import { type Attributes, button } from './element.ts';
+
 const paths = {
   note: 'M2.5 3h11v8H7l-3 2.5V11H2.5z',
   edit: 'M3 13l.7-3L11 2.7 13.3 5 6 12.3z',
@@ -16,10 +18,8 @@ const paths = {
   search: 'M7 2.5a4.5 4.5 0 110 9 4.5 4.5 0 010-9zM10.5 10.5L14 14',
   more: 'M3.5 8h.01M8 8h.01M12.5 8h.01',
   close: 'M3.5 3.5l9 9M12.5 3.5l-9 9',
-  copy: 'M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3',
   expand: 'M5.5 3.5l5 4.5-5 4.5',
   collapse: 'M3.5 5.5L8 10.5l4.5-5',
-  alarm: 'M8 2l6.5 11.5h-13zM8 6.5V10M8 11.8v.2',
   error: 'M8 2a6 6 0 100 12A6 6 0 008 2zM5.8 5.8l4.4 4.4M10.2 5.8l-4.4 4.4',
   information: 'M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5v.2',
   pin: 'M5 2h6M6 2v4.5L3.5 10h9L10 6.5V2M8 10v4.5',
@@ -37,4 +37,8 @@ export function icon(name: IconName): SVGSVGElement {
   path.setAttribute('d', paths[name]);
   svg.append(path);
   return svg;
+}
+
+export function iconButton(name: IconName, title: string, run: () => void, attributes: Attributes = {}): HTMLButtonElement {
+  return button({ title, 'aria-label': title, ...attributes }, run, icon(name));
 }

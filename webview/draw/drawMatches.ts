@@ -7,7 +7,7 @@ import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts
 /** The left and right edge of a match, in whole pixels. */
 type Extent = [left: number, right: number];
 
-const veilOpacity = 0.68;
+const dimmingOpacity = 0.68;
 /** Even an instant can be seen. */
 const minWidth = 2;
 
@@ -16,7 +16,7 @@ export function drawMatches(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sc
   if (tile.matches === undefined) return;
   const extents = extentsByRow(tile.matches, tile.originNs, scale);
   const width = Math.max(0, Math.min(scale.width, Math.ceil(xOf(scale, tile.matches.untilNs))));
-  ctx.globalAlpha = veilOpacity;
+  ctx.globalAlpha = dimmingOpacity;
   ctx.fillStyle = theme.background;
   let y = 0;
   for (const [row, own] of extents) {

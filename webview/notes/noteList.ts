@@ -4,7 +4,7 @@ import { maxNoteLength, type Note } from '../../src/protocol/notes.ts';
 import { formatInstant } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
-import { type IconName, icon } from '../dom/icons.ts';
+import { type IconName, iconButton } from '../dom/icons.ts';
 import { section } from '../dom/sections.ts';
 import { showDialog } from '../panels/dialogs.ts';
 import type { Notebook } from './notebook.ts';
@@ -26,7 +26,7 @@ export function createNoteList(notebook: Notebook, goTo: (note: Note) => void): 
 
 function itemOf(note: Note, notebook: Notebook, goTo: (note: Note) => void): HTMLElement {
   const tool = (name: IconName, title: string, run: () => void): HTMLElement =>
-    button({ title, 'aria-label': `${title}: ${placeOf(note)}` }, run, icon(name));
+    iconButton(name, title, run, { 'aria-label': `${title}: ${placeOf(note)}` });
   const link = button({ class: 'link' }, () => goTo(note), placeOf(note));
   return element(
     'li',

@@ -3,8 +3,8 @@
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SearchResult, Selection } from '../../src/protocol/timelineSource.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
-import { button, element } from '../dom/element.ts';
-import { type IconName, icon } from '../dom/icons.ts';
+import { element } from '../dom/element.ts';
+import { icon, iconButton } from '../dom/icons.ts';
 import { noMatches, SearchResults } from './searchResults.ts';
 
 const maxMatches = 50;
@@ -109,10 +109,6 @@ export class SearchBox {
     if (this.#input.value.trim() !== this.#results.query) await this.#searchNow();
     this.#results.selectMatch(backwards);
   }
-}
-
-function iconButton(name: IconName, label: string, run: () => void): HTMLElement {
-  return button({ title: label, 'aria-label': label }, run, icon(name));
 }
 
 function listenToKeys(input: HTMLElement, results: SearchResults, onEnter: (backwards: boolean) => void, onLeave: () => void): void {

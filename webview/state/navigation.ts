@@ -5,7 +5,7 @@ import { rowAt } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
 import { clampWindow, fitInterval, panBy, spanOf, type TimeWindow, wholeRun, zoomAround } from './timeWindow.ts';
-import { createUndoSteps, type Step } from './undoSteps.ts';
+import { createUndoSteps, type UndoStep } from './undoSteps.ts';
 import type { Store, ViewState } from './viewState.ts';
 import { createWindowAnimation } from './windowAnimation.ts';
 
@@ -30,8 +30,8 @@ export interface Navigation {
   /** Earlier steps no longer restore their selection, because the items have new indexes. */
   forgetSelections(): void;
   /** Returns null if there is nothing to undo. The caller loads the details of the restored selection. */
-  undo(): Step | null;
-  redo(): Step | null;
+  undo(): UndoStep | null;
+  redo(): UndoStep | null;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
 }
@@ -57,7 +57,7 @@ export function createNavigation(
     onUserMove();
     animateTo(clampWindow(window, bounds));
   };
-  const restore = (step: Step | null): Step | null => {
+  const restore = (step: UndoStep | null): UndoStep | null => {
     if (step !== null) goWithoutStep(step.window);
     return step;
   };

@@ -4,7 +4,7 @@ import { createHistory } from './history.ts';
 import type { TimeWindow } from './timeWindow.ts';
 import { nothingSelected, type Store, type ViewState } from './viewState.ts';
 
-export interface Step extends Pick<ViewState, 'window' | 'scrollTop' | 'selection' | 'reference' | 'range'> {
+export interface UndoStep extends Pick<ViewState, 'window' | 'scrollTop' | 'selection' | 'reference' | 'range'> {
   /** Counts the calls of {@link UndoSteps.forgetSelections}. */
   readonly numbering: number;
 }
@@ -13,7 +13,7 @@ interface UndoSteps {
   /** Call it before the view moves. */
   record(): void;
   /** Puts a step into the store, except for its window and the details of its selection. Null if there is no step. */
-  restore(direction: 'undo' | 'redo'): Step | null;
+  restore(direction: 'undo' | 'redo'): UndoStep | null;
   canRestore(direction: 'undo' | 'redo'): boolean;
   forgetSelections(): void;
 }
@@ -22,10 +22,10 @@ const mergeMs = 600;
 
 /** @param target - returns the window at the end of the current animation */
 export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindow): UndoSteps {
-  const history = createHistory<Step>(mergeMs);
+  const history = createHistory<UndoStep>(mergeMs);
   let numbering = 0;
   let isRestoring = false;
-  const stepOf = ({ scrollTop, selection, reference, range }: ViewState): Step => ({
+  const stepOf = ({ scrollTop, selection, reference, range }: ViewState): UndoStep => ({
     window: target(),
     scrollTop,
     selection,

@@ -1,7 +1,7 @@
 // A part of the panel whose data is requested when its subject changes, and again from time to time while the trace grows.
 
+import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
-import { updatePage } from '../panels/run/disclosure.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { createPacedLoader } from '../view/pacedLoader.ts';
 import type { ViewContext } from '../view/viewContext.ts';

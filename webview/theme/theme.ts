@@ -18,7 +18,6 @@ interface HueColors {
 
 export interface Theme {
   readonly background: string;
-  readonly band: string;
   readonly foreground: string;
   readonly dim: string;
   readonly gridLine: string;
@@ -64,7 +63,6 @@ export function readTheme(root: HTMLElement): Theme {
   const theme: Theme = {
     background,
     foreground,
-    band: color('band'),
     dim: color('dim'),
     gridLine: color('grid'),
     rowLine: color('line'),

@@ -1,7 +1,8 @@
 // Shows the details of the selection in the side panel, and announces them to screen readers.
 
 import { t } from '../../src/text/translate.ts';
-import { type Child, element, replaceChildren } from '../dom/element.ts';
+import { updatePage } from '../dom/disclosure.ts';
+import { type Child, element } from '../dom/element.ts';
 import { keyLabel } from '../input/commands.ts';
 import type { SelectionActions } from '../panels/selection/causeSections.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
@@ -36,8 +37,6 @@ export function showSelectionDetails(context: ViewContext, { side, commands, run
 /** Keeps the focus in the panel, and the same parts expanded. */
 function replacePage({ element: panel, pages: { selection: page } }: ViewPanels['side'], content: readonly Child[]): void {
   const hadFocus = page.contains(document.activeElement);
-  const expanded = Array.from(page.querySelectorAll('details[open]'), (part) => part.getAttribute('name'));
-  replaceChildren(page, ...content);
-  for (const part of page.querySelectorAll('details')) part.open = expanded.includes(part.getAttribute('name'));
-  if (hadFocus) panel.focus({ preventScroll: true });
+  updatePage(page, ...content);
+  if (hadFocus && !page.contains(document.activeElement)) panel.focus({ preventScroll: true });
 }

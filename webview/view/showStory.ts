@@ -2,10 +2,10 @@
 
 import { formatCount } from '../../src/text/format.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
+import { updatePage } from '../dom/disclosure.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { keyHint } from '../dom/sections.ts';
 import { keyLabel } from '../input/commands.ts';
-import { updatePage } from '../panels/run/disclosure.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
 import { runPage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';

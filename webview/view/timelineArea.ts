@@ -17,6 +17,8 @@ export interface TimelineArea {
   readonly hovering: Hovering;
 }
 
+export type TimelineContext = ViewContext & Pick<TimelineArea, 'lanes' | 'tiles'>;
+
 /** @param onChange - called when a new tile has arrived or the lanes have to be repainted for another reason */
 export function createTimelineArea(context: ViewContext, onChange: () => void): TimelineArea {
   const { source, store, navigation, rowControl, selecting, onError } = context;

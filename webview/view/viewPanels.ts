@@ -48,7 +48,6 @@ export function createViewPanels(
     tiles,
     togglePanel: () => side.element.toggleAttribute('hidden'),
     appearance: theme.appearance,
-    reveal: links.reveal,
     openHelp: () => help.showModal(),
     openLegend: () => {
       legend.dialog.showModal();

@@ -6,7 +6,7 @@ import type { WaitIndex } from '../../model/indexes.ts';
 import { aggregateOfWait, openWaitOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { storyOfWait } from '../../viewmodel/detail/story.ts';
+import { historyOfWait } from '../../viewmodel/detail/history.ts';
 import { joinBlocks, section } from '../markdownText.ts';
 import { fitList } from '../tokenBudget.ts';
 import { phraseText, waitItem } from './phraseText.ts';
@@ -46,7 +46,7 @@ export function listOpenWaits(index: TraceIndex): string {
 }
 
 function listCauses(index: TraceIndex, wait: WaitIndex): string {
-  const causes = storyOfWait(index, wait).lines.slice(1);
+  const causes = historyOfWait(index, wait).lines.slice(1);
   return fitList(causes, maxChainTokens, ({ time, text }) => `- ${time === '' ? '' : `${time}: `}${phraseText(index, text)}`);
 }
 

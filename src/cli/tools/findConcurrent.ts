@@ -10,7 +10,7 @@ import type { Trace } from '../../model/trace.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
 import { formatCount, formatInstant, microsecond } from '../../text/format.ts';
 import { sourceOfEvent } from '../../viewmodel/detail/description.ts';
-import { eventPhrases } from '../../viewmodel/detail/story.ts';
+import { eventPhrases } from '../../viewmodel/detail/history.ts';
 import { threadPhrase } from '../../viewmodel/labels.ts';
 import { joinBlocks, markdownPlace, section } from '../markdownText.ts';
 import { fitList } from '../tokenBudget.ts';

@@ -12,7 +12,7 @@ const maxRouteBins = 10_000;
 const maxRefinement = 8;
 
 /** The messages of a route in a window. */
-export interface Traffic {
+export interface RouteTraffic {
   readonly route: MessageRoute;
   readonly fromRow: number;
   readonly toRow: number;
@@ -23,13 +23,13 @@ export interface Traffic {
   readonly earlier: Uint32Array;
 }
 
-export interface Line extends Pick<Traffic, 'fromRow' | 'toRow'> {
+export interface Line extends Pick<RouteTraffic, 'fromRow' | 'toRow'> {
   message: MessageIndex;
   count: number;
 }
 
 /** Every message is counted in exactly one line. Exceeds {@link maxLines} only if there are too many pairs of rows. */
-export function binMessages(lookup: MessageLookup, traffic: readonly Traffic[], window: TileWindow): Line[] {
+export function binMessages(lookup: MessageLookup, traffic: readonly RouteTraffic[], window: TileWindow): Line[] {
   if (sizeOf(traffic) <= maxLines) return traffic.flatMap(separateLines);
   const byRows = [...Map.groupBy(traffic, ({ fromRow, toRow }) => `${fromRow} ${toRow}`).values()];
   const linesFor = (binNs: Nanoseconds): Line[] => byRows.flatMap((routes) => binnedLines(lookup, routes, window, binNs));
@@ -40,11 +40,11 @@ export function binMessages(lookup: MessageLookup, traffic: readonly Traffic[], 
   return factor > 1 ? linesFor(safeNs / factor) : lines;
 }
 
-function sizeOf(traffic: readonly Traffic[]): number {
+function sizeOf(traffic: readonly RouteTraffic[]): number {
   return traffic.reduce((sum, { first, end, earlier }) => sum + end - first + earlier.length, 0);
 }
 
-function separateLines({ route, fromRow, toRow, first, end, earlier }: Traffic): Line[] {
+function separateLines({ route, fromRow, toRow, first, end, earlier }: RouteTraffic): Line[] {
   return [...earlier, ...route.messages.subarray(first, end)].map((message) => ({ fromRow, toRow, message, count: 1 }));
 }
 
@@ -53,7 +53,7 @@ function binCount({ fromNs, toNs }: TileWindow, binNs: Nanoseconds): number {
 }
 
 /** A power of two of pixels. Bins are aligned to trace time, so that panning doesn't change them. */
-function chooseBin(byRows: readonly (readonly Traffic[])[], window: TileWindow): Nanoseconds {
+function chooseBin(byRows: readonly (readonly RouteTraffic[])[], window: TileWindow): Nanoseconds {
   const rowSizes = byRows.map(sizeOf);
   const routeSizes = byRows.flat().map((route) => sizeOf([route]));
   let binNs = window.stepNs;
@@ -63,7 +63,7 @@ function chooseBin(byRows: readonly (readonly Traffic[])[], window: TileWindow):
 }
 
 /** Messages are binned by their start; those that start before the window, by their end. */
-function binnedLines(lookup: MessageLookup, routes: readonly Traffic[], window: TileWindow, binNs: Nanoseconds): Line[] {
+function binnedLines(lookup: MessageLookup, routes: readonly RouteTraffic[], window: TileWindow, binNs: Nanoseconds): Line[] {
   const [{ fromRow, toRow }] = routes;
   const lines = new Map<number, Line>();
   function add(bin: number, message: MessageIndex, count: number): void {

@@ -10,7 +10,7 @@ import { shortThreadName } from '../threadNames.ts';
 import type { TileWindow } from '../tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { weightUntil } from '../track.ts';
-import { binMessages, maxLines, type Traffic } from './binMessages.ts';
+import { binMessages, maxLines, type RouteTraffic } from './binMessages.ts';
 import { routeOf } from './messageRoute.ts';
 import type { MessageLines } from './threadGeometry.ts';
 
@@ -42,7 +42,7 @@ export function gatherMessages(index: TraceIndex, layout: RowLayout, window: Til
   };
 }
 
-function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): Traffic[] {
+function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): RouteTraffic[] {
   const rowOf = (thread: ThreadIndex): number => (thread < 0 ? -1 : rowOfThread(index, layout, thread));
   return index.messages.pairs.flatMap((pair) => {
     const [fromRow, toRow] = [rowOf(pair.from), rowOf(pair.to)];

@@ -22,10 +22,17 @@ export function mergeLives(lives: readonly Interval[], toleranceNs: number): rea
   return merged;
 }
 
-/** The largest number of intervals that overlap; at least 1. */
 export function maxAlive(lives: readonly Interval[]): number {
-  const starts = Float64Array.from(lives, ({ from }) => from).sort();
-  const ends = Float64Array.from(lives, ({ to }) => to).sort();
+  return maxOverlap(
+    Float64Array.from(lives, ({ from }) => from),
+    Float64Array.from(lives, ({ to }) => to),
+  );
+}
+
+/** The largest number of intervals that overlap; at least 1. Sorts both arrays. */
+export function maxOverlap(starts: Float64Array, ends: Float64Array): number {
+  starts.sort();
+  ends.sort();
   let peak = 1;
   for (let started = 0, ended = 0; started < starts.length; started++) {
     while (ends[ended] <= starts[started]) ended++;

@@ -3,13 +3,13 @@
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import type { ClockIndex } from '../../analysis/clocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
+import { shortThreadName } from '../../layout/threadNames.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { EventIndex } from '../../model/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import { threadTitle } from '../labels.ts';
 import { caveatOf } from '../statistics/scope.ts';
 import { lanesOfThreads } from './lanePoint.ts';
 
@@ -24,7 +24,7 @@ export function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Cause
     return {
       ...range,
       ...lanesOfThreads(trace)[index],
-      thread: threadTitle(trace, index),
+      thread: shortThreadName(trace, index),
       hue: hueOfThread(trace, index),
       isOwn: index === own,
       fromNs: range.before > 0 ? timeAt(range.before) : thread.startNs,

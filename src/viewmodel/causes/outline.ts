@@ -2,6 +2,7 @@
 
 import { isUserTask } from '../../analysis/causes/findEffects.ts';
 import { eventStep, momentOfEvent, resumeStep, type Step } from '../../analysis/causes/step.ts';
+import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex } from '../../model/indexes.ts';
@@ -13,7 +14,6 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds } from '../../model/vocabulary.ts';
 import type { OutlinePage } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
-import { threadTitle } from '../labels.ts';
 import { anchorOf } from './anchor.ts';
 import { describeStep } from './describeStep.ts';
 import { effectsOf } from './effectsOf.ts';
@@ -31,7 +31,7 @@ export function outlineOf(index: TraceIndex, parent: Selection | null, fromNs: N
   });
   if (parent === null)
     return pageOf([...trace.threads.entries()], ([thread, { lane }]) => ({
-      name: threadTitle(trace, thread),
+      name: shortThreadName(trace, thread),
       select: { kind: 'lane', index: lane },
     }));
   const thread = parent.kind === 'lane' ? trace.threads[trace.lanes[parent.index].thread] : undefined;

@@ -1,6 +1,7 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
 import { clockOf } from '../../analysis/clocks.ts';
+import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex } from '../../model/indexes.ts';
@@ -8,7 +9,7 @@ import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { eventOfItem } from '../causes/eventOfItem.ts';
-import { plainText, threadTitle } from '../labels.ts';
+import { plainText } from '../labels.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';
@@ -60,7 +61,7 @@ function descriptionOf(index: TraceIndex, selection: Selection): Description {
 function clockRows({ index, clocks }: OpenTrace, event: EventIndex): Detail['vectorClock'] {
   const own = threadOfEvent(index.trace, event);
   const rows = Array.from(clockOf(clocks, event), (value, thread) => ({
-    thread: threadTitle(index.trace, thread),
+    thread: shortThreadName(index.trace, thread),
     value,
     own: thread === own,
   }));
@@ -71,7 +72,7 @@ function plainDetail(description: Description, vectorClock: Detail['vectorClock'
   const lines = [description.title, description.kind];
   for (const { name, value } of description.facts) lines.push(`${name}: ${plainText(value)}`);
   if (vectorClock.length > 0) lines.push(`${t('clock')}: ${vectorClock.map(({ thread, value }) => `${thread} ${value}`).join(' · ')}`);
-  if (description.story.lines.length > 0) lines.push('', description.story.title);
-  for (const { time, text } of description.story.lines) lines.push(`${time}  ${plainText(text)}`);
+  if (description.history.lines.length > 0) lines.push('', description.history.title);
+  for (const { time, text } of description.history.lines) lines.push(`${time}  ${plainText(text)}`);
   return lines.join('\n');
 }

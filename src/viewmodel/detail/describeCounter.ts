@@ -11,7 +11,7 @@ import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { type Description, noStory } from './description.ts';
+import { type Description, noHistory } from './description.ts';
 
 const layerLabels: Readonly<Record<CounterKind, string>> = {
   running: translatable('on CPU'),
@@ -32,7 +32,7 @@ export function describeCounter(index: TraceIndex, lane: LaneIndex, atNs: Nanose
     kind: t('counter'),
     source: null,
     facts: track === undefined ? [] : factsOf(index, lane, track, atNs),
-    story: noStory,
+    history: noHistory,
     messages: [],
   };
 }

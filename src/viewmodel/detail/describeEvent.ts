@@ -8,8 +8,8 @@ import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { eventKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
-import { type Description, noStory, sourceOfEvent } from './description.ts';
-import { eventPhrases, storyOfTask } from './story.ts';
+import { type Description, noHistory, sourceOfEvent } from './description.ts';
+import { eventPhrases, historyOfTask } from './history.ts';
 
 export function describeEvent(index: TraceIndex, event: EventIndex): Description {
   const { events, strings } = index.trace;
@@ -19,7 +19,7 @@ export function describeEvent(index: TraceIndex, event: EventIndex): Description
     kind: word,
     source: sourceOfEvent(index.trace, event),
     facts: factsOf(index, event),
-    story: events.task[event] < 0 ? noStory : storyOfTask(index, events.task[event]),
+    history: events.task[event] < 0 ? noHistory : historyOfTask(index, events.task[event]),
     messages: [...index.messages.sentBy(event), ...index.messages.receivedBy(event)],
   };
 }

@@ -9,7 +9,7 @@ import { formatCount, formatDuration, formatInstant, formatPercent } from '../..
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
 import { describeSpan } from './describeSpan.ts';
-import { type Description, noStory } from './description.ts';
+import { type Description, noHistory } from './description.ts';
 import { machineFacts, osThreadFacts, processFacts } from './machineFacts.ts';
 
 export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
@@ -22,7 +22,7 @@ export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
     kind: kind,
     source: sourceLocation(index.trace, lanes[lane].source),
     facts: factsOf(index, lane),
-    story: noStory,
+    history: noHistory,
     messages: [],
   };
 }

@@ -11,8 +11,8 @@ import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { type Description, noStory, sourceOfEvent } from './description.ts';
-import { eventPhrases } from './story.ts';
+import { type Description, noHistory, sourceOfEvent } from './description.ts';
+import { eventPhrases } from './history.ts';
 
 const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
   none: '',
@@ -32,7 +32,7 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
     kind: t('{0} message', transportLabel(messages.transport[message])),
     source: sourceOfEvent(index.trace, send) ?? sourceOfEvent(index.trace, receive),
     facts: factsOf(index, message),
-    story: noStory,
+    history: noHistory,
     messages: [message],
   };
 }

@@ -8,9 +8,9 @@ import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
-import { type Description, noStory, sourceOrTask } from './description.ts';
+import { type Description, noHistory, sourceOrTask } from './description.ts';
+import { historyOfTask } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
-import { storyOfTask } from './story.ts';
 
 export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   const { spans, strings } = index.trace;
@@ -38,7 +38,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       { name: t('thread'), value: [threadPhrase(index.trace, spans.thread[span])] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],
-    story: task >= 0 ? storyOfTask(index, task) : noStory,
+    history: task >= 0 ? historyOfTask(index, task) : noHistory,
     messages: [],
   };
 }

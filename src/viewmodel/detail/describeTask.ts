@@ -13,9 +13,9 @@ import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { type Description, sourceOrTask } from './description.ts';
+import { historyOfTask, historyOfWait } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
 import { eventsOfSlice, messagesOfTask, type SliceEvents } from './sliceEvents.ts';
-import { storyOfTask, storyOfWait } from './story.ts';
 import { describeWaitTarget } from './waitTarget.ts';
 import { whatIfFacts } from './whatIfFacts.ts';
 
@@ -29,7 +29,7 @@ export function describeTask(index: TraceIndex, task: TaskIndex): Description {
     source: sourceOrTask(index.trace, 0, task),
     // The first one links to the task itself.
     facts: taskFacts(index, task).slice(1),
-    story: storyOfTask(index, task),
+    history: historyOfTask(index, task),
     messages: messagesOfTask(index, task),
   };
 }
@@ -61,7 +61,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
     // The slice continues after the `await` that precedes it.
     source: sourceOrTask(index.trace, before < 0 ? 0 : waits.source[before], task),
     facts,
-    story: before < 0 ? storyOfTask(index, task) : storyOfWait(index, before),
+    history: before < 0 ? historyOfTask(index, task) : historyOfWait(index, before),
     messages: sliceEvents.messages,
   };
 }
@@ -86,7 +86,7 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     kind: t('wait'),
     source: sourceOrTask(index.trace, waits.source[wait], task),
     facts,
-    story: storyOfWait(index, wait),
+    history: historyOfWait(index, wait),
     messages: woken < 0 || events.task[woken] < 0 ? [] : messagesOfTask(index, events.task[woken]),
   };
 }

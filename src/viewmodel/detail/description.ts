@@ -10,11 +10,11 @@ export interface Description {
   readonly kind: string;
   readonly source: Detail['source'];
   readonly facts: Detail['facts'];
-  readonly story: Detail['story'];
+  readonly history: Detail['history'];
   readonly messages: readonly MessageIndex[];
 }
 
-export const noStory: Detail['story'] = { title: '', lines: [] };
+export const noHistory: Detail['history'] = { title: '', lines: [] };
 
 /** The given row of the source table; if it is unknown, the location of the task. `task`: −1 if there is none. */
 export function sourceOrTask(trace: Trace, source: SourceIndex, task: TaskIndex): SourceLocation | null {

@@ -9,11 +9,12 @@ import type { Trace } from '../../model/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { t, translateCount } from '../../text/translate.ts';
+import { allTime } from '../statistics/laneTimes.ts';
 import { criticalSteps } from './criticalSteps.ts';
 import { headlineOf } from './headline.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
-import { binSteps, sumOf, totalsByAction } from './steps.ts';
+import { binSteps, totalsByAction, totalTime } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
@@ -22,7 +23,6 @@ export interface Story {
   ofRange(range: TimeRange, lanes?: ReadonlySet<LaneIndex>): RangeStory;
 }
 
-const allTime: TimeRange = { fromNs: 0, toNs: Infinity };
 /** Each is a few pixels wide, so that the pointer can hit it. */
 const binsPerBand = 400;
 const maxParts = 7;
@@ -36,7 +36,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
   yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {
     const totals = totalsByAction(path, range, ({ select }) => isOnLanes(trace, select, lanes));
-    const totalNs = sumOf(totals);
+    const totalNs = totalTime(totals);
     const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
     const isCut = path.length > 0 && path[0].fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
     const timeSpent = { totalNs, parts, knownFromNs: isCut ? path[0].fromNs : null };

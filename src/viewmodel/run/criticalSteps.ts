@@ -11,7 +11,7 @@ import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
-import type { Step } from './steps.ts';
+import type { ActionStep } from './steps.ts';
 
 /** The steps stay in memory, and live updates wait while they are computed. */
 const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
@@ -20,10 +20,10 @@ const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', inter
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
-export function* criticalSteps(trace: Trace): Pausable<readonly Step[]> {
+export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
   const actionOf = createActions();
-  const steps: Step[] = [];
+  const steps: ActionStep[] = [];
   for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {
     steps.push({
       fromNs: step.startNs,

@@ -7,8 +7,8 @@ import { type ActivityOutcome, activityOutcomes, codeOf, eventKinds, markKinds, 
 import type { ActionTotal } from '../../protocol/runStory.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import { describeEnd, hasFailed, uncaughtError, wasStopped } from '../overview.ts';
-import { sumOf } from './steps.ts';
+import { describeEnd, hasRunFailed, uncaughtError, wasStopped } from '../overview.ts';
+import { totalTime } from './steps.ts';
 
 const errorRules = ['uncaught-exception', 'unhandled-rejection'];
 const maxErrorLength = 140;
@@ -37,10 +37,10 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
     return t('{0} of {1} failed', formatCount(failed), translateCount(total, 'test', 'tests'));
   }
   const isFatal = findings.some(({ rule, severity }) => severity === 'error' && errorRules.includes(rule));
-  const error = hasFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
+  const error = hasRunFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
   if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
   if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
-  return hasFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
+  return hasRunFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
 }
 
 /** Has no duration, which would be outdated until the next analysis. */
@@ -76,13 +76,13 @@ function wasInterrupted(trace: Trace): boolean {
 
 function explainDuration(lead: string, durationNs: number, parts: readonly ActionTotal[]): string {
   const isStartup = ({ action }: ActionTotal): boolean => action.state === 'starting' || action.state === 'loading';
-  const startupNs = sumOf(parts.filter(isStartup));
+  const startupNs = totalTime(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
   if (largest !== undefined && largest.ns >= Math.max(startupNs, durationNs * minShare))
     return t('{0}, of which {1} went into {2}', lead, formatDuration(largest.ns), largest.action.cost);
   if (startupNs > durationNs * minShare)
     return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
-  return sumOf(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
+  return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
 }
 
 function countRequests(trace: Trace): string | null {

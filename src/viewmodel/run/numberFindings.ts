@@ -2,9 +2,7 @@
 
 import { timeOfEvidence } from '../../analysis/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/finding.ts';
-import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';
-import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { Column, LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -12,6 +10,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';
+import { lanesOfThreads } from '../causes/lanePoint.ts';
 
 /** A flag has room for two digits. */
 const maxFindings = 99;
@@ -49,13 +48,10 @@ function endOfThread({ threads, header }: Trace, thread: ThreadIndex): Nanosecon
   return threads[thread].exitCode === null ? header.durationNs : threads[thread].endNs;
 }
 
-/** By thread: the first thread of its band. */
-const bandsOf = oncePerTrace((trace) => new Map(foldThreads(trace).flatMap((band) => band.map((thread) => [thread, band[0]] as const))));
-
 function rowKeysOf(trace: Trace, row: Evidence): number[] {
   const { lane, thread } = ownerOf(trace, row);
   const own = [lane, trace.threads[thread].lane].filter((each) => each >= 0).map((each) => rowKey('own', each));
-  return [...own, rowKey('band', trace.threads[bandsOf(trace).get(thread) ?? thread].lane)];
+  return [...own, rowKey('band', lanesOfThreads(trace)[thread].band)];
 }
 
 /** `lane` is −1 for what is drawn on the thread itself. */

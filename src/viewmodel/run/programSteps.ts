@@ -10,8 +10,8 @@ import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionOf, createActions } from './actions.ts';
-import type { Step } from './steps.ts';
-import { isUserTask } from './workStart.ts';
+import type { ActionStep } from './steps.ts';
+import { isUserCall } from './workStart.ts';
 
 /** More steps would look like the activity that the minimap shows in their place. */
 const maxSlices = 20_000;
@@ -19,7 +19,7 @@ const maxSlices = 20_000;
 const minShareOfMain = 0.8;
 
 /** In order of time. O(tasks + steps). */
-export function* programSteps(trace: Trace): Generator<Step> {
+export function* programSteps(trace: Trace): Generator<ActionStep> {
   const { tasks, slices } = trace;
   const first = blocksOf(trace)[programThread(trace)]?.[0];
   if (first === undefined || taskKinds[tasks.kind[slices.task[first]]] !== 'root') return;
@@ -37,7 +37,7 @@ function programThread(trace: Trace): ThreadIndex {
   const { tasks, threads } = trace;
   let first = threads.length;
   for (let task = 0; task < tasks.count && first > 0; task++)
-    if (isUserTask(trace, task) && threads[tasks.thread[task]].threadId === 0) first = Math.min(first, tasks.thread[task]);
+    if (isUserCall(trace, task) && threads[tasks.thread[task]].threadId === 0) first = Math.min(first, tasks.thread[task]);
   return first < threads.length ? first : 0;
 }
 
@@ -55,7 +55,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   return calls.length === 1 ? calls[0] : -1;
 }
 
-function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: number): Generator<Step> {
+function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: number): Generator<ActionStep> {
   const { tasks, slices, waits, strings, header } = trace;
   if (slicesOf(trace, task).length > maxSlices) return;
   const actionOf = createActions();

@@ -5,15 +5,19 @@ import type { TimeRange } from '../../model/excerpt.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Action, ActionTotal, BandSegment, StoryItem } from '../../protocol/runStory.ts';
 
-export interface Step extends TimeRange {
+export interface ActionStep extends TimeRange {
   readonly action: Action;
   readonly hue: number;
   readonly select: StoryItem;
 }
 
 /** The largest first. `steps` are in order of time. O(steps in the range). */
-export function totalsByAction(steps: readonly Step[], { fromNs, toNs }: TimeRange, counts?: (step: Step) => boolean): ActionTotal[] {
-  const totals = new Map<string, { ns: Nanoseconds; longestNs: Nanoseconds; longest: Step }>();
+export function totalsByAction(
+  steps: readonly ActionStep[],
+  { fromNs, toNs }: TimeRange,
+  counts?: (step: ActionStep) => boolean,
+): ActionTotal[] {
+  const totals = new Map<string, { ns: Nanoseconds; longestNs: Nanoseconds; longest: ActionStep }>();
   for (let at = countBefore(steps.length, (each) => steps[each].toNs <= fromNs); at < steps.length && steps[at].fromNs < toNs; at++) {
     const step = steps[at];
     if (counts?.(step) === false) continue;
@@ -27,14 +31,14 @@ export function totalsByAction(steps: readonly Step[], { fromNs, toNs }: TimeRan
   );
 }
 
-export function sumOf(totals: readonly ActionTotal[]): Nanoseconds {
+export function totalTime(totals: readonly ActionTotal[]): Nanoseconds {
   return totals.reduce((sum, { ns }) => sum + ns, 0);
 }
 
 /** Combines the steps that fit into `binNs` together, so there are at most two segments per `binNs`. Steps must have a length. */
-export function binSteps(steps: Iterable<Step>, binNs: Nanoseconds): BandSegment[] {
+export function binSteps(steps: Iterable<ActionStep>, binNs: Nanoseconds): BandSegment[] {
   const segments: BandSegment[] = [];
-  let bin: Step[] = [];
+  let bin: ActionStep[] = [];
   for (const step of steps) {
     if (bin.length > 0 && step.toNs - bin[0].fromNs > binNs) {
       segments.push(segmentOf(bin));
@@ -46,9 +50,9 @@ export function binSteps(steps: Iterable<Step>, binNs: Nanoseconds): BandSegment
   return segments;
 }
 
-function segmentOf(steps: readonly Step[]): BandSegment {
+function segmentOf(steps: readonly ActionStep[]): BandSegment {
   const range = { fromNs: steps[0].fromNs, toNs: steps.at(-1)!.toNs };
   const totals = totalsByAction(steps, range);
   const running = totals.filter(({ action }) => action.state === 'running' || action.state === 'loading');
-  return { ...range, steps: steps.length, runningNs: sumOf(running), largest: totals[0] };
+  return { ...range, steps: steps.length, runningNs: totalTime(running), largest: totals[0] };
 }

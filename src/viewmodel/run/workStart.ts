@@ -10,7 +10,7 @@ const maxTasks = 50_000;
 /** Of the run. After the maximum, the work was probably synchronous top-level code, which looks like loading. */
 const [minLoading, maxLoading] = [0.5, 0.97];
 
-export function isUserTask({ tasks }: Trace, task: TaskIndex): boolean {
+export function isUserCall({ tasks }: Trace, task: TaskIndex): boolean {
   return tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root';
 }
 
@@ -20,6 +20,6 @@ export function workStartOf(trace: Trace): Nanoseconds {
   if (ended === null) return 0;
   let startNs = Infinity;
   for (let task = 0; task < Math.min(trace.tasks.count, maxTasks); task++)
-    if (isUserTask(trace, task)) startNs = Math.min(startNs, trace.tasks.createdNs.at(task));
+    if (isUserCall(trace, task)) startNs = Math.min(startNs, trace.tasks.createdNs.at(task));
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }

@@ -1,5 +1,6 @@
 // Lists the first matches of a query, with their names and facts.
 
+import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
@@ -7,7 +8,7 @@ import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { eventKindLabel, spanKindLabel } from '../kindLabels.ts';
-import { messageTitle, taskTitle, threadTitle, transportLabel } from '../labels.ts';
+import { messageTitle, taskTitle, transportLabel } from '../labels.ts';
 import { timeOf } from '../locate.ts';
 import { BoundedHeap } from './boundedHeap.ts';
 import type { MatchList } from './findMatches.ts';
@@ -52,7 +53,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
       return { title: messageTitle(trace, at), facts: `${transportLabel(messages.transport[at])} · ${duration}` };
     case 'event': {
       const label = eventKindLabel(trace, at);
-      return { title: strings[events.name[at]] || label, facts: `${label} · ${threadTitle(trace, threadOfEvent(trace, at))}` };
+      return { title: strings[events.name[at]] || label, facts: `${label} · ${shortThreadName(trace, threadOfEvent(trace, at))}` };
     }
     case 'span': {
       const kind = spanKindLabel(spans.kind[at]);

@@ -1,6 +1,6 @@
 // The durations of a lane's items: their distribution, the slowest ones, and how many overlap.
 
-import { Concurrency } from '../../layout/calls/concurrency.ts';
+import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
@@ -40,7 +40,7 @@ export function measureItems(
     return { label, note: [], ns: durations[at], hue };
   });
   const slowest: Ranking = { title: items.length > 1 ? t('Slowest') : t('Duration'), aside: '', state: 'waiting', entries, restNs: 0 };
-  const peak = (): Figure => ({ name: t('peak concurrency'), value: formatCount(countOverlapping(starts, ends)) });
+  const peak = (): Figure => ({ name: t('peak concurrency'), value: formatCount(maxOverlap(starts, ends)) });
   return {
     caveat: caveatOf(index.trace),
     hue,
@@ -49,12 +49,4 @@ export function measureItems(
     durations: distributionOf(durations, select),
     query: laneTerm(index.trace.lanes, lane),
   };
-}
-
-function countOverlapping(starts: Float64Array, ends: Float64Array): number {
-  const concurrency = new Concurrency();
-  for (let at = 0; at < starts.length; at++) concurrency.add(at);
-  concurrency.update({ start: { at: (at) => starts[at] }, end: { at: (at) => ends[at] } });
-  // Items without a duration are never open.
-  return Math.max(1, concurrency.peakIn(0, Infinity));
 }

@@ -51,5 +51,6 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 /** Says so if sums over the trace are not those of the whole run. */
 export function caveatOf({ header }: Trace): string | null {
   if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
-  return header.dropped + header.lost > 0 ? t('These numbers exclude the gaps in the recording.') : null;
+  if (header.dropped + header.lost > 0) return t('These numbers exclude the gaps in the recording.');
+  return header.level === 'light' ? t('These numbers exclude promise callbacks, which are recorded only at the full level.') : null;
 }

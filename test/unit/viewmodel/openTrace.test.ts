@@ -100,7 +100,7 @@ describe('detail', () => {
   it('lists the slices and waits of a task in order', async () => {
     const task = Array.from({ length: drawn.tasks.count }, (_, t) => t).find((t) => drawn.strings[drawn.tasks.name[t]] === 'f') as number;
     const detail = await detailOf({ kind: 'task', index: task });
-    expect(detail.story.lines.map(({ time, text }) => `${time} ${text.map((phrase) => phrase.text).join('')}`).join('\n')).toMatch(
+    expect(detail.history.lines.map(({ time, text }) => `${time} ${text.map((phrase) => phrase.text).join('')}`).join('\n')).toMatch(
       /^\+0 ns ran 10\.0 µs\n\+10\.0 µs waited 30\.0 µs .*\n\+40\.0 µs ran 11\.0 µs\n\+51\.0 µs fulfilled$/,
     );
     expect(factsOf(detail)).toMatchObject({ ran: '21.0 µs in 2 slices', outcome: 'fulfilled' });
@@ -119,15 +119,15 @@ describe('detail', () => {
   it('contains every fact in its plain text', async () => {
     const detail = await source.detail({ kind: 'slice', index: 500 });
     for (const { name } of detail.facts) expect(detail.plain).toContain(`${name}: `);
-    expect(detail.plain).toContain(detail.story.title);
+    expect(detail.plain).toContain(detail.history.title);
     expect(detail.plain.split('\n')[0]).toBe(detail.title);
   });
   it('supports every kind of selection, and links only to existing items', async () => {
     for (const kind of ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const) {
       for (const index of [0, 7, 40]) {
-        const { title, facts, story } = await source.detail({ kind, index });
+        const { title, facts, history } = await source.detail({ kind, index });
         expect(title).not.toBe('');
-        const phrases = [...facts.flatMap(({ value }) => value), ...story.lines.flatMap(({ text }) => text)];
+        const phrases = [...facts.flatMap(({ value }) => value), ...history.lines.flatMap(({ text }) => text)];
         for (const { text, select } of phrases) {
           expect(text).not.toMatch(/undefined|NaN/);
           if (select !== undefined) await expect(source.locate(select)).resolves.toBeDefined();

@@ -15,11 +15,11 @@ const sites = [
   site('call', 'Atomics.wait', 4),
 ];
 
-/** The first line of the story of the first wait that `matches` accepts. */
+/** The first line of the history of the first wait that `matches` accepts. */
 async function explainWait(trace: Trace, matches: (wait: number) => boolean): Promise<string> {
   const wait = Array.from({ length: trace.waits.count }, (_, index) => index).find(matches)!;
-  const { story } = await sourceOfTrace(trace).detail({ kind: 'wait', index: wait });
-  return story.lines[0].text.map(({ text }) => text).join('');
+  const { history } = await sourceOfTrace(trace).detail({ kind: 'wait', index: wait });
+  return history.lines[0].text.map(({ text }) => text).join('');
 }
 
 describe('createTimelineSource, for a wait for several promises', () => {

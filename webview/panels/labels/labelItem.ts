@@ -5,8 +5,8 @@ import { grayHue } from '../../../src/layout/hue.ts';
 import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import type { Selection } from '../../../src/protocol/timelineSource.ts';
 import { t } from '../../../src/text/translate.ts';
-import { button, type Child, element } from '../../dom/element.ts';
-import { type IconName, icon } from '../../dom/icons.ts';
+import { type Child, element } from '../../dom/element.ts';
+import { type IconName, iconButton } from '../../dom/icons.ts';
 import { cssHue } from '../../theme/theme.ts';
 
 export interface LabelActions {
@@ -23,7 +23,7 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
   const item = element(
     'div',
     { class: 'row', role: isHeading ? 'presentation' : 'treeitem', 'data-kind': row.kind, 'data-key': `${row.key}:${row.rowInGroup}` },
-    twist(row, actions),
+    expandButton(row, actions),
     nameOf(row),
     row.kind === 'cpu' ? cpuLegend() : null,
     element('span', { class: 'facts' }),
@@ -72,25 +72,25 @@ function cpuLegend(): HTMLElement {
   return element('span', { class: 'cpu-legend' }, element('span', { class: 'wanted' }, t('wanted')), element('span', {}, t('got')));
 }
 
-function twist({ collapsible, collapsed, label, key }: Row, actions: LabelActions): HTMLElement {
+function expandButton({ collapsible, collapsed, label, key }: Row, actions: LabelActions): HTMLElement {
   if (!collapsible) return element('span', { class: 'no-twist' });
   const name = collapsed ? t('Expand {0}', label) : t('Collapse {0}', label);
-  return iconButton('twist', collapsed ? 'expand' : 'collapse', name, () => actions.toggleCollapsed(key));
+  return labelButton('twist', collapsed ? 'expand' : 'collapse', name, () => actions.toggleCollapsed(key));
 }
 
 function buttonsOf(row: Row, isPinned: boolean, actions: LabelActions): readonly Child[] {
-  const pin = iconButton('pin', 'pin', t('Pin {0}', row.label), () => actions.togglePinned(row.key));
+  const pin = labelButton('pin', 'pin', t('Pin {0}', row.label), () => actions.togglePinned(row.key));
   pin.ariaPressed = String(isPinned);
   if (row.crowded === undefined) return [pin];
-  const tracks = iconButton('tracks', 'rows', t('Show {0} on tracks', row.label), () =>
+  const tracks = labelButton('tracks', 'rows', t('Show {0} on tracks', row.label), () =>
     actions.toggleCollapsed(rowKey('tracks', row.lane)),
   );
   tracks.ariaPressed = String(row.crowded === 'tracks');
   return [pin, tracks];
 }
 
-function iconButton(className: string, name: IconName, title: string, run: () => void): HTMLElement {
-  return button({ class: className, title, 'aria-label': title, tabindex: -1 }, run, icon(name));
+function labelButton(className: string, name: IconName, title: string, run: () => void): HTMLElement {
+  return iconButton(name, title, run, { class: className, tabindex: -1 });
 }
 
 function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void {

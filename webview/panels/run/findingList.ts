@@ -5,9 +5,9 @@ import { shortLocation } from '../../../src/model/sourceLocation.ts';
 import type { NumberedFinding, RangeStory } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translatable, translateText } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { sourceLink } from '../phrases.ts';
-import { disclosure } from './disclosure.ts';
 import type { StoryActions } from './storyActions.ts';
 
 const severityLabels: Readonly<Record<Severity, string>> = {

@@ -3,10 +3,10 @@
 import type { Traffic, TrafficLink } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
 import { element } from '../../dom/element.ts';
 import { section } from '../../dom/sections.ts';
 import { cssHue } from '../../theme/theme.ts';
-import { disclosure } from './disclosure.ts';
 import { between, graphWidth, layoutTraffic, nodeSize, type Point, type TrafficLayout } from './trafficLayout.ts';
 
 /** More counts would overlap. The other links are faint, and the list has their counts. */

@@ -73,9 +73,9 @@ export class OutlineNodes {
     while (page.items.length === 0 && page.next !== null) page = await this.#load(parent?.select ?? null, page.next);
     const level = (parent?.level ?? 0) + 1;
     for (const [at, { name, select }] of page.items.entries()) {
-      const namesakes = this.all.filter((other) => other.parent === parent && other.name === name).length;
+      const duplicates = this.all.filter((other) => other.parent === parent && other.name === name).length;
       const attributes = { role: 'treeitem', id: `event-${++this.#lastId}`, 'aria-level': level, 'aria-expanded': 'false' };
-      const item = element('div', attributes, namesakes === 0 ? name : `${name} (${namesakes + 1})`);
+      const item = element('div', attributes, duplicates === 0 ? name : `${name} (${duplicates + 1})`);
       item.style.setProperty('--level', String(level));
       this.#tree.insertBefore(item, this.all[position + at]?.item ?? null);
       this.all.splice(position + at, 0, { select, parent, level, name, item, next: at === page.items.length - 1 ? page.next : null });

@@ -4,6 +4,7 @@ import { shortLocation } from '../../../src/model/sourceLocation.ts';
 import type { Detail, TimelinePosition } from '../../../src/protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { Selected } from '../../state/viewState.ts';
@@ -45,7 +46,7 @@ function orderButton({ reference, pair }: Selected, actions: SelectionActions): 
   return button({ class: 'outlined order-button' }, () => actions.run('order'), text, element('kbd', {}, actions.keyOf('order')));
 }
 
-function history({ story: { title, lines } }: Detail, actions: SelectionActions): Child {
+function history({ history: { title, lines } }: Detail, actions: SelectionActions): Child {
   const items = lines.map(({ time, text }) =>
     element('li', {}, element('span', {}, ...phraseNodes(text, actions)), element('span', { class: 'time' }, time)),
   );
@@ -59,8 +60,4 @@ function vectorClock(detail: Detail): Child {
   return rows.length === 0
     ? null
     : disclosure('clock', t('Vector clock'), element('table', { class: 'clock' }, element('tbody', {}, ...rows)));
-}
-
-function disclosure(name: string, title: string, content: HTMLElement): HTMLElement {
-  return element('details', { class: 'more-details', name }, element('summary', {}, title), content);
 }

@@ -3,12 +3,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createActions } from '../../../../src/viewmodel/run/actions.ts';
-import { binSteps, type Step } from '../../../../src/viewmodel/run/steps.ts';
+import { type ActionStep, binSteps } from '../../../../src/viewmodel/run/steps.ts';
 
 const binNs = 20;
 const anySteps = fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 1, max: 30 }), fc.boolean()), { size: 'medium' }).map((parts) => {
   let toNs = 0;
-  return parts.map(([gapNs, ns, runs], index): Step => {
+  return parts.map(([gapNs, ns, runs], index): ActionStep => {
     toNs += gapNs + ns;
     return { fromNs: toNs - ns, toNs, action: createActions()(runs ? 'run' : 'wait', 'f', null), hue: 0, select: { kind: 'slice', index } };
   });

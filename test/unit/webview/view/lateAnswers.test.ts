@@ -35,8 +35,12 @@ it('a selection that is cleared during a live update stays cleared', async () =>
   const { source, store, navigation, selecting } = createView();
   await selecting.select({ kind: 'task', index: 0 }, { reveal: 'no' });
   const first = { generation: 0, durationNs: 0, events: 0, live: true };
+  const onChange = (notify: (change: typeof first) => void) => {
+    notify({ ...first, generation: 1 });
+    return vi.fn();
+  };
   await new Promise((onUpdate, onError) =>
-    followLiveTrace({ ...source, advance: async () => 1, onChange: (notify) => notify({ ...first, generation: 1 }) }, first, {
+    followLiveTrace({ ...source, advance: async () => 1, onChange }, first, {
       store,
       navigation,
       following: createFollowing(false),

@@ -1,6 +1,6 @@
 // Content that users unfold, and updates of a page that keep it unfolded.
 
-import { type Child, element, replaceChildren } from '../../dom/element.ts';
+import { type Child, element, replaceChildren } from './element.ts';
 
 export function disclosure(key: string, title: string, ...content: readonly Child[]): HTMLElement {
   return element('details', { class: 'disclosure' }, element('summary', { 'data-key': key }, title), ...content);

@@ -16,27 +16,27 @@ import { translatePhrases } from '../translatePhrases.ts';
 import { messagePhrase } from './messageLabel.ts';
 import { waitTargetPhrases } from './waitTarget.ts';
 
-type Story = Detail['story'];
-type Line = Story['lines'][number];
+type History = Detail['history'];
+type Line = History['lines'][number];
 
 /** Maximum number of lines. Longer histories show only their first and last lines. */
-const maxStoryLines = 120;
+const maxHistoryLines = 120;
 
 /** Lists the slices and waits of a task. Times are relative to its creation. */
-export function storyOfTask(index: TraceIndex, task: TaskIndex): Story {
+export function historyOfTask(index: TraceIndex, task: TaskIndex): History {
   const { slices, waits, tasks } = index.trace;
   const createdNs = index.trace.tasks.createdNs.at(task);
   const line = (at: number, text: readonly Phrase[]): Line => ({ time: `+${formatDuration(at - createdNs)}`, text });
   const steps = historyOf(index.trace, task);
-  const skipped = Math.max(0, steps.length - maxStoryLines);
-  const lines = Array.from({ length: steps.length - skipped }, (_, at) => steps.at(at < maxStoryLines / 2 ? at : at + skipped))
+  const skipped = Math.max(0, steps.length - maxHistoryLines);
+  const lines = Array.from({ length: steps.length - skipped }, (_, at) => steps.at(at < maxHistoryLines / 2 ? at : at + skipped))
     .filter((step) => step !== undefined)
     .map((step) =>
       step.kind === 'slice'
         ? line(slices.startNs.at(step.index), ranPhrases(index, step.index))
         : line(waits.startNs.at(step.index), waitPhrases(index, step.index)),
     );
-  if (skipped > 0) lines.splice(maxStoryLines / 2, 0, { time: '', text: [{ text: t('… {0} more', formatCount(skipped)) }] });
+  if (skipped > 0) lines.splice(maxHistoryLines / 2, 0, { time: '', text: [{ text: t('… {0} more', formatCount(skipped)) }] });
   if (tasks.settledNs.at(task) >= 0) lines.push(line(tasks.settledNs.at(task), [{ text: t(outcomes[tasks.outcome[task]]) }]));
   return { title: t('History of {0}', taskTitle(index, task)), lines };
 }
@@ -57,7 +57,7 @@ function waitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
  * Lists the causes of a wait, latest first. Lines of waits show their duration; lines of events in another thread show how long before the
  * end of the wait they occurred.
  */
-export function storyOfWait(index: TraceIndex, wait: WaitIndex): Story {
+export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   const { waits, tasks } = index.trace;
   const duration = formatDuration(durationOf(index.waits, wait));
   const open = Number.isNaN(waits.endNs.at(wait));
