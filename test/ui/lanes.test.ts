@@ -69,14 +69,14 @@ describe('lanes', () => {
     await poll(() => item('main').getAttribute('aria-selected')).toBe('true');
   });
 
-  it('I hides the lanes in which nothing ran, and shows them again', async () => {
-    const tasks = (): Promise<string[]> => page.getByRole('treeitem', { name: 'Node and libraries' }).allTextContents();
-    await poll(tasks).not.toEqual([]);
-    const all = await tasks();
-    await page.keyboard.press('i');
-    await poll(tasks).not.toEqual(all);
-    await page.keyboard.press('i');
-    await poll(tasks).toEqual(all);
+  it('I hides the lanes in which nothing ran, until one of them is selected', async () => {
+    await page.getByRole('combobox').fill('SignalInspector');
+    await page.keyboard.press('Enter');
+    await item('SignalInspector').waitFor();
+    await page.locator('.timeline').press('i');
+    await item('SignalInspector').waitFor({ state: 'detached' });
+    await page.getByRole('combobox').press('Enter');
+    await item('SignalInspector').waitFor();
   });
 
   it('the arrow keys resize the label column', async () => {

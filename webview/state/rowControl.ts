@@ -53,10 +53,9 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     toggleCollapsed: (key) => apply({ ...options(), toggled: toggled(options().toggled, key) }),
     togglePinned: (key) => apply({ ...options(), pinned: toggled(options().pinned, key).slice(-maxPinnedRows) }),
     expandCalls: (row) => apply(expandCalls(options(), row)),
-    toggleIdle: () => apply({ ...store.get().rowOptions, hideIdle: !store.get().rowOptions.hideIdle }),
-    setFilter: (change, prepare) => apply({ ...store.get().rowOptions, ...change }, prepare),
-    expand: (lanes) =>
-      apply({ ...store.get().rowOptions, toggled: lanes.reduce(toggled, store.get().rowOptions.toggled), hideIdle: false }),
+    toggleIdle: () => apply({ ...options(), hideIdle: !options().hideIdle }),
+    setFilter: (change, prepare) => apply({ ...options(), ...change }, prepare),
+    expand: (lanes) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }),
     get pending() {
       return pending > 0;
     },

@@ -158,7 +158,7 @@ describe('search', () => {
       .map((s) => trace.slices.startNs.at(s))
       .sort((a, b) => a - b);
     expect(all).toBe(starts.length);
-    expect(matches.map(({ selection }) => trace.slices.startNs.at(selection.index))).toEqual(starts.slice(0, 20));
+    expect(matches.map(({ selection }) => trace.slices.startNs.at(Number(selection.index)))).toEqual(starts.slice(0, 20));
   });
   it('restricts the search to a lane and its children', async () => {
     const tasks = [...trace.tasks.thread].filter(
