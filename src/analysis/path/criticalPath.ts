@@ -6,7 +6,8 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
-import { blocksOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
+import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
+import { lastWorkUpTo } from './lastWork.ts';
 import { PathSearch } from './pathSearch.ts';
 import type { PathStep } from './pathSteps.ts';
 
@@ -44,11 +45,11 @@ export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: numbe
   return search.steps.reverse();
 }
 
-/** The end of the last code on a thread that no other thread started. */
+/** The end of the last work on a thread that no other thread started. */
 export function lastPointOfRun(trace: Trace): Point | null {
   let last: Point | null = null;
   for (const [thread, own] of blocksOf(trace).entries()) {
-    const point = trace.threads[thread].creator < 0 ? endOfBlock(trace, own.at(-1) ?? -1) : null;
+    const point = trace.threads[thread].creator < 0 ? lastWorkUpTo(trace, own.at(-1) ?? -1) : null;
     if (point !== null && (last === null || point.atNs > last.atNs)) last = point;
   }
   return last;

@@ -9,6 +9,7 @@ import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
+import { lastWorkUpTo } from './lastWork.ts';
 
 /** A microtask follows the code that made it ready without a break. */
 const maxBreakNs = 1e6;
@@ -39,7 +40,7 @@ function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null
   const child = closesWithChild.test(strings[tasks.name[slices.task[block]]]) ? endOfLastChild(trace, thread, startNs) : null;
   if (asked !== null) return [asked, child];
   const { creator } = threads[thread];
-  return [endOfBlock(trace, blockOf(trace, block, -1)), child, creator < 0 ? null : pointOfThread(trace, creator, startNs)];
+  return [lastWorkUpTo(trace, blockOf(trace, block, -1)), child, creator < 0 ? null : pointOfThread(trace, creator, startNs)];
 }
 
 /** By creator, in the order of their ends. */

@@ -58,6 +58,15 @@ describe('criticalPath', () => {
     `);
   });
 
+  it.each([
+    ['ignores a timer of Node.js that happened to run last', 'before(u) after(u)', true],
+    ['ignores a timer of Node.js that ran just before a socket closed', 'before(u) after(u) before(h) after(h)', true],
+    ['follows a timer of Node.js that kept the process open', `${' '.repeat(50_000)} before(u) after(u)`, false],
+  ])('%s', (_, end, hasWork) => {
+    const trace = traceFromText(`A: init(u,Timeout) init(h,TCPWRAP) ${sleeps} ${wakes} ${end} exit`, normalExit);
+    expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
+  });
+
   it('of a stopped run leads to the innermost function that still waits', () => {
     const trace = traceFromText('A: enter(f) enter(g) promise(p) await(g,p) await(f,g)', { atNs: 1e5, code: null, signal: 'SIGTERM' });
     expect(criticalPath(trace).at(-1)).toMatchObject({ what: 'waited', name: 'g', endNs: 1e5, row: { kind: 'wait' } });
