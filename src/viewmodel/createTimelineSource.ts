@@ -46,7 +46,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     whenComplete: async () => false,
     load: async () => null,
     overview: async () => overviewOf(current().index.trace, current().origin),
-    rows: async (options) => ({ rows: showRows(options).rows, generation: ++generation }),
+    rows: async (options) => ({ rows: withKnownFacts(current(), showRows(options)), generation: ++generation }),
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     minimap: async (columns) => minimapOf(current().index, columns),
     detail: async (selection) => describe(current(), checked(selection)),
@@ -79,4 +79,9 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
 function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {
   const { options } = layout;
   return options.hideUnmatched && options.filter !== '' ? keepRows(layout, open.search(options.filter).lanes(open.index)) : layout;
+}
+
+/** The first part of a trace doesn't show how busy its threads were. */
+function withKnownFacts({ origin }: OpenTrace, { rows }: RowLayout): RowLayout['rows'] {
+  return origin.isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
 }

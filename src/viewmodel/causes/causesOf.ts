@@ -60,11 +60,12 @@ export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor):
   return {
     ...own,
     source: null,
-    text: t('the last code of {0}', strings[spans.name[select.index]] || spanKindLabel(spans.kind[select.index])),
+    text: t('{0}: last activity', strings[spans.name[select.index]] || spanKindLabel(spans.kind[select.index])),
   };
 }
 
 function titleOf(index: TraceIndex, selection: Selection, { step }: Anchor): string {
+  if (selection.kind === 'span') return t('Why did it last until then?');
   if (selection.kind !== 'wait') return t('Why did it happen then?');
   return step.kind === 'waited'
     ? t('What led to this wait?')
@@ -86,6 +87,7 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
   if (steps.length > 0)
     return { steps, end: effects.length > maxEffects ? t('… at least {0} more', formatCount(effects.length - maxEffects)) : '' };
   if (anchor.step.kind === 'waited') return { steps, end: t('The task has not resumed.') };
+  if (selection.kind === 'span') return { steps, end: t('Select one of its slices or messages to see their effects.') };
   const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
   return {
     steps,

@@ -15,7 +15,7 @@ import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';
 import { describeLane } from './describeLane.ts';
 import { describeMessage } from './describeMessage.ts';
-import { describeSpan } from './describeSpan.ts';
+import { describeSpan, outcomePhrases } from './describeSpan.ts';
 import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
 import { waitSentence } from './waitTarget.ts';
@@ -30,6 +30,9 @@ export function describe(context: OpenTrace, selection: Selection): Detail {
   const lead = [
     ...findingFacts.map(({ value }) => value),
     ...(selection.kind === 'wait' ? [waitSentence(context.index, selection.index)] : []),
+    ...(selection.kind === 'span' && context.index.trace.spans.lane[selection.index] >= 0
+      ? [outcomePhrases(context.index, selection.index)]
+      : []),
   ];
   return { ...description, lead, vectorClock, plain: plainDetail(description, vectorClock) };
 }

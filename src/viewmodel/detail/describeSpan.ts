@@ -4,6 +4,7 @@ import { endOfSpan } from '../../layout/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
+import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
@@ -43,10 +44,17 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   };
 }
 
-function activityFacts({ trace }: TraceIndex, span: SpanIndex): Description['facts'] {
-  const { lane, outcome, detail, source } = trace.spans;
+/** Of a request or test: `failed · 503`. */
+export function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanIndex): Phrase[] {
+  return [{ text: [t(activityOutcomes[spans.outcome[span]]), strings[spans.detail[span]]].filter(Boolean).join(' · ') }];
+}
+
+function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
+  const { lane, source } = index.trace.spans;
   if (lane[span] < 0) return [];
-  const text = [t(activityOutcomes[outcome[span]]), trace.strings[detail[span]]].filter(Boolean).join(' · ');
-  const location = sourcePhrases(trace, source[span], '');
-  return [{ name: t('outcome'), value: [{ text }] }, ...(location.length > 0 ? [{ name: t('source'), value: location }] : [])];
+  const location = sourcePhrases(index.trace, source[span], '');
+  return [
+    { name: t('outcome'), value: outcomePhrases(index, span) },
+    ...(location.length > 0 ? [{ name: t('source'), value: location }] : []),
+  ];
 }

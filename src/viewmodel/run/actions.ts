@@ -12,13 +12,18 @@ interface Wording {
   readonly cost?: string;
 }
 
-export type ActionKind = 'start' | 'load' | 'run' | 'wait' | 'call' | 'await' | 'timer' | 'io' | 'ready' | 'exit' | 'message';
+export type ActionKind = 'start' | 'load' | 'run' | 'wait' | 'call' | 'await' | 'timer' | 'io' | 'ready' | 'exit' | 'message' | 'queued';
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
   start: { state: 'starting', label: translatable('{0} started'), short: translatable('start {0}') },
   load: { state: 'loading', label: translatable('{0} loaded and ran'), short: translatable('load {0}') },
   run: { state: 'running', label: translatable('{0} ran'), cost: translatable('running {0}') },
-  wait: { state: 'waiting', label: translatable('{0} waited'), cost: translatable('waiting in {0}') },
+  wait: {
+    state: 'waiting',
+    label: translatable('{0} waited'),
+    short: translatable('waiting in {0}'),
+    cost: translatable('waiting in {0}'),
+  },
   call: { state: 'waiting', label: translatable('The program awaited {0}') },
   await: { state: 'waiting', label: translatable('The program waited') },
   timer: {
@@ -39,6 +44,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     state: 'waiting',
     label: translatable('delivery of messages to {0}'),
     cost: translatable('delivering messages to {0}'),
+    short: translatable('message to {0}'),
+  },
+  queued: {
+    state: 'waiting',
+    label: translatable('messages waited while {0} was busy'),
+    cost: translatable('waiting for {0}, which was busy'),
     short: translatable('message to {0}'),
   },
 };

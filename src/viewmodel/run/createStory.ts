@@ -48,7 +48,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
     lastOutput: lastOutputOf(index),
     noFindings: describeNoFindings(trace),
-    program: binSteps(programSteps(trace), binNs),
+    program: binSteps(programSteps(index), binNs),
     path: binSteps(path, binNs),
   };
   return { ofRun, ofRange };

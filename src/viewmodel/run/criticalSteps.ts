@@ -1,6 +1,7 @@
 // The steps of a run's critical path, with the names and colors of the timeline.
 
 import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
+import { busyTime } from '../../analysis/path/blocks.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { hueOfThread } from '../../layout/hue.ts';
@@ -37,7 +38,7 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
   return steps;
 }
 
-function actionOfStep(trace: Trace, { what, name, location, thread, row }: PathStep, actionOf: ActionOf): Action {
+function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs, endNs }: PathStep, actionOf: ActionOf): Action {
   const { tasks, slices, waits, events } = trace;
   const threadName = shortThreadName(trace, thread);
   const subject = location === null || anonymous.test(name) ? threadName : name;
@@ -45,7 +46,7 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row }: PathS
     case 'started':
       return actionOf('start', threadName, location);
     case 'message':
-      return actionOf('message', threadName, null);
+      return actionOf(busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2 ? 'queued' : 'message', threadName, null);
     case 'ready':
       return actionOf('ready', subject, location);
     case 'ran':

@@ -3,6 +3,7 @@
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { aggregateOfWait, historyOf, slicesOf, taskEnd } from '../../model/taskHistory.ts';
@@ -19,15 +20,17 @@ const maxSlices = 20_000;
 const minShareOfMain = 0.8;
 
 /** In order of time. O(tasks + steps). */
-export function* programSteps(trace: Trace): Generator<ActionStep> {
+export function* programSteps({ trace, threads }: TraceIndex): Generator<ActionStep> {
   const { tasks, slices } = trace;
   const first = blocksOf(trace)[programThread(trace)]?.[0];
   if (first === undefined || taskKinds[tasks.kind[slices.task[first]]] !== 'root') return;
   const root = slices.task[first];
   const main = findMain(trace, first);
-  if (main < 0) return yield* stepsOf(trace, root, 0, Infinity);
+  const loadedNs = Math.max(0, threads[tasks.thread[root]].user.loadedNs(trace));
+  yield* stepsOf(trace, root, 0, main < 0 ? loadedNs : Math.min(loadedNs, tasks.createdNs.at(main)));
+  if (main < 0) return yield* stepsOf(trace, root, loadedNs, Infinity);
   const [fromNs, toNs] = [tasks.createdNs.at(main), taskEnd(trace, main)];
-  yield* stepsOf(trace, root, 0, fromNs);
+  yield* stepsOf(trace, root, loadedNs, fromNs);
   yield* stepsOf(trace, main, fromNs, toNs);
   yield* stepsOf(trace, root, toNs, Infinity);
 }
@@ -60,7 +63,9 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
   if (slicesOf(trace, task).length > maxSlices) return;
   const actionOf = createActions();
   const hue = hueOfThread(trace, tasks.thread[task]);
-  const run = isUserFunction(trace, task) ? actionOf('run', strings[tasks.name[task]], sourceLocation(trace, tasks.source[task])) : null;
+  const run = isUserFunction(trace, task)
+    ? actionOf('run', strings[tasks.name[task]], sourceLocation(trace, tasks.source[task]))
+    : actionOf('run', shortThreadName(trace, tasks.thread[task]), null);
   let nowNs = Math.max(sinceNs, header.excerpt?.fromNs ?? 0);
   for (const select of historyOf(trace, task)) {
     const { kind, index } = select;
@@ -68,7 +73,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
       kind === 'slice' ? [slices.startNs.at(index), slices.endNs.at(index)] : [waits.startNs.at(index), waits.endNs.at(index)];
     const [fromNs, toNs] = [Math.max(nowNs, startNs), Math.min(untilNs, Number.isNaN(endNs) ? header.durationNs : endNs)];
     if (!(fromNs < toNs)) continue;
-    const action = kind === 'wait' ? actionOfWait(trace, index, actionOf) : (run ?? actionOfTopLevel(trace, index, actionOf));
+    const action = kind === 'wait' ? actionOfWait(trace, index, actionOf) : sinceNs > 0 ? run : actionOfTopLevel(trace, index, actionOf);
     yield { fromNs, toNs, action, hue, select };
     nowNs = toNs;
   }

@@ -7,6 +7,7 @@ import type { Selection } from '../../../src/protocol/selection.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { sampleTrace } from '../../support/sampleTrace.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 
@@ -147,4 +148,15 @@ describe('order', () => {
     const trace = traceFromText(drawing);
     expect((await sourceOfTrace(trace).order(mark(trace, a), mark(trace, b)))?.verdict).toBe(verdict);
   });
+});
+
+it('a failed request shows its status first, and is not said to have had no effect', async () => {
+  const trace = sampleTrace();
+  const source = sourceOfTrace(trace);
+  const request: Selection = {
+    kind: 'span',
+    index: Array.from(trace.spans.detail).findIndex((text) => trace.strings[text].includes('503')),
+  };
+  expect((await source.detail(request)).lead).toEqual([[{ text: expect.stringMatching(/^failed.*503/) }]]);
+  expect((await source.causes(request))?.effect.end).not.toContain('No message');
 });

@@ -33,6 +33,14 @@ describe('openRun', () => {
     expect(await story).toHaveProperty('headline');
   });
 
+  it('says how busy a thread was only when the whole recording is loaded', async () => {
+    const source = openRun(longRun(120), pause)();
+    const busy = async () => (await source.rows(defaultRowOptions)).rows.find(({ kind }) => kind === 'thread')?.facts;
+    expect(await busy()).toBe('…');
+    await source.whenComplete();
+    expect(await busy()).toContain('%');
+  });
+
   it('opens a small recording in one step', async () => {
     const source = openRun(longRun(3), pause)();
     expect(await source.whenComplete()).toBe(false);

@@ -38,6 +38,22 @@ describe('the headline', () => {
   });
 });
 
+it.each([
+  ['delivery of messages to A', ' '.repeat(200)],
+  ['messages waited while A was busy', `before(t) ${' '.repeat(200)} after(t)`],
+])('the time of a slow message is listed as "%s"', (label, meanwhile) => {
+  const drawing = `
+    A: init(t,Timeout) init(h,MESSAGEPORT) spawn(B) before(h) after(h) ${meanwhile} before(h) recv(m) after(h) exit
+    B:                                                                  b send(m) exit
+  `;
+  expect(storyOf(traceFromText(drawing, exit(0).ended)).ofRun.timeSpent.parts[0].action.label).toBe(label);
+});
+
+it('the program has loaded when it first calls an async function, as on the strip of its thread', () => {
+  const trace = traceFromText('A: a enter(f) exit(f) enter(g) exit(g) exit', { atNs: 1e5, code: 0, signal: null });
+  expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).toEqual(['load A', 'A']);
+});
+
 describe('the story of the sample', () => {
   const { trace } = loadTrace('test/fixtures/sample.ctrace');
   const { ofRun, ofRange } = storyOf(trace);
