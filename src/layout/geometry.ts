@@ -146,12 +146,22 @@ export interface Tile {
   };
   /** The parts of `slices` in which a task that they called was running. */
   readonly calls: Pick<Tile['slices'], 'from' | 'to' | 'row' | 'hue'>;
+  readonly waitLabels?: readonly WaitLabel[];
   readonly charts: readonly ConcurrencyChart[];
   /** A tile for each pinned row, wherever it is in the list. */
   readonly pinned?: readonly Tile[];
   /** Where the matches of the filter are; absent without a filter. A live trace has been searched only up to `untilNs`. */
   readonly matches?: { readonly from: Float32Array; readonly to: Float32Array; readonly row: Uint32Array; readonly untilNs: Nanoseconds };
   readonly names: readonly string[];
+}
+
+export interface WaitLabel {
+  readonly from: number;
+  readonly to: number;
+  readonly row: number;
+  readonly hue: number;
+  /** Alternatives, longest first. */
+  readonly texts: readonly string[];
 }
 
 /** The number of waiting calls of a function, or of open activities, over time. */

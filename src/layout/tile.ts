@@ -3,6 +3,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { gatherCalls } from './calls/gatherCalls.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
+import { labelWaits } from './calls/labelWaits.ts';
 import { gatherCounters } from './gatherCounters.ts';
 import { gatherMarks } from './gatherMarks.ts';
 import { gatherRow } from './gatherRow.ts';
@@ -44,6 +45,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, rowInGroup, hue, row, window, slices, strips, waits });
   }
   const shown = slices.take();
+  const shownWaits = waits.take();
   return {
     request,
     originNs: window.originNs,
@@ -51,7 +53,8 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     calls: gatherCalls(index, layout, window, shown),
     charts: gatherCharts(index, layout, window),
     strips: strips.take(),
-    waits: waits.take(),
+    waits: shownWaits,
+    waitLabels: labelWaits(index.trace, layout, window, shownWaits),
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
     messages: gatherMessages(index, layout, window),

@@ -33,6 +33,14 @@ describe('window sizes and toolbar', () => {
     expect(Math.min(timeline.width / width, timeline.height / height)).toBeGreaterThan(0.4);
   });
 
+  it('a view that opens at 700 × 450 pixels shows all threads and the line of the first finding', async () => {
+    const { page: low } = await fixture.openSample({ viewport: { width: 700, height: 450 } });
+    const bottomOf = (selector: string) => low.locator(selector).evaluate((part) => part.getBoundingClientRect().bottom);
+    expect(await bottomOf('.finding [data-link=source] >> nth=0')).toBeLessThanOrEqual(450);
+    expect(await bottomOf('.row[data-kind=thread] >> nth=3')).toBeLessThan(await bottomOf('.lanes-frame'));
+    await low.close();
+  });
+
   it('the panel can be resized and hidden with the keyboard', async () => {
     const { width } = await boxOf('.panel');
     await page.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');

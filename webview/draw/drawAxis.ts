@@ -18,21 +18,29 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
   ctx.fillRect(0, 0, scale.width, scale.height);
   ctx.font = `11px ${theme.font}`;
   ctx.textBaseline = 'middle';
+  const box = data.cursor && cursorBox(ctx, data.cursor, scale);
   for (const { timeNs, label } of data.ticks) {
     const x = Math.round(xOf(scale, timeNs));
     ctx.fillStyle = theme.gridLine;
     ctx.fillRect(x, scale.height - 8, 1, 8);
     ctx.fillStyle = theme.dim;
     // Omits a label that doesn't fit, because a truncated time would be misleading.
-    if (x + 4 + ctx.measureText(label).width <= scale.width) ctx.fillText(label, x + 4, scale.height / 2);
+    const right = x + 4 + ctx.measureText(label).width;
+    const isCovered = box !== null && right > box.left && x < box.left + box.width;
+    if (right <= scale.width && !isCovered) ctx.fillText(label, x + 4, scale.height / 2);
   }
   if (data.cursor !== null) drawCursorTime(ctx, data.cursor, scale, theme);
 }
 
-function drawCursorTime(ctx: CanvasRenderingContext2D, cursor: AxisTick, scale: Scale, theme: Theme): void {
+function cursorBox(ctx: CanvasRenderingContext2D, cursor: AxisTick, scale: Scale): { readonly left: number; readonly width: number } {
   const x = xOf(scale, cursor.timeNs);
   const width = ctx.measureText(cursor.label).width + 12;
   const left = Math.min(Math.max(x - width / 2, 0), Math.max(0, scale.width - width));
+  return { left, width };
+}
+
+function drawCursorTime(ctx: CanvasRenderingContext2D, cursor: AxisTick, scale: Scale, theme: Theme): void {
+  const { left, width } = cursorBox(ctx, cursor, scale);
   ctx.fillStyle = theme.card;
   ctx.strokeStyle = theme.accent;
   ctx.lineWidth = 1;

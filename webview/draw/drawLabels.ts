@@ -60,13 +60,16 @@ function visibleLabels({ spans, marks, names, originNs }: Tile, scale: Scale): r
     add(names[spans.name[i]], spans.row[i], Math.max(xOf(spans.from[i]), 0) + padding, xOf(spans.to[i]) - padding, true);
   }
   const named = [...marks.at.keys()].filter((i) => names[marks.name[i]] && xOf(marks.at[i]) >= 0);
-  // A mark that repeats, such as a heartbeat, is named once, whatever its detail.
-  const keyOf = (i: number): string => `${marks.row[i]} ${names[marks.name[i]].split(' {')[0]}`;
+  // A mark that repeats, such as a heartbeat, is named once, and without its detail.
+  const nameOf = (i: number): string => names[marks.name[i]].split(' {')[0];
+  const keyOf = (i: number): string => `${marks.row[i]} ${nameOf(i)}`;
   const changes = named.filter((i, at) => at === 0 || keyOf(named[at - 1]) !== keyOf(i));
+  const byKey = Map.groupBy(named, keyOf);
   for (const [at, i] of changes.entries()) {
     const [left, next] = [xOf(marks.at[i]), changes[at + 1]];
     const hasNext = marks.row[next] === marks.row[i] && marks.at[next] > marks.at[i];
-    add(names[marks.name[i]], marks.row[i], left, Math.min(left + maxMarkWidth, hasNext ? xOf(marks.at[next]) - gap : Infinity));
+    const text = byKey.get(keyOf(i))!.length > 1 ? nameOf(i) : names[marks.name[i]];
+    add(text, marks.row[i], left, Math.min(left + maxMarkWidth, hasNext ? xOf(marks.at[next]) - gap : Infinity));
   }
   return labels;
 }

@@ -53,6 +53,8 @@ function drawStrengths(ctx: CanvasRenderingContext2D, y: number, scale: Scale, t
   for (const [style, text] of entries) {
     const end = x + swatchWidth + 5 + ctx.measureText(text).width;
     if (end > scale.width) return;
+    ctx.fillStyle = theme.background;
+    ctx.fillRect(x - padding, y - 8, end - x + 2 * padding, 16);
     ctx.fillStyle = style;
     ctx.fillRect(x, y - 5, swatchWidth, 10);
     ctx.fillStyle = theme.dim;

@@ -4,7 +4,11 @@ import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fillBars } from './fillBars.ts';
 import { hatchOf } from './hatch.ts';
-import type { Scale } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
+
+/** Leaves room for the flag of a finding. */
+const labelIndent = 22;
+const labelPadding = 3;
 
 export function drawWaits(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   const { waits, originNs } = tile;
@@ -12,4 +16,23 @@ export function drawWaits(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
   if (theme.outlined) fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => theme.hues[hue].fill, height: 1 });
   // Almost every wait ends with a moment of being ready. A whole pixel for each would look like an overloaded thread.
   fillBars(ctx, waits, originNs, scale, { styleOf: (hue) => hatchOf(ctx, theme, hue), only: waits.ready, minNs: scale.nsPerPixel / 3 });
+  drawWaitLabels(ctx, tile, scale, theme);
+}
+
+function drawWaitLabels(ctx: CanvasRenderingContext2D, { waitLabels = [], originNs }: Tile, scale: Scale, theme: Theme): void {
+  ctx.font = `11px ${theme.font}`;
+  ctx.textBaseline = 'middle';
+  for (const { from, to, row, hue, texts } of waitLabels) {
+    if (!isRowVisible(scale, row)) continue;
+    const left = Math.round(Math.max(0, xOf(scale, originNs + from))) + labelIndent;
+    const room = Math.min(scale.width, xOf(scale, originNs + to)) - left - labelPadding;
+    const text = texts.find((each) => ctx.measureText(each).width <= room);
+    if (text === undefined) continue;
+    const y = barTopOf(scale, row) + barHeightOf(scale, row) / 2;
+    // Covers the line that waits have in high contrast.
+    ctx.fillStyle = theme.hues[hue].waiting;
+    if (theme.outlined) ctx.fillRect(left - labelPadding, y - 2, ctx.measureText(text).width + 2 * labelPadding, 4);
+    ctx.fillStyle = theme.foreground;
+    ctx.fillText(text, left, y + 0.5);
+  }
 }

@@ -9,6 +9,8 @@ import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
 
 const minimapColumns = 1200;
+/** As in an editor above the terminal. */
+const lowView = '(0 < height <= 560px)';
 
 export interface OpenedView {
   readonly overview: Overview;
@@ -48,9 +50,10 @@ export const emptyView: OpenedView = {
 export async function openView(source: TimelineSource, host: ViewHost): Promise<OpenedView> {
   const { live } = host;
   if (host.savedView === null) {
+    const rowOptions = { ...defaultRowOptions, isCompact: matchMedia(lowView).matches };
     // Sent together, because each round trip may have to wait for a busy source.
-    const [generation, all] = await Promise.all([live?.advance() ?? 0, fetchInitialData(source, defaultRowOptions)]);
-    return { ...all, rowOptions: defaultRowOptions, savedView: null, generation };
+    const [generation, all] = await Promise.all([live?.advance() ?? 0, fetchInitialData(source, rowOptions)]);
+    return { ...all, rowOptions, savedView: null, generation };
   }
   const generation = live === null ? 0 : await live.advance();
   // The saved indexes are those of the complete trace, or of an excerpt.

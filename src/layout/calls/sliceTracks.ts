@@ -1,6 +1,6 @@
 // Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
+import type { LaneIndex, SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import { GrowingTrack } from '../growingTrack.ts';
 import type { TaskIntervals } from '../taskGroup.ts';
 import type { Track } from '../track.ts';
@@ -18,6 +18,7 @@ export class SliceTracks {
   /** By the lane of the thread, which keeps its index while the trace grows. */
   readonly #threads: ThreadTracks[] = [];
   #runningNs: Float64Array = new Float64Array(0);
+  #longestWaitNs: Float64Array = new Float64Array(0);
   #count = 0;
 
   runtimeOf(source: Source, thread: ThreadIndex): Track | undefined {
@@ -31,27 +32,36 @@ export class SliceTracks {
     return this.#threads[source.trace.threads[thread].lane]?.byDepth[depth]?.build(source.slices);
   }
 
-  /** The running time of each user function. Only for ranking: a slice counts as far as it was known when it was added. */
-  runningByLane(source: Source): Float64Array {
+  /** The running time and longest finished wait of each user function. Only for ranking: a slice counts as far as it was known when it was added. */
+  timesByLane(source: Source): { readonly runningNs: Float64Array; readonly longestWaitNs: Float64Array } {
     this.#catchUp(source);
-    return this.#runningNs;
+    return { runningNs: this.#runningNs, longestWaitNs: this.#longestWaitNs };
   }
 
   #catchUp({ trace, isUserLane }: Source): void {
     const { tasks, slices, threads, lanes } = trace;
-    if (this.#runningNs.length < lanes.length) this.#runningNs = resizeColumn(this.#runningNs, lanes.length);
+    if (this.#runningNs.length < lanes.length) {
+      this.#runningNs = resizeColumn(this.#runningNs, lanes.length);
+      this.#longestWaitNs = resizeColumn(this.#longestWaitNs, lanes.length);
+    }
     for (let slice = this.#count; slice < slices.count; slice++) {
       const task = slices.task[slice];
       const { lane } = threads[tasks.thread[task]];
       this.#threads[lane] ??= { runtime: new GrowingTrack(), byDepth: [] };
       const { runtime, byDepth } = this.#threads[lane];
       if (isUserLane[tasks.lane[task]] === 0) runtime.add(slice);
-      else this.#runningNs[tasks.lane[task]] += slices.endNs.at(slice) - slices.startNs.at(slice) || 0;
+      else this.#addTimes(trace, tasks.lane[task], slice);
       const depth = slices.depth[slice];
       if (depth === 0) continue;
       byDepth[depth] ??= new GrowingTrack();
       byDepth[depth].add(slice);
     }
     this.#count = slices.count;
+  }
+
+  #addTimes({ slices: { startNs, endNs, previous } }: Source['trace'], lane: LaneIndex, slice: SliceIndex): void {
+    this.#runningNs[lane] += endNs.at(slice) - startNs.at(slice) || 0;
+    const waitNs = previous[slice] < 0 ? 0 : startNs.at(slice) - endNs.at(previous[slice]);
+    if (waitNs > this.#longestWaitNs[lane]) this.#longestWaitNs[lane] = waitNs;
   }
 }

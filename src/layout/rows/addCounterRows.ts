@@ -56,8 +56,9 @@ function addCounter(builder: RowBuilder, { counters }: TraceIndex, row: NewRow):
   else builder.add({ facts: track.facts, top: scaleOf(track), ...row }, 'counter');
 }
 
+/** A single number would read as the CPUs that the machine has. */
 function scaleOf({ unit, top }: CounterTrack): string {
-  return unit === 'cpus' ? translateCount(top, 'CPU', 'CPUs') : formatCounter(unit, top);
+  return unit === 'cpus' ? `0–${translateCount(top, 'CPU', 'CPUs')}` : formatCounter(unit, top);
 }
 
 function isIdle({ counters }: TraceIndex, lane: LaneIndex): boolean {

@@ -22,7 +22,7 @@ const sizes = {
 export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
   builder.startSection(t('Threads'));
   const bands = foldThreads(index.trace);
-  const size = bands.length <= 4 ? sizes.large : bands.length <= 8 ? sizes.medium : sizes.small;
+  const size = builder.options.isCompact || bands.length > 8 ? sizes.small : bands.length > 4 ? sizes.medium : sizes.large;
   for (const threads of bands) {
     if (threads.length === 1) builder.add({ ...threadRow(index, threads[0]), ...size }, 'nothing');
     else addBand(builder, index, threads, size);

@@ -21,6 +21,8 @@ export interface RowOptions {
   readonly filter: string;
   /** Whether to hide the rows without matches. */
   readonly hideUnmatched: boolean;
+  /** Whether threads have their smallest height, however few they are. */
+  readonly isCompact?: boolean;
 }
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */

@@ -1,6 +1,7 @@
 // Sorts the lanes of each thread into user code and the rest, and chooses what the first screen shows of them.
 
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
+import { openWaitOf } from '../../model/taskHistory.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { fairLimit } from '../fairLimit.ts';
 import { familyKey } from '../threadNames.ts';
@@ -69,17 +70,29 @@ export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadF
   };
 }
 
-/** At most `limit` functions: those that ran longest, and their callers. */
+/** At most `limit` functions: those that ran or waited longest, and their callers. */
 export function chooseFunctions(
   index: TraceIndex,
   callers: Callers,
   limit: number,
   earlier?: ReadonlySet<LaneIndex>,
 ): ReadonlySet<LaneIndex> {
-  const runningNs = index.sliceTracks.runningByLane(index);
-  const score = (lane: LaneIndex): number => runningNs[lane] * (earlier?.has(lane) ? hysteresis : 1);
+  const { runningNs, longestWaitNs } = index.sliceTracks.timesByLane(index);
+  const rankBy = (timeOf: (lane: LaneIndex) => number) =>
+    Array.from(callers.keys(), (lane) => ({ lane, score: timeOf(lane) * (earlier?.has(lane) ? hysteresis : 1) })).sort(
+      (a, b) => b.score - a.score || a.lane - b.lane,
+    );
+  const running = rankBy((lane) => runningNs[lane]);
+  const waiting = rankBy((lane) => Math.max(longestWaitNs[lane], openWaitTime(index, lane))).filter(({ score }) => score > 0);
   const chosen = new Set<LaneIndex>();
-  for (const lane of [...callers.keys()].sort((a, b) => score(b) - score(a) || a - b))
+  for (const { lane } of running.flatMap((each, rank) => [each, waiting[rank] ?? each]))
     for (let at = lane; at >= 0 && !chosen.has(at) && chosen.size < limit; at = callers.get(at)!) chosen.add(at);
   return chosen;
+}
+
+/** For how long the last call of a function has been waiting at an `await`. */
+function openWaitTime({ trace, groups }: TraceIndex, lane: LaneIndex): number {
+  const task = groups.get(lane)!.tasks.at(-1)!;
+  const wait = trace.tasks.lastSlice[task] < 0 ? -1 : openWaitOf(trace, task);
+  return wait < 0 ? 0 : trace.header.durationNs - trace.waits.startNs.at(wait);
 }

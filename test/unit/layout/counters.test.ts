@@ -53,9 +53,9 @@ describe('counter rows', () => {
     const { index, layout } = sampled([5000, 7500], [2500, 0], [150e6, 87.3e6]);
     const collapsed = layoutRows(index, defaultRowOptions);
     const labels = ({ rows }: RowLayout): readonly string[] => rows.map(({ label, facts, top }) => `${label} | ${facts} | ${top ?? ''}`);
-    expect(labels(collapsed).slice(-1)).toEqual(['CPU |  | 1 CPU']);
+    expect(labels(collapsed).slice(-1)).toEqual(['CPU |  | 0–1 CPU']);
     expect(labels(layout).slice(-3)).toEqual([
-      'CPU | max 0.75 CPUs | 1 CPU',
+      'CPU | max 0.75 CPUs | 0–1 CPU',
       'memory | max 150 MB | 150 MB',
       'main thread · CPU | 63% | 100%',
     ]);

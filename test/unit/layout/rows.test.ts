@@ -93,3 +93,11 @@ describe.each([
     }
   });
 });
+
+it.each([
+  ['waited longest', 'resume(f) exit(f)'],
+  ['is still waiting', 'end'],
+])('among many functions, the one that %s has a row, although it hardly ran', (_, end) => {
+  const others = Array.from({ length: 40 }, (_, at) => `enter(g${at}) ${' '.repeat(30 + at)} exit(g${at})`).join(' ');
+  expect(treeOf(layoutOf(new TraceIndex(traceFromText(`A: enter(f) await(f) ${others} ${end}`))))).toContain('f');
+});

@@ -55,9 +55,9 @@ function secondLine(): HTMLElement {
   return element('span', { class: 'second-line' }, element('span', { class: 'subtitle' }), element('span', {}, t('busy')));
 }
 
-/** A number at the end, such as a line, distinguishes similar names. A long name is cut before it, and first in its class name. */
+/** A number or word at the end distinguishes similar names. A long name is cut before it, and first in its class name. */
 function nameOf({ label }: Row): HTMLElement {
-  const end = / ?[ :#]\d{1,9}\)?$/.exec(label)?.index ?? label.length;
+  const end = / ?[ :#]\d{1,9}\)?$/.exec(label)?.index ?? /(?<=\w{16})(?:[A-Z][a-z]{1,7}|\d{1,6})$/.exec(label)?.index ?? label.length;
   const owner = /^[A-Z]\w{3,}\.(?![cm]?[jt]sx?\b)/.exec(label)?.[0] ?? '';
   return element(
     'span',

@@ -28,7 +28,7 @@ export function findingText({ number, severity, message }: NumberedFinding): str
 export function findingList({ findings, findingCount }: RangeStory, actions: StoryActions): Child[] {
   const items = withoutRepeatedSuggestions(findings).map((finding) => {
     const attributes = { class: 'link covering', 'data-key': finding.id, 'aria-label': findingText(finding) };
-    const message = button(attributes, () => actions.showFinding(finding), translateText(finding.message));
+    const message = button(attributes, () => actions.showFinding(finding), messageOf(finding));
     return element('li', { class: 'finding' }, badge(finding), element('div', {}, message, advice(finding, actions)));
   });
   const list = (part: readonly HTMLElement[]): HTMLElement => element('ol', { class: 'findings' }, ...part);
@@ -45,11 +45,20 @@ export function fullFinding(finding: NumberedFinding, actions: StoryActions, foo
   const related = finding.related
     .slice(0, maxRelated)
     .map(({ message, location }) =>
-      element('p', {}, `${translateText(message)}: `, sourceLink(location, actions.reveal, shortLocation(location))),
+      element('p', {}, `${translateText(message).replace(/\.$/, '')}: `, sourceLink(location, actions.reveal, shortLocation(location))),
     );
-  const message = element('strong', {}, translateText(finding.message));
+  const message = element('strong', {}, messageOf(finding));
   const body = element('div', {}, message, advice(finding, actions), ...related, omitted(finding.related.length - maxRelated), footer);
   return element('div', { class: 'finding' }, badge(finding), body);
+}
+
+/** Emphasizes the function and the first duration, and keeps each duration on one line. */
+function messageOf({ message, name }: NumberedFinding): HTMLElement {
+  const text = translateText(message);
+  const subject = text.startsWith(`${name} `) ? name : '';
+  const parts = text.slice(subject.length).split(/(\b\d[\d.,]{0,9} (?:[nµm]?s|min)\b)/);
+  const rest = parts.map((part, at) => (at % 2 === 0 ? part : element(at === 1 ? 'b' : 'span', { class: 'duration' }, part)));
+  return element('span', {}, subject && element('b', {}, subject), ...rest);
 }
 
 function badge({ number, severity }: NumberedFinding): HTMLElement {

@@ -1,0 +1,38 @@
+// Names the waits of a tile that have room for a label: what was awaited, and for how long.
+
+import type { WaitIndex } from '../../model/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import type { Tile, WaitLabel } from '../geometry.ts';
+import type { RowLayout } from '../rows.ts';
+import type { TileWindow } from '../tileWindow.ts';
+
+const minWidth = 70;
+const minHeight = 14;
+
+/** O(waits of the tile). */
+export function labelWaits(trace: Trace, { rows }: RowLayout, { stepNs }: TileWindow, shown: Tile['waits']): readonly WaitLabel[] {
+  const { from, to, row, hue, ready, wait } = shown;
+  const labels: WaitLabel[] = [];
+  for (let at = 0; at < wait.length; at++) {
+    if (ready[at] === 1 || to[at] - from[at] < minWidth * stepNs || rows[row[at]].barHeight < minHeight) continue;
+    const texts = textsOf(trace, wait[at], minWidth * stepNs);
+    if (texts.length > 0) labels.push({ from: from[at], to: to[at], row: row[at], hue: hue[at], texts });
+  }
+  return labels;
+}
+
+/** @param minNs - a shorter wait is only one of many in its bar */
+function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[] {
+  const { waits, tasks, strings } = trace;
+  const source = sourceLocation(trace, waits.source[wait]);
+  const ns = waits.endNs.at(wait) - waits.startNs.at(wait);
+  if (source === null || ns < minNs || waitReasons[waits.reason[wait]] !== 'await') return [];
+  if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
+  const awaited = waits.awaited[wait];
+  const target = taskKinds[tasks.kind[awaited]] === 'async function' ? `${strings[tasks.name[awaited]]}()` : shortLocation(source);
+  return [`await ${target}  ${formatDuration(ns)}`, `await ${target}`, formatDuration(ns)];
+}
