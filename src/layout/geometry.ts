@@ -152,6 +152,8 @@ export interface Tile {
   readonly pinned?: readonly Tile[];
   /** Where the matches of the filter are; absent without a filter. A live trace has been searched only up to `untilNs`. */
   readonly matches?: { readonly from: Float32Array; readonly to: Float32Array; readonly row: Uint32Array; readonly untilNs: Nanoseconds };
+  /** Those of `messages` that match the filter. */
+  readonly matchingMessages?: Uint32Array;
   readonly names: readonly string[];
 }
 

@@ -17,8 +17,11 @@ export class Highlights {
   /** By row. A row is sorted when it first becomes visible. */
   readonly #added = new Map<number, { readonly starts: number[]; readonly ends: number[] }>();
   readonly #sorted = new Map<number, SortedTimes>();
+  /** By message: 1 if it is highlighted. */
+  readonly messages: Uint8Array;
 
-  constructor(untilNs: Nanoseconds) {
+  constructor(untilNs: Nanoseconds, messageCount = 0) {
+    this.messages = new Uint8Array(messageCount);
     this.#untilNs = untilNs;
   }
 

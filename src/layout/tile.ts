@@ -46,6 +46,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
   }
   const shown = slices.take();
   const shownWaits = waits.take();
+  const messages = gatherMessages(index, layout, window);
   return {
     request,
     originNs: window.originNs,
@@ -57,10 +58,10 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     waitLabels: labelWaits(index.trace, layout, window, shownWaits),
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
-    messages: gatherMessages(index, layout, window),
+    messages,
     marks: gatherMarks(index, layout, window, names),
     counters: gatherCounters(index, layout, window),
-    ...(matches && { matches: matches.gather(window) }),
+    ...(matches && { matches: matches.gather(window), matchingMessages: messages.message.filter((each) => matches.messages[each] === 1) }),
     names: names.list,
   };
 }

@@ -3,7 +3,7 @@
 import type { Row } from '../../src/layout/geometry.ts';
 import type { CssPixels } from '../../src/model/units.ts';
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
-import { barTopOf, heightOf, middleOf, type Scale, visibleRowRange, xOf } from './scale.ts';
+import { barTopOf, middleOf, type Scale, visibleRowRange, xOf } from './scale.ts';
 
 export const flagSize = 20;
 /** Farther away, a flag would seem to mark something else. */
@@ -22,7 +22,7 @@ export interface FlagPlace {
 /** For each flag, its place; null if its evidence is out of sight, or if earlier flags have taken the room around it. */
 export function placeFlags(
   flags: readonly NumberedFinding['flag'][],
-  rows: readonly Pick<Row, 'key'>[],
+  rows: readonly Pick<Row, 'key' | 'kind'>[],
   scale: Scale,
 ): (FlagPlace | null)[] {
   const { first, end } = visibleRowRange(scale);
@@ -34,7 +34,7 @@ export function placeFlags(
     const row = rowKeys.map((key) => rowOfKey.get(key)).find((each) => each !== undefined);
     const [left, right] = [Math.max(0, xOf(scale, fromNs)), Math.min(scale.width, xOf(scale, toNs))];
     if (row === undefined || left > right) return null;
-    const y = Math.max(radius, heightOf(scale, row) < 2 * flagSize ? middleOf(scale, row) : barTopOf(scale, row));
+    const y = Math.max(radius, rows[row].kind === 'thread' ? barTopOf(scale, row) : middleOf(scale, row));
     const wanted = Math.round(Math.min(Math.max(radius, left), scale.width - radius - 1));
     const isFree = (x: CssPixels): boolean =>
       placed.every((other) => Math.abs(other.x - x) >= flagSize || Math.abs(other.y - y) >= flagSize);

@@ -20,6 +20,9 @@ import { areSparse, drawMessages, drawSelectedMessages } from './threads/drawMes
 import { drawThreadColumns, drawThreadTints } from './threads/drawThreadStrips.ts';
 import { messagePaths } from './threads/messagePaths.ts';
 
+/** More strong lines would hide the threads. */
+const maxMatchingLines = 40;
+
 interface Scene {
   readonly background: RowBackground;
   /** Null until the first tile has been fetched. */
@@ -64,6 +67,8 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawMessageLabels(sceneContext, messages, drawLabels(sceneContext, tile, scale, theme), scale, theme);
       drawMarks(sceneContext, tile, scale, theme);
       drawMatches(sceneContext, tile, scale, theme);
+      const matching = new Set(tile.matchingMessages);
+      if (matching.size <= maxMatchingLines) drawSelectedMessages(sceneContext, messages, matching, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme),

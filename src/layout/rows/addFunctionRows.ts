@@ -75,7 +75,9 @@ function addTree(builder: RowBuilder, index: TraceIndex, functions: readonly Lan
   const byName = Map.groupBy(functions, (lane) => lanes[lane].name);
   for (const { lane, depth, descendants } of flattenTree(functions, callers, maxDepth)) {
     const { name, source } = lanes[lane];
-    const label = source > 0 && byName.get(name)!.length > 1 ? `${name} :${sources.line[source]}` : name;
+    const isReaction = /^(?:then|catch|finally)$/.test(name);
+    const label =
+      source > 0 && (isReaction || byName.get(name)!.length > 1) ? `${isReaction ? `.${name}()` : name} :${sources.line[source]}` : name;
     const isCollapsed = descendants > 0 && builder.isCollapsed(lane, false);
     const facts = isCollapsed && { facts: `+${translateCount(descendants, 'function', 'functions')}` };
     addCallRows(builder, index, { lane, label, level: level + depth, collapsible: descendants > 0, ...facts });

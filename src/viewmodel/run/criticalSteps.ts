@@ -1,7 +1,7 @@
 // The steps of a run's critical path, with the names and colors of the timeline.
 
-import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import { busyTime } from '../../analysis/path/blocks.ts';
+import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { hueOfThread } from '../../layout/hue.ts';

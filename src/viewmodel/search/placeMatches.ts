@@ -22,7 +22,7 @@ export function lanesOfMatches(index: TraceIndex, lists: readonly MatchList[]): 
 /** Running code is also highlighted on the strip of its thread, and a message at both ends. O(matches + slices). */
 export function placeMatches(index: TraceIndex, layout: RowLayout, lists: readonly MatchList[], untilNs: Nanoseconds): Highlights {
   const { tasks, slices, waits, events, messages } = index.trace;
-  const highlights = new Highlights(untilNs);
+  const highlights = new Highlights(untilNs, messages.count);
   const isMatch = new Uint8Array(tasks.count);
   const onRow = (row: number, item: Selection): void => highlights.add(row, ...timeOf(index, item));
   const onStrip = (slice: SliceIndex): void =>
@@ -43,7 +43,11 @@ export function placeMatches(index: TraceIndex, layout: RowLayout, lists: readon
     wait: (wait) => onRow(rowOfTask(index, layout, waits.task[wait]), { kind: 'wait', index: wait }),
     span: (span) => onRow(rowOfSpan(index, layout, span), { kind: 'span', index: span }),
     event: atEvent,
-    message: (message) => [messages.send[message], messages.receive[message]].forEach(atEvent),
+    message(message) {
+      highlights.messages[message] = 1;
+      atEvent(messages.send[message]);
+      atEvent(messages.receive[message]);
+    },
     lane(lane) {
       // Tasks and activities have the name of their lane, and match themselves.
       const hasItems = lists.length > 1 && (index.groups.has(lane) || index.activities.lanes.has(lane));

@@ -55,3 +55,9 @@ it('searches the nearest recorded line instead of one without a probe, and says 
   expect(await source.search('crawler.ts:36', 9)).toEqual({ ...(await source.search('sample/crawler.ts:35', 9)), note });
   expect((await source.search('awler.ts:35', 9)).total).toBe(0);
 });
+
+it('highlights the lines of matching messages', async () => {
+  const { rows } = await source.rows({ ...defaultRowOptions, filter: '503' });
+  const tile = await source.tile({ fromNs: 0, toNs: trace.header.durationNs, firstRow: 0, endRow: rows.length, nsPerPixel: 1e6 });
+  expect(tile.matchingMessages).toHaveLength(2);
+});

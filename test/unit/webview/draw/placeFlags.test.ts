@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { flagSize, placeFlags } from '../../../../webview/draw/placeFlags.ts';
 
-const rows = Array.from({ length: 20 }, (_, key) => ({ key, y: key * 16, height: 16, barTop: 2, barHeight: 12 }));
+const rows = Array.from({ length: 20 }, (_, key) => ({ key, kind: 'tasks' as const, y: key * 16, height: 16, barTop: 2, barHeight: 12 }));
 const scale = { fromNs: 0, nsPerPixel: 1, width: 200, height: 100, scrollTop: 0, rows };
 
 it('flags never overlap, and the first three always have room', () => {
