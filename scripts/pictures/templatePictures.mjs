@@ -1,4 +1,4 @@
-// The picture of each template: the threads of its example, during the story that its README tells.
+// The picture of each template: the threads of its example, during the story in its README.
 
 import { recordTemplate } from './recordings.mjs';
 import { openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
