@@ -10,7 +10,7 @@ import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import type { SavedView, ViewHost } from './view/host.ts';
-import { showCompletePart, type ViewParts } from './view/showTrace.ts';
+import { showCompleteExcerpt, type ViewParts } from './view/showTrace.ts';
 import { startView } from './view/startView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
@@ -104,7 +104,7 @@ async function open({ live, notes }: EditorMessage & { kind: 'opened' }): Promis
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
   const shown = await view
     ?.then(async ({ parts }) => {
-      if (target.kind === 'bookmark') await showCompletePart(parts, target.bookmark.startNs);
+      if (target.kind === 'bookmark') await showCompleteExcerpt(parts, target.bookmark.startNs);
       return parts.context.showTargets.show(target, step);
     })
     .catch(() => null);

@@ -5,7 +5,7 @@ import type { Trace } from '../model/trace.ts';
 import { activityOutcomes } from '../model/vocabulary.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
-import type { ThreadSpans } from './threadSpans.ts';
+import type { ThreadSpans } from './threads/threadSpans.ts';
 
 /** The last row shows all activities that don't fit into the others. */
 const maxRows = 32;

@@ -1,13 +1,13 @@
 // Builds the row list, section by section, and finds the rows of tasks and threads.
 
 import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { Grouping } from './calls/taskGroup.ts';
 import { addActivityRows } from './rows/addActivityRows.ts';
 import { addCounterRows } from './rows/addCounterRows.ts';
 import { addFunctionRows } from './rows/addFunctionRows.ts';
 import { addThreadRows } from './rows/addThreadRows.ts';
 import { RowBuilder } from './rows/rowBuilder.ts';
 import type { RowContent, RowLayout, RowOptions } from './rows/rowLayout.ts';
-import type { Grouping } from './taskGroup.ts';
 import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };

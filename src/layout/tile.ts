@@ -4,19 +4,19 @@ import type { Nanoseconds } from '../model/units.ts';
 import { gatherCalls } from './calls/gatherCalls.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
 import { labelWaits } from './calls/labelWaits.ts';
-import { gatherCounters } from './gatherCounters.ts';
-import { gatherMarks } from './gatherMarks.ts';
-import { gatherRow } from './gatherRow.ts';
-import { gatherSpans } from './gatherSpans.ts';
+import { gatherCounters } from './counters/gatherCounters.ts';
 import type { Tile, TileRequest } from './geometry.ts';
-import type { Highlights } from './highlights.ts';
-import { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
 import { gatherMessages } from './threads/gatherMessages.ts';
 import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
-import { TileNames } from './tileNames.ts';
-import type { TileWindow } from './tileWindow.ts';
+import { gatherMarks } from './tiles/gatherMarks.ts';
+import { gatherRow } from './tiles/gatherRow.ts';
+import { gatherSpans } from './tiles/gatherSpans.ts';
+import type { Highlights } from './tiles/highlights.ts';
+import { SliceColumns, StripColumns, WaitColumns } from './tiles/rectangles.ts';
+import { TileNames } from './tiles/tileNames.ts';
+import type { TileWindow } from './tiles/tileWindow.ts';
 import type { TraceIndex } from './traceIndex.ts';
 
 /** Maximum width in pixels: wider than any screen. Limits the memory that a request can use. */

@@ -5,17 +5,17 @@ import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { SliceTracks } from './calls/sliceTracks.ts';
-import { CounterTracks } from './counterTracks.ts';
-import { GrowingTrack } from './growingTrack.ts';
+import type { TaskIntervals } from './calls/taskGroup.ts';
+import { TaskGroup } from './calls/taskGroup.ts';
+import { CounterTracks } from './counters/counterTracks.ts';
 import { huesOf } from './hue.ts';
-import { MessageLookup } from './messageLookup.ts';
-import type { TaskIntervals } from './taskGroup.ts';
-import { TaskGroup } from './taskGroup.ts';
-import { isPointEvent, ThreadMarks } from './threadMarks.ts';
-import { spansByThread, type ThreadSpans } from './threadSpans.ts';
+import { MessageLookup } from './threads/messageLookup.ts';
+import { isPointEvent, ThreadMarks } from './threads/threadMarks.ts';
+import { spansByThread, type ThreadSpans } from './threads/threadSpans.ts';
 import { findUserLanes, UserSlices } from './threads/userSlices.ts';
-import type { Intervals, Track } from './track.ts';
-import { resizeColumn } from './trackBuilder.ts';
+import { GrowingTrack } from './tracks/growingTrack.ts';
+import type { Intervals, Track } from './tracks/track.ts';
+import { resizeColumn } from './tracks/trackBuilder.ts';
 
 interface ThreadItems {
   /** The slices at depth 0. */

@@ -1,9 +1,9 @@
 // Finds the position of an item on the timeline: its time range, its row, and the collapsed lanes that hide the row.
 
-import { endOfSpan } from '../layout/gatherSpans.ts';
 import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask } from '../layout/rows.ts';
+import { endOfSpan } from '../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { endOf } from '../layout/track.ts';
+import { endOf } from '../layout/tracks/track.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
 import type { EventIndex, LaneIndex, MessageIndex, TaskIndex } from '../model/indexes.ts';
 import { taskEnd } from '../model/taskHistory.ts';

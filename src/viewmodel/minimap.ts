@@ -1,7 +1,7 @@
 // The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { totalWeight, weightUntil } from '../layout/track.ts';
+import { totalWeight, weightUntil } from '../layout/tracks/track.ts';
 import { runDuration } from '../model/excerpt.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
 import { workStartOf } from './run/workStart.ts';

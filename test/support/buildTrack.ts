@@ -1,7 +1,7 @@
 // Builds a track in one step.
 
-import type { Intervals, Track } from '../../src/layout/track.ts';
-import { TrackBuilder } from '../../src/layout/trackBuilder.ts';
+import type { Intervals, Track } from '../../src/layout/tracks/track.ts';
+import { TrackBuilder } from '../../src/layout/tracks/trackBuilder.ts';
 
 export function buildTrack(intervals: Intervals, ordered: Uint32Array): Track {
   const builder = new TrackBuilder(ordered.length);

@@ -3,7 +3,7 @@
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
-import type { TimelineArea } from '../view/timelineArea.ts';
+import type { TimelineArea } from '../view/lanes/timelineArea.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { createRuler, lengthText } from './ruler.ts';
 import { snappedTime } from './snap.ts';

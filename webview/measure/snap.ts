@@ -3,7 +3,7 @@
 import type { Nanoseconds } from '../../src/model/units.ts';
 import { timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
-import type { TimelineArea } from '../view/timelineArea.ts';
+import type { TimelineArea } from '../view/lanes/timelineArea.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 
 const reachPixels = 8;

@@ -4,7 +4,7 @@ import { maxNoteLength, maxNotes, type Note, notesOfRun } from '../../src/protoc
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { zoomToInterval } from '../state/timeWindow.ts';
-import { showCompletePart, type ViewParts } from '../view/showTrace.ts';
+import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { createNotebook, type Notebook } from './notebook.ts';
 import { createNoteFlags } from './noteFlags.ts';
@@ -23,7 +23,7 @@ export function connectNotes(parts: ViewParts): Notes {
   const saved = notesOfRun(host.savedNotes, trace.overview.startedAt);
   const notebook = createNotebook(saved, (change) => void host.saveNote(change).catch(onError));
   const goTo = (note: Note): void =>
-    void showCompletePart(parts, note.timeNs)
+    void showCompleteExcerpt(parts, note.timeNs)
       .then(() => showNote(context, note))
       .catch(onError);
   panels.side.element.append(createNoteList(notebook, goTo));

@@ -6,7 +6,7 @@ import { t, translateText } from '../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../dom/element.ts';
 import { readTraceFile } from '../embeddedTrace.ts';
 import { showDialog } from '../panels/dialogs.ts';
-import { showCompletePart, type ViewParts } from '../view/showTrace.ts';
+import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
 
 /** Returns a function that opens the dialog. It keeps its last result, so that the user can visit one difference after the other. */
 export function createCompareDialog(parts: ViewParts): () => void {
@@ -46,7 +46,7 @@ export function createCompareDialog(parts: ViewParts): () => void {
 /** Of long runs, compares the first parts. */
 async function compareFromStart(parts: ViewParts, file: File): Promise<Comparison> {
   const bytes = await readTraceFile(file);
-  await showCompletePart(parts, 0);
+  await showCompleteExcerpt(parts, 0);
   return parts.context.source.compare(bytes);
 }
 

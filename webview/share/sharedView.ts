@@ -9,7 +9,7 @@ import { t } from '../../src/text/translate.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';
-import { showCompletePart, showNewLanes, type ViewParts } from '../view/showTrace.ts';
+import { showCompleteExcerpt, showNewLanes, type ViewParts } from '../view/showTrace.ts';
 
 interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
   readonly range: TimeWindow | null;
@@ -66,7 +66,7 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   notebook.addShared(view.notes);
   selecting.clear();
   navigation.show(view.window);
-  await showCompletePart(parts, view.loadedNs);
+  await showCompleteExcerpt(parts, view.loadedNs);
   await showNewLanes(parts, await source.findRows(view.rows));
   const rows = view.areaRows && (await source.findRows(view.areaRows)).toggled;
   store.update({ scrollTop: view.scrollTop, range: view.range && { ...view.range, rows } });

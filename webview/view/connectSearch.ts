@@ -1,8 +1,8 @@
 // Connects the search box to the filter of the timeline, in both directions.
 
-import { SearchBox } from '../panels/search.ts';
+import { SearchBox } from '../panels/search/searchBox.ts';
 import type { RowControl } from '../state/rowControl.ts';
-import type { TimelineArea } from './timelineArea.ts';
+import type { TimelineArea } from './lanes/timelineArea.ts';
 import type { ViewContext } from './viewContext.ts';
 
 export function connectSearch(

@@ -3,8 +3,8 @@
 import { isSharp } from '../state/tileStore.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
-import type { LiveMode } from './liveMode.ts';
-import type { TimelineArea } from './timelineArea.ts';
+import type { TimelineArea } from './lanes/timelineArea.ts';
+import type { LiveMode } from './live/liveMode.ts';
 import type { Timings } from './timings.ts';
 import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';

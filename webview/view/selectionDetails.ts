@@ -8,7 +8,7 @@ import type { SelectionActions } from '../panels/selection/causeSections.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
 import { withoutShownFinding } from '../state/currentFinding.ts';
-import type { LiveMode } from './liveMode.ts';
+import type { LiveMode } from './live/liveMode.ts';
 import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 

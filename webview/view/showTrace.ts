@@ -8,11 +8,11 @@ import { listenToKeys } from '../input/keyboard.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
 import { revealInterval } from '../state/timeWindow.ts';
 import type { CurrentTrace } from './currentTrace.ts';
-import type { LiveMode } from './liveMode.ts';
+import type { TimelineArea } from './lanes/timelineArea.ts';
+import type { LiveMode } from './live/liveMode.ts';
 import { fetchInitialData, initialState, type OpenedView } from './openedView.ts';
 import type { PageFrame } from './pageFrame.ts';
 import type { Painter } from './painter.ts';
-import type { TimelineArea } from './timelineArea.ts';
 import type { Timings } from './timings.ts';
 import type { ViewContext } from './viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -64,7 +64,7 @@ async function showFullTrace(parts: ViewParts): Promise<void> {
 }
 
 /** Loads the part of a long run that contains `atNs`, unless it is already loaded. */
-export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
+export async function showExcerpt(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
   const rowOptions = await parts.context.source.load(Math.min(Math.max(0, atNs), runDuration(parts.trace.overview) - 1));
   if (rowOptions === null) return;
   parts.context.selecting.clear();
@@ -75,12 +75,12 @@ export async function showPart(parts: ViewParts, atNs: Nanoseconds): Promise<voi
 }
 
 /** Resolves when all items at this time can be selected. */
-export async function showCompletePart(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
+export async function showCompleteExcerpt(parts: ViewParts, atNs: Nanoseconds): Promise<void> {
   const { store, navigation } = parts.context;
   if (parts.trace.overview.excerpt !== null) {
     // Otherwise the visible part would be loaded again.
     navigation.show(revealInterval(store.get().window, { fromNs: atNs, toNs: atNs }, navigation.bounds));
-    await parts.excerptLoads.enqueue(() => showPart(parts, atNs));
+    await parts.excerptLoads.enqueue(() => showExcerpt(parts, atNs));
   }
   if (parts.trace.overview.isPartial) await showFullTrace(parts);
 }

@@ -5,19 +5,19 @@ import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
 import { followTheme } from '../theme/currentTheme.ts';
+import type { ViewTools } from './commands/runCommand.ts';
 import { createCurrentTrace } from './currentTrace.ts';
+import { createExcerptLoader } from './excerptLoader.ts';
 import type { ViewHost } from './host.ts';
-import { createLiveMode } from './liveMode.ts';
-import { createPartLoader } from './loadVisiblePart.ts';
+import { createTimelineArea } from './lanes/timelineArea.ts';
+import { createLiveMode } from './live/liveMode.ts';
 import { onlyPointerMoved, openView } from './openedView.ts';
 import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
-import type { ViewTools } from './runCommand.ts';
 import { captureView } from './savedView.ts';
 import { showSelectionDetails } from './selectionDetails.ts';
 import { showStory } from './showStory.ts';
 import { showOpenedTrace, type ViewParts } from './showTrace.ts';
-import { createTimelineArea } from './timelineArea.ts';
 import { createTimings } from './timings.ts';
 import { createViewContext } from './viewContext.ts';
 import { createViewPanels } from './viewPanels.ts';
@@ -57,7 +57,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   store.subscribe((now, before) => {
     host.saveView(captureView(now, trace.overview, live.following));
     if (now.window !== before.window || now.rows !== before.rows) timings.moved();
-    if (now.window !== before.window) loadVisiblePart();
+    if (now.window !== before.window) loadVisibleExcerpt();
     if (now.story !== before.story || now.highlightedAction !== before.highlightedAction) painter.paintMinimap();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
@@ -78,7 +78,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   new ResizeObserver(painter.paintAll).observe(area.lanes.timeline);
   painter.paintAll();
   const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings, excerptLoads: createSerialQueue() };
-  const loadVisiblePart = createPartLoader(parts);
+  const loadVisibleExcerpt = createExcerptLoader(parts);
   return parts;
 }
 

@@ -11,10 +11,10 @@ import { createSelectControl, type SelectControl } from '../state/selecting.ts';
 import { wholeRun } from '../state/timeWindow.ts';
 import { createStore, type Store, type ViewState } from '../state/viewState.ts';
 import type { ViewHost } from './host.ts';
-import type { LiveMode } from './liveMode.ts';
+import type { LiveMode } from './live/liveMode.ts';
+import { queueRowControl, queueSelecting } from './live/queuedActions.ts';
 import { emptyView, initialState } from './openedView.ts';
 import { createPacedLoader } from './pacedLoader.ts';
-import { queueRowControl, queueSelecting } from './queuedActions.ts';
 import { createShowTargets, type ShowTargets } from './showTargets.ts';
 
 export interface ViewContext {

@@ -4,15 +4,15 @@ import { type Command, type CommandId, withBindings } from '../input/commands.ts
 import { createHelp } from '../panels/dialogs.ts';
 import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
 import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
-import { createLegend } from '../panels/legend.ts';
-import { createMinimapPanel, type MinimapPanel } from '../panels/minimapPanel.ts';
-import type { SearchBox } from '../panels/search.ts';
+import { createLegend } from '../panels/legend/legend.ts';
+import { createMinimapPanel, type MinimapPanel } from '../panels/minimap/minimapPanel.ts';
+import type { SearchBox } from '../panels/search/searchBox.ts';
 import { type Summaries, showSummaries } from '../statistics/summaries.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
+import { type CommandDependencies, createRunCommand } from './commands/runCommand.ts';
 import { connectSearch } from './connectSearch.ts';
-import { type CommandDependencies, createRunCommand } from './runCommand.ts';
+import type { TimelineArea } from './lanes/timelineArea.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
-import type { TimelineArea } from './timelineArea.ts';
 import type { ViewContext } from './viewContext.ts';
 
 export interface ViewPanels {

@@ -5,7 +5,7 @@ import { connectNotes } from '../notes/connectNotes.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
 import { showShareDialog } from '../share/shareDialog.ts';
 import { captureSharedView, showSharedView } from '../share/sharedView.ts';
-import type { ViewTools } from './runCommand.ts';
+import type { ViewTools } from './commands/runCommand.ts';
 import type { ViewParts } from './showTrace.ts';
 
 export function addViewTools(parts: ViewParts): ViewTools {

@@ -1,7 +1,7 @@
 // The tool `explain_wait`: what ended a wait, or what it was still waiting for.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/track.ts';
+import { durationOf } from '../../layout/tracks/track.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { aggregateOfWait, openWaitOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';

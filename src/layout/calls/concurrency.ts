@@ -2,8 +2,8 @@
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import type { Intervals } from '../track.ts';
-import { resizeColumn } from '../trackBuilder.ts';
+import type { Intervals } from '../tracks/track.ts';
+import { resizeColumn } from '../tracks/trackBuilder.ts';
 
 const blockSize = 64;
 

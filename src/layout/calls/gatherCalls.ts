@@ -1,12 +1,12 @@
 // Collects the parts of a tile's slices in which their task was running something that it called.
 
 import type { Tile } from '../geometry.ts';
-import { CallColumns } from '../rectangles.ts';
 import type { RowLayout } from '../rows.ts';
-import type { TileWindow } from '../tileWindow.ts';
+import { CallColumns } from '../tiles/rectangles.ts';
+import type { TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { endOf } from '../track.ts';
-import { walkTrack } from '../walkTrack.ts';
+import { endOf } from '../tracks/track.ts';
+import { walkTrack } from '../tracks/walkTrack.ts';
 
 /** A pixel with several nested slices counts if they fill most of it. O(pixels of the slices × log slices). */
 export function gatherCalls(index: TraceIndex, layout: RowLayout, window: TileWindow, shown: Tile['slices']): Tile['calls'] {

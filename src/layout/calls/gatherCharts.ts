@@ -7,7 +7,7 @@ import { FloatColumn, IntegerColumn } from '../columns.ts';
 import type { ConcurrencyChart } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
 import { lifeOf } from '../threads/threadLives.ts';
-import { offsetIn, type TileWindow } from '../tileWindow.ts';
+import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { Concurrency } from './concurrency.ts';
 

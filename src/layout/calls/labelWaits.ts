@@ -8,7 +8,7 @@ import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Tile, WaitLabel } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
-import type { TileWindow } from '../tileWindow.ts';
+import type { TileWindow } from '../tiles/tileWindow.ts';
 
 const minWidth = 70;
 const minHeight = 14;

@@ -1,10 +1,10 @@
 // Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
 
 import type { LaneIndex, SliceIndex, ThreadIndex } from '../../model/indexes.ts';
-import { GrowingTrack } from '../growingTrack.ts';
-import type { TaskIntervals } from '../taskGroup.ts';
-import type { Track } from '../track.ts';
-import { resizeColumn } from '../trackBuilder.ts';
+import { GrowingTrack } from '../tracks/growingTrack.ts';
+import type { Track } from '../tracks/track.ts';
+import { resizeColumn } from '../tracks/trackBuilder.ts';
+import type { TaskIntervals } from './taskGroup.ts';
 
 type Source = TaskIntervals & { readonly isUserLane: Uint8Array };
 

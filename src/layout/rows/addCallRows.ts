@@ -3,7 +3,7 @@
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import type { TaskGroup } from '../taskGroup.ts';
+import type { TaskGroup } from '../calls/taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type NewRow, normalSize, type RowBuilder } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';

@@ -2,7 +2,7 @@
 
 import type { LaneIndex } from '../../model/indexes.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import { type CounterTrack, formatCounter } from '../counterTracks.ts';
+import { type CounterTrack, formatCounter } from '../counters/counterTracks.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { foldedRow } from './foldedRow.ts';
 import type { NewRow, RowBuilder } from './rowBuilder.ts';

@@ -8,7 +8,7 @@ import { familyName, shortThreadName, threadFile } from '../threadNames.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
 import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { weightUntil } from '../track.ts';
+import { weightUntil } from '../tracks/track.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
 

@@ -1,7 +1,7 @@
 // Arranges the functions of a thread in a tree: each is below the function that calls it most.
 
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
-import type { TaskGroup } from '../taskGroup.ts';
+import type { TaskGroup } from '../calls/taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 
 /** By function; −1 for a root. */

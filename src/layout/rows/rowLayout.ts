@@ -1,8 +1,8 @@
 // The row list as the layout sees it, and the options from which it is built.
 
 import type { LaneIndex } from '../../model/indexes.ts';
+import type { Grouping } from '../calls/taskGroup.ts';
 import type { Row } from '../geometry.ts';
-import type { Grouping } from '../taskGroup.ts';
 import type { Callers } from './callTree.ts';
 
 export const maxPinnedRows = 4;

@@ -2,8 +2,8 @@
 
 import type { MessageIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import type { MessageLookup } from '../messageLookup.ts';
-import type { TileWindow } from '../tileWindow.ts';
+import type { TileWindow } from '../tiles/tileWindow.ts';
+import type { MessageLookup } from './messageLookup.ts';
 import type { MessageRoute } from './messageRoute.ts';
 
 export const maxLines = 1_500;

@@ -5,10 +5,10 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { threadFile } from '../threadNames.ts';
-import type { TileWindow } from '../tileWindow.ts';
+import type { TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { type Track, weightUntil } from '../track.ts';
-import { walkTrack } from '../walkTrack.ts';
+import { type Track, weightUntil } from '../tracks/track.ts';
+import { walkTrack } from '../tracks/walkTrack.ts';
 import type { SliceLabel } from './threadGeometry.ts';
 
 const minPixels = 36;

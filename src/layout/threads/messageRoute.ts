@@ -3,7 +3,7 @@
 import { countBefore } from '../../model/binarySearch.ts';
 import type { MessageIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import type { MessageLookup, MessagePair } from '../messageLookup.ts';
+import type { MessageLookup, MessagePair } from './messageLookup.ts';
 
 const blockSize = 64;
 const noMessages = new Uint32Array(0);

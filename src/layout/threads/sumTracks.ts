@@ -1,8 +1,8 @@
 // Adds up the tracks of a band's threads. Wide windows of a finished trace are taken from sums that are computed once.
 
-import { PixelGrid, type PixelRange } from '../pixelGrid.ts';
+import { PixelGrid, type PixelRange } from '../tiles/pixelGrid.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { Track } from '../track.ts';
+import type { Track } from '../tracks/track.ts';
 
 /** Fewer slices are added up in a few milliseconds. */
 const minSlices = 50_000;

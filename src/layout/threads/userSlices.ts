@@ -3,7 +3,7 @@
 import type { SliceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { GrowingTrack } from '../growingTrack.ts';
+import { GrowingTrack } from '../tracks/growingTrack.ts';
 
 /** Tasks without a source location that do little but call the program: its top-level code and its message listeners. */
 const programTasks = new Set(['top-level code', 'message', 'callback']);

@@ -3,7 +3,7 @@
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, eventStep, momentOfPoint, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
-import { endOfSpan } from '../../layout/gatherSpans.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex, SpanIndex, WaitIndex } from '../../model/indexes.ts';

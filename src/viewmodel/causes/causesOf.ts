@@ -3,7 +3,7 @@
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/track.ts';
+import { durationOf } from '../../layout/tracks/track.ts';
 import type { Causes } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';

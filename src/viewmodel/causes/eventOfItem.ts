@@ -1,6 +1,6 @@
 // Finds the event whose vector clock represents an item.
 
-import { endOfSpan } from '../../layout/gatherSpans.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex, ThreadIndex } from '../../model/indexes.ts';

@@ -1,7 +1,7 @@
 // Describes a counter at a point in time: its values, and their mean and maximum over the whole run.
 
-import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
-import type { Range } from '../../layout/stepPyramid.ts';
+import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counters/counterTracks.ts';
+import type { Range } from '../../layout/counters/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
 import { isPoolWork } from '../../model/poolWork.ts';

@@ -1,7 +1,7 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { totalWeight } from '../../layout/track.ts';
+import { totalWeight } from '../../layout/tracks/track.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';

@@ -1,6 +1,6 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { endOfSpan } from '../../layout/gatherSpans.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';

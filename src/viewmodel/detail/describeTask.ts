@@ -2,7 +2,7 @@
 
 import { waitBefore } from '../../analysis/path/blocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf, weightOf } from '../../layout/track.ts';
+import { durationOf, weightOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
 import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
 import { outcomes } from '../../model/vocabulary.ts';

@@ -2,7 +2,7 @@
 
 import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf, weightOf } from '../../layout/track.ts';
+import { durationOf, weightOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { historyOf } from '../../model/taskHistory.ts';

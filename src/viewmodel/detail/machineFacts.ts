@@ -1,6 +1,6 @@
 // Facts about hardware and operating system: of the machine, of a process and of a thread.
 
-import { type CounterTrack, formatCounter } from '../../layout/counterTracks.ts';
+import { type CounterTrack, formatCounter } from '../../layout/counters/counterTracks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';

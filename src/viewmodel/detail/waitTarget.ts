@@ -2,7 +2,7 @@
 
 import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/track.ts';
+import { durationOf } from '../../layout/tracks/track.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { aggregateOfWait } from '../../model/taskHistory.ts';

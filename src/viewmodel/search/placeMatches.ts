@@ -1,7 +1,7 @@
 // Finds the lanes and rows on which the matches of a query are drawn.
 
-import { Highlights } from '../../layout/highlights.ts';
 import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask, rowOfThread } from '../../layout/rows.ts';
+import { Highlights } from '../../layout/tiles/highlights.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, LaneIndex, SliceIndex } from '../../model/indexes.ts';
 import { taskEnd } from '../../model/taskHistory.ts';

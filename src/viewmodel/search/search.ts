@@ -1,7 +1,7 @@
 // The result of one query, from which the list of matches and the filter of the timeline are made.
 
-import type { Highlights } from '../../layout/highlights.ts';
 import type { RowLayout } from '../../layout/rows.ts';
+import type { Highlights } from '../../layout/tiles/highlights.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { SearchResult } from '../../protocol/timelineSource.ts';

@@ -2,7 +2,7 @@
 
 import { lifeOf } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { endOf } from '../../layout/track.ts';
+import { endOf } from '../../layout/tracks/track.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex, SourceIndex, WaitIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';

@@ -3,14 +3,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Concurrency } from '../../../src/layout/calls/concurrency.ts';
+import { StepPyramid } from '../../../src/layout/counters/stepPyramid.ts';
+import { sumSteps } from '../../../src/layout/counters/sumSteps.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
-import { StepPyramid } from '../../../src/layout/stepPyramid.ts';
-import { sumSteps } from '../../../src/layout/sumSteps.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { endOf } from '../../../src/layout/track.ts';
+import { endOf } from '../../../src/layout/tracks/track.ts';
 import { sampleTrace } from '../../support/sampleTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 

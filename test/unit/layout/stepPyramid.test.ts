@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { StepPyramid } from '../../../src/layout/stepPyramid.ts';
+import { StepPyramid } from '../../../src/layout/counters/stepPyramid.ts';
 
 const steps = fc.array(fc.record({ length: fc.integer({ min: 1, max: 20 }), value: fc.nat(100) }), { maxLength: 700 }).map((list) => {
   const fromNs = new Float64Array(list.length);

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Intervals } from '../../../src/layout/track.ts';
-import { TrackBuilder } from '../../../src/layout/trackBuilder.ts';
+import type { Intervals } from '../../../src/layout/tracks/track.ts';
+import { TrackBuilder } from '../../../src/layout/tracks/trackBuilder.ts';
 import { buildTrack } from '../../support/buildTrack.ts';
 
 const steps = fc.array(

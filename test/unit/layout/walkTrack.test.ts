@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexes } from '../../../src/analysis/orderByTime.ts';
-import { type Intervals, type Track, totalWeight, weightUntil } from '../../../src/layout/track.ts';
-import { walkTrack } from '../../../src/layout/walkTrack.ts';
+import { type Intervals, type Track, totalWeight, weightUntil } from '../../../src/layout/tracks/track.ts';
+import { walkTrack } from '../../../src/layout/tracks/walkTrack.ts';
 import { Times } from '../../../src/model/times.ts';
 import { buildTrack } from '../../support/buildTrack.ts';
 

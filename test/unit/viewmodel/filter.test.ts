@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Highlights } from '../../../src/layout/highlights.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
+import { Highlights } from '../../../src/layout/tiles/highlights.ts';
 import { sampleTrace } from '../../support/sampleTrace.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 

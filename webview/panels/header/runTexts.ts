@@ -4,7 +4,7 @@ import type { RunExcerpt } from '../../../src/model/launch.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
-import type { LiveState } from '../../view/followLiveTrace.ts';
+import type { LiveState } from '../../view/live/followLiveTrace.ts';
 
 /** For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused. */
 export function recordingText({ live, paused, change }: LiveState): string {

@@ -6,7 +6,7 @@ import { formatCount, formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
 import { type IconName, icon } from '../../dom/icons.ts';
-import type { LiveState } from '../../view/followLiveTrace.ts';
+import type { LiveState } from '../../view/live/followLiveTrace.ts';
 import { showDialog } from '../dialogs.ts';
 import { mainCounts, missingDataTexts, otherCounts, recordingText } from './runTexts.ts';
 

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { sumTracks } from '../../../../src/layout/threads/sumTracks.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
-import { weightUntil } from '../../../../src/layout/track.ts';
+import { weightUntil } from '../../../../src/layout/tracks/track.ts';
 import { syntheticTrace } from '../../../support/syntheticTrace.ts';
 
 it('shows in each pixel how long the threads of a large band ran, also after its members have changed', () => {

@@ -1,7 +1,7 @@
 // The places of the names of measures and marks.
 
 import { expect, it } from 'vitest';
-import { placeLabels } from '../../../../webview/draw/drawLabels.ts';
+import { placeLabels } from '../../../../webview/draw/threads/drawLabels.ts';
 
 it('a label is dropped only if it would cover the text of another one in its row', () => {
   const labels = [

@@ -9,7 +9,7 @@ import { createSelectControl } from '../../../../webview/state/selecting.ts';
 import { createTileStore } from '../../../../webview/state/tileStore.ts';
 import { wholeRun } from '../../../../webview/state/timeWindow.ts';
 import { createStore } from '../../../../webview/state/viewState.ts';
-import { followLiveTrace } from '../../../../webview/view/followLiveTrace.ts';
+import { followLiveTrace } from '../../../../webview/view/live/followLiveTrace.ts';
 import { emptyView, initialState } from '../../../../webview/view/openedView.ts';
 import { sampleTrace } from '../../../support/sampleTrace.ts';
 import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';

@@ -1,0 +1,86 @@
+// Collects the slices and waits of one row of a tile.
+
+import type { Nanoseconds } from '../../model/units.ts';
+import { codeOf, outcomes } from '../../model/vocabulary.ts';
+import { trackKinds } from '../calls/taskGroup.ts';
+import type { Row } from '../geometry.ts';
+import type { RowContent } from '../rows.ts';
+import { lifeOf } from '../threads/threadLives.ts';
+import type { TraceIndex } from '../traceIndex.ts';
+import type { Track } from '../tracks/track.ts';
+import { walkTrack } from '../tracks/walkTrack.ts';
+import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
+import type { TileWindow } from './tileWindow.ts';
+
+const rejected = codeOf(outcomes, 'rejected');
+
+export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
+  readonly index: TraceIndex;
+  readonly content: RowContent;
+  readonly hue: number;
+  readonly row: number;
+  readonly isLastOfLane: boolean;
+  readonly window: TileWindow;
+  readonly slices: SliceColumns;
+  readonly strips: StripColumns;
+  readonly waits: WaitColumns;
+}
+
+export function gatherRow(target: RowTarget): void {
+  const { content, index, lane, rowInGroup } = target;
+  if (content === 'nothing' || content === 'counter') return;
+  if (content === 'userCode' || content === 'runtime') {
+    const { thread } = index.trace.lanes[lane];
+    const track = content === 'runtime' ? index.sliceTracks.runtimeOf(index, thread) : index.threads[thread].user.track.build(index.slices);
+    return track && gatherSlices(target, track);
+  }
+  const group = index.groups.get(lane);
+  if (group === undefined) return;
+  for (let at = rowInGroup; at < (target.isLastOfLane ? group.rowCount(content) : rowInGroup + 1); at++) {
+    const [slices, waits] = trackKinds.map((kind) => group.trackOf(kind, at, content));
+    if (slices) gatherSlices(target, slices);
+    if (waits) gatherWaits(target, waits);
+  }
+}
+
+function gatherSlices(target: RowTarget, track: Track): void {
+  const { index, row, window, slices, strips, hue } = target;
+  const { tasks } = index.trace;
+  const taskOf = index.trace.slices.task;
+  walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
+    single(slice, from, to) {
+      const task = taskOf[slice];
+      const hasFailed = tasks.outcome[task] === rejected && slice === tasks.lastSlice[task];
+      slices.add(row, hue, from, to, slice, hasFailed ? 1 : 0);
+    },
+    merged(from, to, weight, longest, count) {
+      strips.add(row, hue, from, to, weight / (to - from || 1), longest, count);
+    },
+  });
+}
+
+/**
+ * Draws the blocked and the ready part of each wait if they are at least a pixel wide. Narrower waits are merged, as ready if they
+ * were ready for most of the time. Where waits of several tasks overlap on one row, each adds only the time not yet covered.
+ */
+function gatherWaits(target: RowTarget, track: Track): void {
+  const { index, row, hue, window, waits } = target;
+  const readyNs = index.waits.weightFrom;
+  // A wait that never ended doesn't outlast its thread.
+  const threadEndNs = lifeOf(index.trace, index.trace.lanes[target.lane].thread).to;
+  let coveredTo = -Infinity;
+  walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
+    single(wait, from, end) {
+      const to = Math.min(end, threadEndNs);
+      if (from < coveredTo && to - coveredTo < window.stepNs) return;
+      const start: Nanoseconds = Math.max(from, coveredTo);
+      const ready: Nanoseconds = readyNs.at(wait) >= from && readyNs.at(wait) < to ? Math.max(start, readyNs.at(wait)) : to;
+      if (ready > start) waits.add(row, hue, start, ready, false, wait);
+      if (ready < to) waits.add(row, hue, ready, to, true, wait);
+      coveredTo = to;
+    },
+    merged(from, to, weight, longest) {
+      if (to > coveredTo) waits.add(row, hue, from, to, weight > (to - from) / 2, longest);
+    },
+  });
+}

@@ -1,0 +1,76 @@
+// Places the chain of causes and the boxes of concurrent events on the strips of the threads.
+
+import type { CauseStep, LanePoint, ThreadOrder } from '../../../src/protocol/causes.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t, translateCount } from '../../../src/text/translate.ts';
+import { movesBack, stripOf } from '../../state/causeTrail.ts';
+import type { ViewState } from '../../state/viewState.ts';
+import { barHeightOf, barTopOf, type Scale, xOf } from '../scale.ts';
+
+export interface Spot {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Box extends Spot {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface CauseShapes {
+  /** `texts` are the versions of a label, the longest first. */
+  readonly boxes: readonly (Box & { readonly texts: readonly string[] })[];
+  /** In order of time. */
+  readonly segments: readonly { readonly from: Spot; readonly to: Spot; readonly texts: readonly string[] }[];
+  readonly markers: readonly (Spot & { readonly name: string })[];
+}
+
+type Shown = Pick<ViewState, 'causes' | 'trail' | 'pair' | 'reference' | 'rows'>;
+type Link = Pick<CauseStep, 'from' | 'to' | 'label' | 'time'>;
+
+export function causeShapes(shown: Shown, scale: Scale): CauseShapes {
+  const { causes, pair, reference, rows } = shown;
+  const isShown = (point: LanePoint): boolean => stripOf(rows, point) >= 0;
+  // The line runs along the lower edge of a strip, where it hides nothing.
+  const spotOf = (point: LanePoint): Spot => {
+    const row = stripOf(rows, point);
+    return { x: xOf(scale, point.atNs), y: barTopOf(scale, row) + barHeightOf(scale, row) };
+  };
+  const markers = pair?.items ?? (causes === null ? [] : [{ name: reference === null ? '' : 'A', point: causes.point }]);
+  return {
+    boxes: causes === null || pair !== null ? [] : boxesOf(causes.order, rows, scale),
+    segments: connect(linksOf(shown))
+      .filter(({ from, to }) => isShown(from) && isShown(to))
+      .map(({ from, to, label, time }) => ({ from: spotOf(from), to: spotOf(to), texts: label === '' ? [] : [label, time] })),
+    markers: markers.filter(({ point }) => isShown(point)).map(({ name, point }) => ({ name, ...spotOf(point) })),
+  };
+}
+
+const plainLink = (from: LanePoint, to = from): Link => ({ from, to, label: '', time: '' });
+
+function linksOf({ causes, trail, pair }: Shown): readonly Link[] {
+  if (pair !== null) {
+    const [first, last] = pair.items.map(({ point }) => plainLink(point));
+    return pair.steps === null ? [] : [first, ...pair.steps, ...(pair.omitted > 0 ? [] : [last])];
+  }
+  return causes === null ? [] : [...movesBack(trail, 'cause').map(({ step }) => step), causes.own, ...causes.cause.steps].reverse();
+}
+
+/** Fills the short times between the steps. */
+function connect(links: readonly Link[]): readonly Link[] {
+  return links.flatMap((link, at) => (at === 0 ? [link] : [plainLink(links[at - 1].to, link.from), link]));
+}
+
+/** The threads of a collapsed band share its height. */
+function boxesOf(order: readonly ThreadOrder[], rows: Shown['rows'], scale: Scale): CauseShapes['boxes'] {
+  return [...Map.groupBy(order, (thread) => stripOf(rows, thread))].flatMap(([row, threads]) =>
+    threads.flatMap(({ fromNs, toNs, concurrent }, at) => {
+      const [left, right] = [Math.max(-4, xOf(scale, fromNs)), Math.min(scale.width + 4, xOf(scale, toNs))];
+      if (row < 0 || concurrent === 0 || right < left) return [];
+      const height = (barHeightOf(scale, row) + 4) / threads.length;
+      const events = translateCount(concurrent, 'event', 'events');
+      const texts = threads.length > 1 ? [] : [t('no order: {0}', events), events, formatCount(concurrent)];
+      return [{ x: left, y: barTopOf(scale, row) - 2 + at * height, width: Math.max(2, right - left), height, texts }];
+    }),
+  );
+}

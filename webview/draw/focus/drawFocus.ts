@@ -1,0 +1,52 @@
+// Draws the pointer layer: the outline of the selection, its causes, the selected area and the crosshair.
+
+import type { Row } from '../../../src/layout/geometry.ts';
+import type { Area } from '../../../src/protocol/statistics.ts';
+import type { TimeWindow } from '../../state/timeWindow.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
+import type { CauseShapes } from './causeShapes.ts';
+import { drawArea } from './drawArea.ts';
+import { drawCauses } from './drawCauses.ts';
+
+export interface Focus {
+  readonly causes: CauseShapes;
+  readonly selected: { readonly interval: TimeWindow; readonly row: number } | null;
+  readonly range: { readonly area: Area; readonly rows: readonly Row[] } | null;
+  readonly cursorNs: number | null;
+}
+
+export function drawFocus(ctx: CanvasRenderingContext2D, focus: Focus, scale: Scale, theme: Theme): void {
+  ctx.clearRect(0, 0, scale.width, scale.height);
+  if (focus.range !== null) drawArea(ctx, focus.range.area, focus.range.rows, scale, theme);
+  if (focus.cursorNs !== null) drawCrosshair(ctx, xOf(scale, focus.cursorNs), scale, theme);
+  if (focus.selected !== null && focus.selected.row >= 0) drawRing(ctx, focus.selected.interval, focus.selected.row, scale, theme);
+  drawCauses(ctx, focus.causes, scale, theme);
+}
+
+function drawCrosshair(ctx: CanvasRenderingContext2D, x: number, scale: Scale, theme: Theme): void {
+  ctx.strokeStyle = theme.accent;
+  ctx.lineWidth = 1;
+  ctx.setLineDash([4, 3]);
+  ctx.beginPath();
+  ctx.moveTo(Math.round(x) + 0.5, 0);
+  ctx.lineTo(Math.round(x) + 0.5, scale.height);
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+function drawRing(ctx: CanvasRenderingContext2D, interval: TimeWindow, row: number, scale: Scale, theme: Theme): void {
+  const left = Math.max(xOf(scale, interval.fromNs), -10);
+  const right = Math.min(xOf(scale, interval.toNs), scale.width + 10);
+  if (right < left) return;
+  const top = barTopOf(scale, row);
+  if (!isRowVisible(scale, row)) return;
+  const width = Math.max(right - left, 4);
+  // The inner outline has the background color, so that the outer one contrasts with any fill.
+  ctx.lineWidth = 4;
+  ctx.strokeStyle = theme.background;
+  ctx.strokeRect(left - 2, top - 2, width + 4, barHeightOf(scale, row) + 4);
+  ctx.lineWidth = 2;
+  ctx.strokeStyle = theme.accent;
+  ctx.strokeRect(left - 3, top - 3, width + 6, barHeightOf(scale, row) + 6);
+}

@@ -1,0 +1,70 @@
+// Draws the minimap: what the program ran and awaited, the critical path below it, and ticks for findings.
+
+import { grayHue } from '../../../src/layout/hue.ts';
+import type { RunStory } from '../../../src/protocol/runStory.ts';
+import type { Minimap } from '../../../src/protocol/timelineSource.ts';
+import type { TimeWindow } from '../../state/timeWindow.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { drawGap } from '../drawSpans.ts';
+import { type BandScale, drawBand } from './drawBand.ts';
+
+export interface MinimapScale {
+  readonly bounds: TimeWindow;
+  readonly durationNs: number;
+  /** The loaded part of a long run; null if all of it is loaded. */
+  readonly loaded: TimeWindow | null;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface MinimapData {
+  readonly map: Minimap;
+  readonly story: RunStory | null;
+  readonly highlightedAction: string | null;
+}
+
+export function minimapX(scale: MinimapScale, timeNs: number): number {
+  return ((timeNs - scale.bounds.fromNs) / (scale.bounds.toNs - scale.bounds.fromNs)) * scale.width;
+}
+
+export function drawMinimap(ctx: CanvasRenderingContext2D, data: MinimapData, scale: MinimapScale, theme: Theme): void {
+  const { map, story, highlightedAction } = data;
+  const xOf = (timeNs: number): number => minimapX(scale, timeNs);
+  const margin = Math.round(scale.height / 8);
+  const height = Math.floor(scale.height / 2) - margin - 2;
+  const [program, path] = [margin, scale.height - margin - height].map((top) => ({ top, height, xOf }));
+  ctx.fillStyle = theme.background;
+  ctx.fillRect(0, 0, scale.width, scale.height);
+  ctx.fillStyle = theme.hues[grayHue].idle;
+  for (const { top } of [program, path]) ctx.fillRect(xOf(0), top, xOf(scale.durationNs) - xOf(0), height);
+  drawActivity(ctx, map, program, scale.durationNs, theme);
+  if (scale.loaded !== null) drawUnloaded(ctx, scale, scale.loaded, theme);
+  if (story === null) return;
+  drawBand(ctx, { segments: story.program, highlighted: null }, program, theme);
+  drawBand(ctx, { segments: story.path, highlighted: highlightedAction }, path, theme);
+  ctx.fillStyle = theme.alarm;
+  for (const { flag } of story.findings) ctx.fill(new Path2D(`M${xOf(flag.fromNs)} ${margin - 1}l-4 -5h8z`));
+}
+
+/** How busy the busiest process was. It stays visible where the top-level code had ended, as in a server, or has not been analyzed yet. */
+function drawActivity(ctx: CanvasRenderingContext2D, { series }: Minimap, band: BandScale, durationNs: number, theme: Theme): void {
+  const columns = series[0]?.values.length ?? 0;
+  for (let column = 0; column < columns; column++) {
+    const { hue, values } = series.reduce((busiest, each) => (each.values[column] > busiest.values[column] ? each : busiest));
+    if (values[column] <= 0) continue;
+    const height = Math.ceil(Math.min(1, values[column]) * band.height);
+    const [left, right] = [column, column + 1].map((edge) => Math.round(band.xOf((edge / columns) * durationNs)));
+    ctx.fillStyle = theme.hues[hue].calling;
+    ctx.fillRect(left, band.top + band.height - height, Math.max(1, right - left), height);
+  }
+}
+
+function drawUnloaded(ctx: CanvasRenderingContext2D, scale: MinimapScale, loaded: TimeWindow, theme: Theme): void {
+  for (const [fromNs, toNs] of [
+    [0, loaded.fromNs],
+    [loaded.toNs, scale.durationNs],
+  ]) {
+    const left = minimapX(scale, fromNs);
+    if (toNs > fromNs) drawGap(ctx, { left, top: 0, width: minimapX(scale, toNs) - left, height: scale.height }, theme);
+  }
+}

@@ -1,0 +1,37 @@
+// The legend: a sample of each symbol, drawn with the same functions as the timeline.
+
+import { t } from '../../../src/text/translate.ts';
+import { element } from '../../dom/element.ts';
+import { drawCauses } from '../../draw/focus/drawCauses.ts';
+import { context2d, createCanvasRenderer } from '../../draw/renderer.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { createDialog } from '../dialogs.ts';
+import { type LegendEntry, legendSections } from './legendEntries.ts';
+import { emptyTile, sampleWidth } from './sampleTiles.ts';
+
+const height = 36;
+const oneRow = [{ y: 0, height, barTop: 10, barHeight: 16 }];
+
+/** The legend as a dialog; call `paint` when it opens, and whenever the theme changes. */
+export function createLegend(): { readonly dialog: HTMLDialogElement; paint(theme: Theme): void } {
+  const body = element('div', { class: 'legend' });
+  return {
+    dialog: createDialog(t('Legend'), body),
+    paint: (theme) => body.replaceChildren(...legendSections().map(([heading, entries]) => createSection(heading, entries, theme))),
+  };
+}
+
+function createSection(heading: string, entries: readonly LegendEntry[], theme: Theme): HTMLElement {
+  const items = entries.map((entry) => element('li', {}, createSample(entry, theme), entry.meaning));
+  return element('section', {}, element('h2', {}, heading), element('ul', {}, ...items));
+}
+
+function createSample(entry: LegendEntry, theme: Theme): HTMLCanvasElement {
+  const canvas = element('canvas', { 'aria-hidden': 'true' });
+  const scale = { fromNs: 0, nsPerPixel: 1, width: sampleWidth, height, scrollTop: 0, rows: entry.rows ?? oneRow };
+  const renderer = createCanvasRenderer(canvas, element('canvas'));
+  renderer.resize(sampleWidth, height, devicePixelRatio);
+  renderer.drawScene({ background: { rows: [], grid: [] }, tile: { ...emptyTile, ...entry }, selectedMessages: new Set() }, scale, theme);
+  drawCauses(context2d(canvas, {}), { boxes: [], segments: [], markers: [], ...entry.causes }, scale, theme);
+  return canvas;
+}

@@ -1,0 +1,98 @@
+// Runs a command, no matter if it came from a key or a button.
+
+import { t, translatable } from '../../../src/text/translate.ts';
+import type { CommandId } from '../../input/commands.ts';
+import type { Navigation } from '../../state/navigation.ts';
+import type { ViewState } from '../../state/viewState.ts';
+import { type Appearance, themeChoices } from '../../theme/appearance.ts';
+import type { TimelineContext } from '../lanes/timelineArea.ts';
+import { areaCommands } from './areaCommands.ts';
+import { rowCommands } from './rowCommands.ts';
+import { selectionCommands } from './selectionCommands.ts';
+
+export interface ViewTools {
+  measure(): void;
+  /** Returns false if there is none. */
+  clearRuler(): boolean;
+  addNote(): void;
+  /** Returns false unless the user's last action was to delete a note. */
+  restoreNote(): boolean;
+  share(): void;
+  compare(): void;
+}
+
+export interface CommandDependencies extends TimelineContext {
+  /** They exist once the trace is open, and so before the first command. */
+  readonly tools: () => ViewTools;
+  readonly togglePanel: () => void;
+  readonly appearance: Appearance;
+  readonly toggleFollow: () => void;
+  readonly togglePause: () => void;
+  readonly openHelp: () => void;
+  readonly openLegend: () => void;
+  readonly clearFilter: () => void;
+  readonly openSearch: () => void;
+}
+
+const zoomStep = 1.5;
+const themeNames = {
+  auto: translatable('System theme'),
+  light: translatable('Light theme'),
+  dark: translatable('Dark theme'),
+  contrast: translatable('High contrast theme'),
+} as const;
+
+export function createRunCommand(dependencies: CommandDependencies): (id: CommandId) => void {
+  const { store, navigation, selecting, tools } = dependencies;
+  const actions: Readonly<Record<CommandId, () => void>> = {
+    zoomIn: () => navigation.zoom(1 / zoomStep, zoomCenter(store.get())),
+    zoomOut: () => navigation.zoom(zoomStep, zoomCenter(store.get())),
+    panLeft: () => navigation.pan(-0.1),
+    panRight: () => navigation.pan(0.1),
+    pageLeft: () => navigation.pan(-0.9),
+    pageRight: () => navigation.pan(0.9),
+    fitAll: () => navigation.fitAll(),
+    fitSelection: () => fitSelection(store.get(), navigation),
+    undo: () => tools().restoreNote() || restore(dependencies, navigation.undo()),
+    redo: () => restore(dependencies, navigation.redo()),
+    ...selectionCommands(dependencies),
+    ...areaCommands(dependencies),
+    clear: () => tools().clearRuler() || (store.get().selection || store.get().range ? selecting.clear() : dependencies.clearFilter()),
+    ...rowCommands(dependencies),
+    follow: dependencies.toggleFollow,
+    pause: dependencies.togglePause,
+    panel: dependencies.togglePanel,
+    legend: dependencies.openLegend,
+    theme: () => chooseNextTheme(dependencies),
+    measure: () => tools().measure(),
+    note: () => tools().addNote(),
+    share: () => tools().share(),
+    compare: () => tools().compare(),
+    help: dependencies.openHelp,
+    search: dependencies.openSearch,
+  };
+  return (id) => actions[id]();
+}
+
+function chooseNextTheme({ appearance, announcer }: CommandDependencies): void {
+  appearance.choose(themeChoices[(themeChoices.indexOf(appearance.choice) + 1) % themeChoices.length]);
+  announcer.showToast(t(themeNames[appearance.choice]));
+}
+
+/** The time that stays in place when zooming by key: at the pointer, else at the selection if it is visible, else in the middle. */
+function zoomCenter({ cursorNs, position, window }: ViewState): number {
+  if (cursorNs !== null) return cursorNs;
+  const selected = position === null ? null : (position.fromNs + position.toNs) / 2;
+  return selected !== null && selected >= window.fromNs && selected <= window.toNs ? selected : (window.fromNs + window.toNs) / 2;
+}
+
+function fitSelection({ range, position }: ViewState, navigation: Navigation): void {
+  const interval = position ?? range;
+  if (interval === null) navigation.fitAll();
+  else navigation.fit(interval);
+}
+
+/** Loads the details of the selection that undo or redo has restored. */
+function restore({ selecting, onError }: CommandDependencies, step: ReturnType<Navigation['undo']>): void {
+  if (step?.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
+}

@@ -1,0 +1,84 @@
+// Connects pointer gestures on the timeline to their actions: hover, select, select a range, pan and zoom.
+
+import { rowAt, timeAt } from '../../draw/scale.ts';
+import { pickAt } from '../../input/pick.ts';
+import { listenToPointer } from '../../input/pointer.ts';
+import { keysBetween } from '../../state/area.ts';
+import type { Navigation } from '../../state/navigation.ts';
+import type { SelectControl } from '../../state/selecting.ts';
+import type { TileStore } from '../../state/tileStore.ts';
+import type { Store, ViewState } from '../../state/viewState.ts';
+import type { Hovering } from './hovering.ts';
+import type { LanesView } from './lanesView.ts';
+
+export interface PointerDependencies {
+  readonly store: Store<ViewState>;
+  readonly navigation: Navigation;
+  readonly selecting: SelectControl;
+  readonly lanes: LanesView;
+  readonly tiles: TileStore;
+  readonly hovering: Hovering;
+  readonly onError: (error: unknown) => void;
+  /** Called when the clicked item is selected. */
+  readonly doubleClick: () => void;
+}
+
+export function connectPointer({ store, navigation, selecting, lanes, tiles, hovering, onError, doubleClick }: PointerDependencies): void {
+  /** Resolves when the clicked item is selected. Null if the last click hit no item. */
+  let selected: Promise<void> | null = null;
+  const currentTile = () => tiles.tileFor(store.get().generation);
+  const pickNow = (x: number, y: number) => {
+    const tile = currentTile();
+    return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
+  };
+
+  // Another item is under the pointer when the view has moved.
+  store.subscribe((now, before) => {
+    if (now.window !== before.window || now.scrollTop !== before.scrollTop || now.rows !== before.rows) hovering.leave();
+  });
+  listenToPointer(lanes.timeline, {
+    hover(x, y) {
+      const pick = pickNow(x, y);
+      lanes.timeline.classList.toggle('over', pick !== null);
+      store.update({ cursorNs: timeAt(lanes.scale(), x) });
+      hovering.over(pick, x, y);
+    },
+    leave() {
+      hovering.leave();
+      store.update({ cursorNs: null });
+    },
+    click(x, y, withShift) {
+      hovering.leave();
+      const pick = pickNow(x, y);
+      selected = null;
+      if (pick === null && !withShift) selecting.clear();
+      else if (pick !== null) {
+        // An arrow spans several rows; everything else belongs to the row that was clicked.
+        const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
+        selected = selecting.select(pick, { reveal: 'no', ...row, reference: referenceOfClick(store.get(), withShift) });
+        selected.catch(onError);
+      }
+    },
+    // Doesn't look for the item again: since the click, a new tile may show another one at this point.
+    doubleClick: () => void selected?.then(doubleClick, () => undefined),
+    selectRange(from, to, done) {
+      const scale = lanes.scale();
+      const [fromNs, toNs] = [Math.min(from.x, to.x), Math.max(from.x, to.x)].map((x) => Math.max(0, timeAt(scale, x)));
+      const rows = keysBetween(store.get().rows, rowAt(scale, from.y), rowAt(scale, to.y));
+      if (store.get().selection !== null) selecting.clear();
+      store.update({ range: { fromNs, toNs, rows }, cursorNs: done ? timeAt(scale, to.x) : null });
+    },
+    pan(byX, byY) {
+      if (byX !== 0) navigation.panByTime(byX * lanes.scale().nsPerPixel);
+      if (byY !== 0) lanes.scrollBy(byY);
+    },
+    zoom: (x, factor) => navigation.zoom(factor, timeAt(lanes.scale(), x)),
+    scroll: (byY) => lanes.scrollBy(byY),
+  });
+}
+
+/** A click without Shift ends a comparison, unless that still lacks its second item. */
+function referenceOfClick({ reference, selection, causes, pair }: ViewState, withShift: boolean): ViewState['reference'] {
+  if (withShift) return reference ?? (causes === null ? null : selection);
+  return pair === null ? reference : null;
+}

@@ -1,0 +1,26 @@
+// The action of a double click on a timeline item: zoom to it, or open its source location, depending on the host.
+
+import { t } from '../../../src/text/translate.ts';
+import type { ViewContext } from '../viewContext.ts';
+
+/** The returned function acts on the selection, which the clicks of the double click have made. */
+export function createDoubleClick({
+  store,
+  host,
+  navigation,
+  links,
+  announcer,
+}: Pick<ViewContext, 'store' | 'host' | 'navigation' | 'links' | 'announcer'>): () => void {
+  return () => {
+    const { position } = store.get();
+    if (host.doubleClick === 'source') revealSelection({ store, links, announcer });
+    else if (position !== null) navigation.fit(position);
+  };
+}
+
+/** Opens the source location of the selection. */
+export function revealSelection({ store, links, announcer }: Pick<ViewContext, 'store' | 'links' | 'announcer'>): void {
+  const source = store.get().detail?.source ?? null;
+  if (source === null) announcer.showToast(t('No known source location'));
+  else links.reveal(source);
+}

@@ -1,0 +1,133 @@
+// The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
+
+import type { Tile } from '../../../src/layout/geometry.ts';
+import { t } from '../../../src/text/translate.ts';
+import { element } from '../../dom/element.ts';
+import { causeShapes } from '../../draw/focus/causeShapes.ts';
+import { createCanvasRenderer } from '../../draw/renderer.ts';
+import { type Scale, totalHeight, visibleRowRange } from '../../draw/scale.ts';
+import { stickRows } from '../../draw/stickyRows.ts';
+import { createLabels, type LabelActions } from '../../panels/labels/labels.ts';
+import type { Viewport } from '../../state/tileStore.ts';
+import { spanOf } from '../../state/timeWindow.ts';
+import type { Store, ViewState } from '../../state/viewState.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { createAxisView, ticksOf } from './axisView.ts';
+
+export interface LanesView {
+  readonly axis: HTMLElement;
+  /** The scroll container, which contains the timeline. */
+  readonly element: HTMLElement;
+  /** Has the focus during keyboard navigation on the timeline. */
+  readonly timeline: HTMLElement;
+  scale(): Scale;
+  /** @param list - rows that are about to replace the current ones */
+  viewport(list?: Pick<ViewState, 'rows' | 'generation'>): Viewport;
+  /** Adapts the canvases to the current size of the page. */
+  measure(): void;
+  paintScene(tile: Tile | null, theme: Theme): void;
+  paintFocus(theme: Theme): void;
+  scrollBy(pixels: number): void;
+  /** Updates the scroll bar from the state. */
+  syncScroll(): void;
+}
+
+export function createLanesView(store: Store<ViewState>, labelActions: LabelActions): LanesView {
+  const scene = element('canvas', { 'aria-hidden': 'true' });
+  const focus = element('canvas', { 'aria-hidden': 'true' });
+  const timeline = createTimelineElement(scene, focus);
+  const labels = createLabels(labelActions);
+  const pane = element('div', { class: 'pane' }, labels.element, timeline);
+  const axis = createAxisView();
+  const renderer = createCanvasRenderer(scene, focus);
+  let width = 1;
+  let height = 1;
+
+  const scale = (): Scale => {
+    const { window, scrollTop, rows, rowOptions } = store.get();
+    const stuck = stickRows(rows, rowOptions.pinned, scrollTop, height);
+    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop, rows, stuck };
+  };
+
+  return {
+    ...createScroller(store, pane, () => height),
+    axis: axis.element,
+    timeline,
+    scale,
+    viewport: (list) => viewportOf({ ...store.get(), ...list }, scale()),
+    measure() {
+      width = Math.max(1, timeline.clientWidth);
+      height = Math.max(1, timeline.clientHeight);
+      renderer.resize(width, height, devicePixelRatio);
+      axis.measure();
+    },
+    paintScene(tile, theme) {
+      const { rows, detail, window } = store.get();
+      const now = scale();
+      renderer.drawScene(
+        {
+          background: { rows, grid: ticksOf(window, width).map(({ at }) => at) },
+          tile,
+          selectedMessages: new Set(detail?.messages),
+        },
+        now,
+        theme,
+      );
+      labels.show(store.get(), now, tile);
+    },
+    paintFocus(theme) {
+      const { position, range, cursorNs, selection } = store.get();
+      const selected = position === null || selection?.kind === 'lane' ? null : { interval: position, row: position.row };
+      const causes = causeShapes(store.get(), scale());
+      renderer.drawFocus({ causes, selected, range: range && { area: range, rows: store.get().rows }, cursorNs }, scale(), theme);
+      axis.paint(store.get(), scale(), theme);
+    },
+  };
+}
+
+function createTimelineElement(scene: HTMLCanvasElement, focus: HTMLCanvasElement): HTMLElement {
+  return element(
+    'div',
+    {
+      class: 'timeline',
+      tabindex: 0,
+      role: 'application',
+      'aria-label': t('Timeline. Use the arrow keys to move, question mark for keyboard shortcuts'),
+      'aria-describedby': 'selection-text',
+    },
+    scene,
+    focus,
+  );
+}
+
+function viewportOf({ window, rows, generation }: ViewState, scale: Scale): Viewport {
+  const { first, end } = visibleRowRange({ ...scale, rows });
+  return { window, nsPerPixel: scale.nsPerPixel, firstRow: first, endRow: end, rowCount: rows.length, generation };
+}
+
+function createScroller(
+  store: Store<ViewState>,
+  pane: HTMLElement,
+  height: () => number,
+): Pick<LanesView, 'element' | 'scrollBy' | 'syncScroll'> {
+  const spacer = element('div', { class: 'spacer' });
+  const scroller = element('div', { class: 'lanes' }, spacer, pane);
+  const maxScrollTop = (): number => Math.max(0, totalHeight(store.get().rows) - height());
+  scroller.addEventListener('scroll', () => {
+    if (scroller.scrollTop !== Math.round(store.get().scrollTop)) store.update({ scrollTop: scroller.scrollTop });
+  });
+  return {
+    element: scroller,
+    scrollBy(pixels) {
+      const { scrollTop } = store.get();
+      store.update({ scrollTop: Math.min(maxScrollTop(), Math.max(0, scrollTop + pixels)) });
+    },
+    syncScroll() {
+      const { rows, scrollTop } = store.get();
+      spacer.style.height = `${totalHeight(rows)}px`;
+      if (scrollTop > maxScrollTop()) store.update({ scrollTop: maxScrollTop() });
+      const wanted = Math.round(Math.min(scrollTop, maxScrollTop()));
+      if (scroller.scrollTop !== wanted) scroller.scrollTop = wanted;
+    },
+  };
+}

@@ -1,0 +1,70 @@
+// Live mode of a view: receives updates while the program runs, and follows the latest events until the user navigates elsewhere.
+
+import type { Nanoseconds } from '../../../src/model/units.ts';
+import type { LiveSource } from '../../../src/protocol/liveSource.ts';
+import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { createFollowing, type Following } from '../../state/following.ts';
+import type { Navigation } from '../../state/navigation.ts';
+import type { TimeWindow } from '../../state/timeWindow.ts';
+import type { OpenedView } from '../openedView.ts';
+import { restoreFollowing } from '../savedView.ts';
+import { followLiveTrace, type LiveState, type LiveUpdateDependencies, type LiveUpdates } from './followLiveTrace.ts';
+
+export interface LiveMode {
+  readonly following: Following;
+  /** Null if the trace is not live. */
+  readonly updates: LiveUpdates | null;
+  /** The state for the header; null if it should not show any. */
+  readonly shownState: LiveState | null;
+  stopFollowing(): void;
+  /** @param window - the visible time range, whose length is kept */
+  toggleFollowing(navigation: Navigation, window: TimeWindow, durationNs: Nanoseconds): void;
+  /** Restores what a saved view had followed. */
+  restore(opened: OpenedView, isLive: boolean, bounds: TimeWindow): void;
+  /** Starts to receive updates. `shown`: the overview that the page already shows. */
+  start(source: LiveSource, shown: Overview, dependencies: Omit<LiveUpdateDependencies, 'following' | 'onStateChange'>): void;
+}
+
+/** @param onStateChange - called after each change of following or of `updates.state` */
+export function createLiveMode(onStateChange: () => void): LiveMode {
+  let updates: LiveUpdates | null = null;
+  let following = createFollowing(false);
+  let openedGeneration = 0;
+
+  const stopFollowing = (): void => {
+    if (!following.isActive) return;
+    following.stop();
+    onStateChange();
+  };
+  return {
+    get following() {
+      return following;
+    },
+    get updates() {
+      return updates;
+    },
+    get shownState() {
+      if (updates === null) return null;
+      const { state, isUpdating } = updates;
+      // Stays visible after the program has ended until the page shows everything, so that the user can resume paused updates.
+      return state.live || state.paused || isUpdating ? state : null;
+    },
+    stopFollowing,
+    toggleFollowing(navigation, window, durationNs) {
+      if (following.isActive) return stopFollowing();
+      following.start(window, navigation.bounds);
+      navigation.setDuration(durationNs, following.windowFor(durationNs));
+      onStateChange();
+    },
+    restore({ savedView, generation }, isLive, bounds) {
+      openedGeneration = generation;
+      following = restoreFollowing(savedView, isLive, bounds);
+    },
+    start(source, { durationNs, counts }, dependencies) {
+      if (following.isActive) dependencies.navigation.setDuration(durationNs, following.windowFor(durationNs));
+      const first = { generation: openedGeneration, durationNs, events: counts.events, live: true };
+      updates = followLiveTrace(source, first, { ...dependencies, following, onStateChange });
+      onStateChange();
+    },
+  };
+}
