@@ -1,23 +1,18 @@
 // Removes the findings that comments in the source silence.
 
+import { createIgnoreCheck } from '../model/ignoreComments.ts';
 import type { Trace } from '../model/trace.ts';
 import { siteKinds } from '../model/vocabulary.ts';
 import type { Finding } from './finding.ts';
 
 /** O(sources + findings). */
 export function withoutIgnored({ sources, strings }: Trace, findings: readonly Finding[]): readonly Finding[] {
-  /** By file: `line rule`, with line 0 for the whole file. */
-  const ignored = new Map<string, Set<string>>();
+  const comments = [];
   for (let source = 1; source < sources.count; source++) {
-    const kind = siteKinds[sources.kind[source]];
-    if (kind !== 'ignored line' && kind !== 'ignored file') continue;
-    const file = strings[sources.file[source]];
-    const inFile = ignored.get(file) ?? new Set();
-    ignored.set(file, inFile);
-    for (const rule of strings[sources.name[source]].split(','))
-      inFile.add(`${kind === 'ignored line' ? sources.line[source] : 0} ${rule.trim()}`);
+    const kind = sources.kind[source];
+    if (siteKinds[kind] === 'ignored line' || siteKinds[kind] === 'ignored file')
+      comments.push({ kind, file: strings[sources.file[source]], name: strings[sources.name[source]], line: sources.line[source] });
   }
-  return findings.filter(
-    ({ rule, location }) => location === null || ![0, location.line].some((line) => ignored.get(location.file)?.has(`${line} ${rule}`)),
-  );
+  const checks = new Map([...Map.groupBy(comments, ({ file }) => file)].map(([file, inFile]) => [file, createIgnoreCheck(inFile)]));
+  return findings.filter(({ rule, location }) => location === null || !checks.get(location.file)?.(rule, location.line));
 }

@@ -30,9 +30,9 @@ export interface ReportedDifference extends Pick<Difference, 'kind' | 'count'> {
 }
 
 /** @throws the errors of {@link loadForComparison} */
-export function createDiffReport(pathA: string, pathB: string): DiffReport {
+export function createDiffReport(pathA: string, pathB: string, ignoredRules: readonly string[] = []): DiffReport {
   const runs = { A: loadForComparison(pathA), B: loadForComparison(pathB) };
-  const { headline, hasDiverged, differences, omitted, missing } = compareTraces(runs.A, runs.B);
+  const { headline, hasDiverged, differences, omitted, missing } = compareTraces(runs.A, runs.B, ignoredRules);
   return {
     version: 1,
     traces: { A: pathA, B: pathB },

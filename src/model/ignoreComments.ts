@@ -22,6 +22,12 @@ export function findIgnoreComments(source: string): readonly Site[] {
   return sites;
 }
 
-export function isIgnoredBy(comment: Site, rule: string, line: number): boolean {
-  return (comment.line === line || siteKinds[comment.kind] === 'ignored file') && comment.name.split(/\s*,\s*/).includes(rule);
+/** `comments`: those of one file. O(comments), and O(1) for each call of the result. */
+export function createIgnoreCheck(comments: readonly Omit<Site, 'column'>[]): (rule: string, line: number) => boolean {
+  const ignored = new Set(
+    comments.flatMap(({ kind, name, line }) =>
+      name.split(',').map((rule) => `${siteKinds[kind] === 'ignored file' ? '*' : line} ${rule.trim()}`),
+    ),
+  );
+  return (rule, line) => ignored.has(`* ${rule}`) || ignored.has(`${line} ${rule}`);
 }

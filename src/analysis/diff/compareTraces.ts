@@ -17,13 +17,13 @@ const maxListed = 50;
 const minLeading = 3;
 
 /** O(size of the traces × its logarithm). */
-export function compareTraces(first: ComparedTrace, second: ComparedTrace): Comparison {
+export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignoredRules: readonly string[] = []): Comparison {
   const identities = new Identities(first.trace, second.trace);
   const [a, b] = alignRuns(first, second, identities);
   const missing = describeMissing(a, b);
   const tests = findChangedTests(a, b);
   const divergences = findDivergences(a, b, tests, missing.length === 0);
-  const findings = compareFindings(a, b, identities);
+  const findings = compareFindings(a, b, identities).filter(({ rule }) => !ignoredRules.includes(rule));
   const { leading = [], common = [] } = Object.groupBy(divergences, ({ isCommon }, at) =>
     isCommon && at >= minLeading ? 'common' : 'leading',
   );

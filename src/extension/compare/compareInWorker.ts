@@ -2,13 +2,15 @@
 
 import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
-import type { ComparedFiles, CompareMessage, ShownComparison } from './shownComparison.ts';
+import { readSettings } from '../settings.ts';
+import type { ComparedFiles, CompareMessage, CompareRequest, ShownComparison } from './shownComparison.ts';
 
 /** Resolves to null if the user cancels. Rejects if a trace can't be read. */
 export async function compareInWorker(script: string, files: ComparedFiles): Promise<ShownComparison | null> {
   const options = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Comparing traces'), cancellable: true };
   return vscode.window.withProgress(options, (progress, token) => {
-    const worker = new Worker(script, { name: 'compare', workerData: files });
+    const { ignoredRules } = readSettings(vscode.Uri.file(files.B));
+    const worker = new Worker(script, { name: 'compare', workerData: { files, ignoredRules } satisfies CompareRequest });
     token.onCancellationRequested(() => void worker.terminate());
     return new Promise<ShownComparison | null>((resolve, reject) => {
       worker.on('message', (message: CompareMessage) => {

@@ -8,7 +8,9 @@ import type { ComparedTrace } from '../../analysis/diff/step.ts';
 import { addressOfEvidence } from '../../analysis/evidenceAddress.ts';
 import { loadForComparison } from '../../host/loadTrace.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
-import type { ComparedFiles, CompareMessage } from './shownComparison.ts';
+import type { CompareMessage, CompareRequest } from './shownComparison.ts';
+
+const { files, ignoredRules } = workerData as CompareRequest;
 
 function post(message: CompareMessage): void {
   parentPort!.postMessage(message);
@@ -16,13 +18,13 @@ function post(message: CompareMessage): void {
 
 function load(run: RunName): ComparedTrace {
   post({ kind: 'reading', run });
-  const file = (workerData as ComparedFiles)[run];
+  const file = files[run];
   return loadForComparison([file, runFolderOf(file)].find(existsSync) ?? file);
 }
 
 const runs = { A: load('A'), B: load('B') };
 post({ kind: 'aligning' });
-const comparison = compareTraces(runs.A, runs.B);
+const comparison = compareTraces(runs.A, runs.B, ignoredRules);
 const differences = comparison.differences.map((difference) => ({
   ...difference,
   places: difference.places.map(({ evidence, ...place }) => ({ ...place, address: addressOfEvidence(runs[place.run].trace, evidence) })),

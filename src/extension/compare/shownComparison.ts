@@ -6,6 +6,11 @@ import type { EvidenceAddress } from '../../analysis/evidenceAddress.ts';
 /** Paths of `.ctrace` files. */
 export type ComparedFiles = Readonly<Record<RunName, string>>;
 
+export interface CompareRequest {
+  readonly files: ComparedFiles;
+  readonly ignoredRules: readonly string[];
+}
+
 export interface ShownPlace extends Omit<Place, 'evidence'> {
   readonly address: EvidenceAddress;
 }

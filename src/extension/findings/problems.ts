@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/finding.ts';
-import { findIgnoreComments, isIgnoredBy } from '../../model/ignoreComments.ts';
+import { createIgnoreCheck, findIgnoreComments } from '../../model/ignoreComments.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { followEdits } from './followEdits.ts';
 import { showHeadline } from './headlineItem.ts';
@@ -124,5 +124,5 @@ export class Problems implements vscode.Disposable {
 function isShown({ uri, finding: { rule }, diagnostic }: Problem): boolean {
   if (readSettings(uri).ignoredRules.includes(rule)) return false;
   const text = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString())?.getText() ?? '';
-  return !findIgnoreComments(text).some((comment) => isIgnoredBy(comment, rule, diagnostic.range.start.line + 1));
+  return !createIgnoreCheck(findIgnoreComments(text))(rule, diagnostic.range.start.line + 1);
 }

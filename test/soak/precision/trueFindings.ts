@@ -9,4 +9,7 @@ interface TrueFinding {
   readonly reason: string;
 }
 
-export const trueFindings: readonly TrueFinding[] = [];
+export const trueFindings: readonly TrueFinding[] = [
+  { package: '@fastify/circuit-breaker', rule: 'keeps-process-open', file: 'index.js', reason: 'Its timer of 10 s stays referenced.' },
+  { package: 'fastify', rule: 'slow-await', file: 'test/async-await.test.js', reason: 'The test calls sleep(200) twice, on purpose.' },
+];
