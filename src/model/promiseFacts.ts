@@ -2,6 +2,7 @@
 
 import type { SourceIndex, TaskIndex } from './indexes.ts';
 import type { Nanoseconds } from './units.ts';
+import { siteKinds } from './vocabulary.ts';
 
 /** Only of threads without gaps, at level `full`. */
 export interface PromiseFacts {
@@ -11,7 +12,7 @@ export interface PromiseFacts {
   readonly backlogs: readonly Backlog[];
 }
 
-/** The result of a call that nothing has awaited, returned or given a handler. */
+/** The result of a call that nothing has awaited, returned or given a handler, or that was returned from a `try` block. */
 export interface IgnoredPromise {
   /** The call. */
   readonly source: SourceIndex;
@@ -40,4 +41,9 @@ export interface Backlog {
   readonly longestLifetimeNs: Nanoseconds;
   /** The task that the last pending one belongs to, or else its creator. */
   readonly task: TaskIndex;
+}
+
+/** Whether the promise of such a site is ignored only by the `try` statement around it. */
+export function isReturnedCall(siteKind = -1): boolean {
+  return siteKinds[siteKind] === 'returned in try' || siteKinds[siteKind] === 'returned before cleanup';
 }

@@ -107,8 +107,15 @@ export const siteKinds = [
   'access',
   'lock', // a call that acquires a lock, named like `pool.acquire()`
   'awaited event', // follows the site of an `await` or a promise that waits for an event, and has the event's name
-  'destructured', // a call whose result is destructured or iterated; it has no probe, because V8 quotes it in error messages
+  'destructured', // a call whose result is destructured or iterated; no probe surrounds it, because V8 quotes it in error messages
   'caller', // follows such a site, and is named after the async function that contains it
+  'predicate result', // a call whose result a callback of `filter` or a similar method returns
+  'not returned', // a dropped call at the end of a callback whose result is awaited
+  'returned in try', // a call that is returned from a `try` block with a `catch`
+  'returned before cleanup', // a returned call that needs what a `finally` block releases
+  'named callback', // a call such as `forEach(save)`, and named like that
+  'awaited callback API', // follows the site of an `await` of a call that seems to report its end by a callback or an event
+  'possible loop step', // a `loop step` if the called function turns out to await only steps
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

@@ -1,8 +1,10 @@
 // Collects the facts about promises from all threads.
 
-import type { IgnoredPromise, PromiseFacts } from '../model/promiseFacts.ts';
+import { type IgnoredPromise, isReturnedCall, type PromiseFacts } from '../model/promiseFacts.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 import { findBacklogs } from './backlogs.ts';
+
+const maxAlternatives = 16;
 
 /** O(promises). */
 export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
@@ -14,15 +16,14 @@ export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
 
 /** A promise that another task has created is shared, as in a cache. */
 function ignoredPromises({ replay }: ThreadPart): IgnoredPromise[] {
-  const { promises } = replay.state;
-  return replay.ignoredCalls
-    .filter(
-      ({ promise, caller }) =>
-        caller >= 0 && promises.has(promise) && promises.observers[promise] === 0 && promises.creator[promise] === caller,
-    )
-    .map(({ promise, ...call }) => ({
-      ...call,
-      task: promises.owner[promise],
-      settledNs: promises.settleEvent[promise] < 0 ? Number.NaN : promises.settledNs[promise],
-    }));
+  const { promises, texts } = replay.state;
+  return replay.ignoredCalls.flatMap(({ promise: first, alternatives, ...call }) => {
+    const isReturned = isReturnedCall(texts.sites[call.source]?.kind);
+    for (let promise = first; promise <= first + Math.min(alternatives, maxAlternatives) && promises.has(promise); promise++) {
+      if (call.caller < 0 || promises.creator[promise] !== call.caller || (promises.observers[promise] > 0 && !isReturned)) continue;
+      const settledNs = promises.settleEvent[promise] < 0 ? Number.NaN : promises.settledNs[promise];
+      return [{ ...call, task: promises.owner[promise], settledNs }];
+    }
+    return [];
+  });
 }

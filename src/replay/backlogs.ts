@@ -1,6 +1,6 @@
 // Counts the pending promises of a thread over time, by the site that created them.
 
-import type { Backlog } from '../model/promiseFacts.ts';
+import { type Backlog, isReturnedCall } from '../model/promiseFacts.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 import { taskCode } from './codes.ts';
 import { maxObservers, ofAggregate, type PromiseRows } from './rows/promiseRows.ts';
@@ -15,7 +15,10 @@ const maxChain = 8;
 /** O(promises). */
 export function findBacklogs({ replay: { state: thread, ignoredCalls }, endNs: threadEndNs }: ThreadPart): Backlog[] {
   // The promises of libraries have no site, unless they are ignored.
-  const ignoredAt = new Map(ignoredCalls.map(({ promise, source }) => [promise, source]));
+  const dropped = ignoredCalls.filter(
+    ({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.kind),
+  );
+  const ignoredAt = new Map(dropped.map(({ promise, source }) => [promise, source]));
   const { promises } = thread;
   const bySource = new Map<number, number[]>();
   let lastWithSite = 0;

@@ -105,8 +105,9 @@ export class ThreadReplay implements Records {
   readonly sharing: ThreadSharing;
   #nextSite = 0;
 
-  /** `promise`: its row, if the thread has no gaps. */
-  readonly ignoredCalls: (Pick<IgnoredPromise, 'source' | 'caller' | 'returnedNs'> & { readonly promise: number })[] = [];
+  /** `promise`: its row, if the thread has no gaps. `alternatives`: how many of the next rows can be the result instead. */
+  readonly ignoredCalls: (Pick<IgnoredPromise, 'source' | 'caller' | 'returnedNs'> &
+    Readonly<Record<'promise' | 'alternatives', number>>)[] = [];
   readonly eventRanges: GrowingRange[] = [];
   readonly #ids: ThreadTexts;
   readonly #observations: RunRows['observations'];
@@ -506,6 +507,7 @@ export class ThreadReplay implements Records {
         caller: task,
         returnedNs: time,
         promise: this.state.promises.length - 1 - value,
+        alternatives: object,
       });
     if (task < 0) return;
     if (isJobWithPromise(kind)) this.#observeJob(kind, task, site, object, this.#promiseIds.rowOf(value));

@@ -1,6 +1,6 @@
 // Records the async resources of Node.js. The only file that uses node:async_hooks.
 
-import { AsyncLocalStorage, createHook, executionAsyncResource } from 'node:async_hooks';
+import { AsyncLocalStorage, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import type { LaunchContract } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
@@ -251,6 +251,8 @@ function withoutPromiseTracking(enable: () => void): void {
 // Captured at startup, because the program may replace them.
 const { getStore } = AsyncLocalStorage.prototype;
 const { apply, getPrototypeOf } = Reflect;
+
+export const currentAsyncId: () => number = executionAsyncId;
 
 /** The current store of an `AsyncLocalStorage`; null for any other value. */
 export function storeOf(storage: unknown): unknown {

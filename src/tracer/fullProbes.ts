@@ -1,7 +1,7 @@
 // The probes of the full level: record when each coroutine runs, where it waits, and for which promise.
 
 import { ranSinceReading } from './clock.ts';
-import { createIgnoredProbe } from './ignoredPromises.ts';
+import { createIgnoredProbes } from './ignoredPromises.ts';
 import { createSharedProbes, type Probes, rootTask } from './probes.ts';
 import type { Promises } from './promises.ts';
 import type { Recorder } from './recorder.ts';
@@ -68,7 +68,7 @@ export function createFullProbes(recorder: Recorder, promises: Promises, topLeve
       if (id !== 0) recorder.begin().returnPromise(task, id);
       return value;
     },
-    j: createIgnoredProbe(recorder, promises),
+    ...createIgnoredProbes(recorder, promises),
     k<T>(site: number, value: T): T {
       recorder.creationSite = site;
       return value;

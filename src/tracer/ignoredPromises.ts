@@ -13,15 +13,31 @@ const { isProxy } = util.types;
 /** Bounds the cost in a hot loop. Sites whose ids differ by a multiple of `counters` share the limit. */
 const maxChecksPerSite = 1000;
 const counters = 0x10000;
+/** A nested call that shares a counter can only hide promises. */
+const startCounters = 256;
 
-export function createIgnoredProbe(recorder: Recorder, promises: Promises): Probes['j'] {
+export function createIgnoredProbes(recorder: Recorder, promises: Promises): Pick<Probes, 'j' | 'I' | 'J'> {
   const checks = new Uint16Array(counters);
-  return (site, value) => {
-    if (typeof value !== 'object' || checks[site % counters] === maxChecksPerSite) return value;
-    checks[site % counters]!++;
-    const id = promises.idOf(value);
-    if (id !== 0 && isPlain(value)) recorder.observe(ignoredPromise, site, 0, recorder.promises - id);
-    return value;
+  const promisesBefore = new Float64Array(startCounters);
+  return {
+    j(site, value) {
+      if (typeof value !== 'object' || checks[site % counters] === maxChecksPerSite) return value;
+      checks[site % counters]!++;
+      const id = promises.idOf(value);
+      if (id !== 0 && isPlain(value)) recorder.observe(ignoredPromise, site, 0, recorder.promises - id);
+      return value;
+    },
+    I(site) {
+      promisesBefore[site % startCounters] = recorder.promises;
+      return site;
+    },
+    J(site, value) {
+      const newer = recorder.promises - promisesBefore[site % startCounters]! - 1;
+      if (newer < 0 || checks[site % counters] === maxChecksPerSite) return value;
+      checks[site % counters]!++;
+      recorder.observe(ignoredPromise, site, newer, newer);
+      return value;
+    },
   };
 }
 

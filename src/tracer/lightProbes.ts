@@ -62,6 +62,8 @@ export function createLightProbes(
       if (types.isPromise(value)) recorder.begin().returnPromise(task, 0);
       return value;
     },
+    I: (site: number): number => site,
+    J: <T>(_site: number, value: T): T => value,
     j<T>(_site: number, value: T): T {
       return value;
     },

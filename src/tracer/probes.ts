@@ -35,6 +35,10 @@ export interface Probes extends StateProbes {
   f<T>(task: number, site: number, value: T): T;
   /** A call has returned `value`, which is not awaited. */
   j<T>(site: number, value: T): T;
+  /** A call starts whose promises no probe can receive. @returns `site` */
+  I(site: number): number;
+  /** That call has returned, and its promises are ignored. */
+  J<T>(site: number, value: T): T;
   /** The next call may create a promise or an async resource. */
   k<T>(site: number, value: T): T;
   /** The next call combines `members` into one promise, as `Promise.all` does. `mode`: code in `aggregateModes`. */

@@ -1,6 +1,7 @@
 // Probes where a task suspends and resumes: `await`, `yield`, `for await`, `return`, `catch` and `finally`.
 
 import { addAwaitedEvent } from './awaitedEvents.ts';
+import { callbackApiName } from './awaits/callbackApis.ts';
 import { beginCleanup, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { isAwaitUsing } from './disposal.ts';
@@ -9,13 +10,15 @@ import { is, type Node, type NodeOf } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
-export function visitAwait(node: NodeOf<'AwaitExpression'>, _parent: Node, scope: Scope, walk: Walk): void {
+export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope: Scope, walk: Walk): void {
   // Vite turns each static import into such an `await`, which is not in the user's source.
   const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const site = walk.edits.site('await', scope.name, node);
+  const api = callbackApiName(node, parent);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.site(role.kind, role.name, node);
+  else if (api !== null) walk.edits.site('awaited callback API', api, node);
   else addAwaitedEvent(node.argument, walk);
   openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);

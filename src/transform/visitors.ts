@@ -1,9 +1,10 @@
 // Maps node types to their visitors. For any other type only the children are visited.
 
-import { visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
+import { visitDeclarator, visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
 import { visitVariables } from './disposal.ts';
 import { visitFunction } from './functions.ts';
+import { visitNew } from './sharedState/contextProbes.ts';
 import {
   visitClass,
   visitIdentifier,
@@ -44,7 +45,7 @@ const visitors: Visitors = {
   JSXIdentifier: visitIdentifier,
   LabeledStatement: visitLabeled,
   MemberExpression: visitMember,
-  NewExpression: visitCall,
+  NewExpression: visitNew,
   ObjectMethod: visitFunction,
   ObjectProperty: visitObjectProperty,
   OptionalCallExpression: visitCall,
@@ -62,6 +63,7 @@ const visitors: Visitors = {
   TSSatisfiesExpression: visitWrapped,
   TSTypeAssertion: visitTypeAssertion,
   VariableDeclaration: visitVariables,
+  VariableDeclarator: visitDeclarator,
   YieldExpression: visitYield,
 };
 

@@ -4,12 +4,28 @@ import { maxWaitsPerRound } from '../../model/backgroundTask.ts';
 import type { Trace } from '../../model/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { callersOf, isCutOff, printedMeanwhile, testOf } from './milestones.ts';
+import { isProvokedByTest } from '../provoked.ts';
+import { outlivedInput } from './listeners.ts';
+import { callersOf, isCutOff, missedValueMeanwhile, printedMeanwhile, testOf } from './milestones.ts';
 import { announcesEnd, type Purpose } from './purpose.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';
 
 /** The most certain first. */
-export const consequences = ['predicate', 'value', 'noPause', 'notCaught', 'cutOff', 'testEnded', 'overtaken', 'inconsistent'] as const;
+export const consequences = [
+  'predicate',
+  'predicateResult',
+  'value',
+  'noPromise',
+  'noPause',
+  'notCaught',
+  'cleanedUp',
+  'notReturned',
+  'listener',
+  'cutOff',
+  'testEnded',
+  'overtaken',
+  'inconsistent',
+] as const;
 export type Consequence = (typeof consequences)[number];
 
 /** By source: whether some call of that function was awaited. */
@@ -28,21 +44,38 @@ const iterating = oncePerTrace(({ waits }) => {
 
 /** Null if nothing shows that the call should have been awaited. */
 export function consequenceOf(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
-  const { use, task } = call;
+  const { use } = call;
   if (use === 'predicate') return 'predicate';
-  if (mayBeAwaitedLater(trace, call)) return null;
+  if (use === 'listener') return outlivedInput(trace, call) ? 'listener' : null;
+  if (use === 'reducer') return trace.header.ended !== null && outcomes[trace.tasks.outcome[call.caller]] === 'fulfilled' ? 'value' : null;
+  if (use === 'predicate result') return 'predicateResult';
+  if (use === 'awaited callback API') return 'noPromise';
+  if (use === 'returned before cleanup') return call.settledNs <= call.returnedNs ? null : 'cleanedUp';
+  if (use === 'returned in try') return hasEscaped(trace, call) ? 'notCaught' : null;
+  return mayBeAwaitedLater(trace, call) ? null : consequenceOfIgnoring(trace, call, purpose);
+}
+
+function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
+  const { use, task } = call;
   if (use === 'used as value') return 'value';
   if (use === 'dropped in try' && outcomes[trace.tasks.outcome[task]] === 'rejected') return 'notCaught';
   if (call.settledNs <= call.returnedNs || isEndlessLoop(trace, call)) return null;
   if (purpose === 'pause' && testOf(trace, call) < 0) return 'noPause';
   if (isCutOff(trace, call) && (purpose !== 'background' || !hasWaitedSince(trace, call))) return 'cutOff';
   if (purpose === 'background' && use !== 'iteration') return null;
+  if (use === 'not returned') return 'notReturned';
+  if (purpose === 'setup' && call.name.includes('.') && missedValueMeanwhile(trace, call)) return 'overtaken';
   return testOf(trace, call) < 0 ? consequenceForCaller(trace, call, purpose) : consequenceForTest(trace, call, purpose);
+}
+
+/** A test that passes shows that the error is meant to reach the caller. */
+function hasEscaped(trace: Trace, { task, caller, returnedNs }: UnawaitedCall): boolean {
+  return [task, caller].some((each) => outcomes[trace.tasks.outcome[each]] === 'rejected') && !isProvokedByTest(trace, returnedNs);
 }
 
 /** The promises from `map` are kept in an array. Their caller may be about to await them, or have failed before it got to that. */
 function mayBeAwaitedLater(trace: Trace, call: UnawaitedCall): boolean {
-  if (call.use !== 'iteration' || call.name.includes('forEach(') || isCutOff(trace, call)) return false;
+  if (call.use !== 'iteration' || !/[mM]ap\(async/.test(call.name) || isCutOff(trace, call)) return false;
   const { tasks, header } = trace;
   if (!endedFirst(trace, call) || callersOf(trace, call.caller).some((task) => iterating(trace).has(task))) return true;
   return header.ended === null || outcomes[tasks.outcome[call.caller]] === 'rejected' || awaitedFunctions(trace)[call.source] === 1;
@@ -66,6 +99,7 @@ function consequenceForCaller(trace: Trace, call: UnawaitedCall, purpose: Purpos
   const output = printedMeanwhile(trace, call);
   if (call.use === 'iteration' || purpose === 'change') return hasReturned || output !== null ? 'overtaken' : null;
   if (purpose === 'setup' && hasReturned && outcomes[tasks.outcome[call.caller]] === 'rejected') return 'overtaken';
+  if (hasMisled && outcomes[tasks.outcome[call.task]] === 'rejected') return 'overtaken';
   if (hasReturned && announcesEnd(output ?? '') && !hasWaitedSince(trace, call)) return 'overtaken';
   const isAwaitedElsewhere =
     taskKinds[tasks.kind[call.task]] === 'async function' && awaitedFunctions(trace)[tasks.source[call.task]] === 1;

@@ -1,4 +1,4 @@
-// Finds what a program did while a call was pending: it printed, ended a test, or exited.
+// Finds what a program did while a call was pending: it printed, failed, ended a test, or exited.
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -13,17 +13,29 @@ const exitMark = codeOf(markKinds, 'process.exit');
 const consoleMark = codeOf(markKinds, 'console');
 const asyncFunction = codeOf(taskKinds, 'async function');
 const reaction = codeOf(taskKinds, 'promise');
+const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
+const missingValue = /Cannot read properties of (?:undefined|null)/;
 const maxCallers = 16;
 
-const marksOf = oncePerTrace(({ events, tasks }) => {
+interface Marks {
+  readonly exits: ReadonlyMap<ThreadIndex, TaskIndex>;
+  readonly missingValueNs: number;
+  readonly prints: ReadonlyMap<TaskIndex, readonly EventIndex[]>;
+}
+
+export const marksOf: (trace: Trace) => Marks = oncePerTrace(({ events, tasks, strings }) => {
   const exits = new Map<ThreadIndex, TaskIndex>();
   const prints: EventIndex[] = [];
+  let missingValueNs = Number.NaN;
   for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== mark || events.task[event] < 0) continue;
+    if (events.kind[event] !== mark) continue;
+    if (failureMarks.includes(events.detail[event]) && missingValue.test(strings[events.name[event]]))
+      missingValueNs ||= events.timeNs.at(event);
+    if (events.task[event] < 0) continue;
     if (events.detail[event] === exitMark) exits.set(tasks.thread[events.task[event]], events.task[event]);
     else if (events.detail[event] === consoleMark) prints.push(event);
   }
-  return { exits, prints: Map.groupBy(prints, (event) => events.task[event]) };
+  return { exits, missingValueNs, prints: Map.groupBy(prints, (event) => events.task[event]) };
 });
 const testFinderOf = oncePerTrace(createTestFinder);
 
@@ -33,6 +45,12 @@ export function printedMeanwhile(trace: Trace, { caller, returnedNs, settledNs }
   const prints = marksOf(trace).prints.get(caller) ?? [];
   const next = prints[countBefore(prints.length, (at) => timeNs.at(prints[at]) < returnedNs)];
   return next === undefined || settledNs <= timeNs.at(next) ? null : trace.strings[trace.events.name[next]];
+}
+
+/** Whether the program failed on an undefined value while the call was pending. */
+export function missedValueMeanwhile(trace: Trace, { returnedNs, settledNs }: IgnoredPromise): boolean {
+  const { missingValueNs } = marksOf(trace);
+  return returnedNs < missingValueNs && !(settledNs <= missingValueNs);
 }
 
 /** Whether code that could have awaited the call has called `process.exit` before it settled. */

@@ -12,6 +12,7 @@ const purposes: readonly (readonly [Purpose, RegExp])[] = [
   ['background', /\b(?:background|loop|next|queue|later|heartbeat|worker|cache|log|logger|audit|track|metrics?|analytics|telemetry)\b/],
   ['setup', /\.(?:connect|init|initialize|load|open|setup|set up|prepare|seed|login)\b/],
   ['change', /\.(?:save|insert|update|upsert|create|persist|store|commit|rollback|remove|delete|migrate|upload|validate|verify)\b/],
+  ['change', /\.(?:query|authorize|authenticate|require)\b/],
   [
     'change',
     /\.(?:charge|deposit|withdraw|transfer|reserve|write file|copy file|mkdir|rename)\b|\b(?:db|database|store|repo|repository)\./,

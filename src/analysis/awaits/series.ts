@@ -25,11 +25,14 @@ const minSavingNs = 25e6;
 const minSavingShare = 0.25;
 /** Shorter waits, as for a cached file, are mostly work of other threads or a wait for a CPU. */
 const minMedianIdleNs = 1.5e6;
+const maxInnerSteps = 32;
 
 /** Those that are worth changing. O(waits + steps log slices). */
 export function findSeries(trace: Trace): readonly Series[] {
   const { sources, waits } = trace;
-  const isRepeated = Uint8Array.from({ length: sources.count }, (_, source) => Number(/^(?:next|loop) step$/.test(roleOf(trace, source))));
+  const isRepeated = Uint8Array.from({ length: sources.count }, (_, source) =>
+    Number(/^(?:next|loop|possible loop) step$/.test(roleOf(trace, source))),
+  );
   const tasks = new Set<TaskIndex>();
   for (let wait = 0; wait < waits.count; wait++)
     if (isRepeated[waits.source[wait]] === 1 && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs)
@@ -42,13 +45,26 @@ function roleOf({ sources }: Trace, source: number): string {
   return siteKinds[sources.kind[source + 1]] ?? '';
 }
 
+/** A function that awaits only queries is a query too. */
+function roleOfWait(trace: Trace, wait: WaitIndex): string {
+  const { waits } = trace;
+  const role = roleOf(trace, waits.source[wait]);
+  if (role !== 'possible loop step') return role;
+  let inner = trace.tasks.lastWait[waits.awaited[wait]] ?? -1;
+  for (let count = 0; count < maxInnerSteps && /^(?:first|next|loop|rest of) step$/.test(roleOf(trace, waits.source[inner])); count++) {
+    inner = waits.previous[inner];
+    if (inner < 0) return 'loop step';
+  }
+  return '';
+}
+
 function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly Step[])[] {
   const { waits } = trace;
   const all: Step[][] = [];
   let steps: Step[] = [];
   for (const wait of waitsOf(trace, task)) {
     const endNs = waits.endNs.at(wait);
-    const role = Number.isNaN(endNs) ? '' : roleOf(trace, waits.source[wait]);
+    const role = Number.isNaN(endNs) ? '' : roleOfWait(trace, wait);
     const last = steps.at(-1);
     if (last !== undefined && role === 'rest of step') last.endNs = endNs;
     else if (last !== undefined && (role === 'next step' || (role === 'loop step' && waits.source[last.wait] === waits.source[wait]))) {

@@ -4,35 +4,54 @@ import type { TaskIndex } from '../../model/indexes.ts';
 import type { IgnoredPromise } from '../../model/promiseFacts.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, siteKinds, taskKinds } from '../../model/vocabulary.ts';
+import { awaitedCallbackApis } from './callbackApis.ts';
 import { destructuredCalls } from './destructuredCalls.ts';
+
+const siteUses = [
+  'dropped',
+  'dropped in try',
+  'used as value',
+  'predicate result',
+  'not returned',
+  'returned in try',
+  'returned before cleanup',
+  'awaited callback API',
+] as const;
 
 export interface UnawaitedCall extends IgnoredPromise {
   readonly name: string;
-  /** `predicate` and `iteration` are callbacks of array methods, such as `filter` and `forEach`. */
-  readonly use: 'dropped' | 'dropped in try' | 'used as value' | 'predicate' | 'iteration';
+  /** The last four are async callbacks: of `filter`, `forEach`, `reduce`, `on` and similar methods. */
+  readonly use: (typeof siteUses)[number] | 'predicate' | 'iteration' | 'reducer' | 'listener';
 }
 
 const asyncFunction = codeOf(taskKinds, 'async function');
 const predicate = /(?:^|\.)(?:filter|some|every|find|findIndex|findLast|sort)\(async …\)$/;
+const reducer = /(?:^|\.)reduce\(async …\)$/;
+const listener = /(?:\bon\(.(?:data|line|row|entry)|^process\.on(?:ce)?\(.exit)., async …\)$/;
+/** Its data has no end that the program waits for. */
+const connection = /sock|conn|client|^\w\.|^ws\./i;
 const iteration = /(?:^|\.)(?:forEach|map|flatMap)\(async …\)$/;
 
-/** O(sources + tasks). */
+/** O(sources + tasks + waits). */
 export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
-  const { sources, strings, promises } = trace;
+  const { header, promises } = trace;
+  if (header.level !== 'full') return [];
+  const probed = new Set(promises.ignored.map(({ task }) => task));
   // In a live trace, the facts about promises can be older than the tasks.
   const known = promises.ignored
-    .concat(destructuredCalls(trace))
-    .filter(({ settledNs }) => trace.header.ended !== null || !Number.isNaN(settledNs));
-  const calls = known.map((call): UnawaitedCall => {
-    const site = siteKinds[sources.kind[call.source]];
-    const kind = site === 'destructured' ? 'used as value' : site;
-    return {
-      ...call,
-      name: strings[sources.name[call.source]],
-      use: kind === 'used as value' || kind === 'dropped in try' ? kind : 'dropped',
-    };
-  });
-  return trace.header.level === 'full' ? unawaitedCallbacks(trace).concat(calls) : [];
+    .concat(destructuredCalls(trace).filter(({ task }) => !probed.has(task)))
+    .filter(({ settledNs }) => header.ended !== null || !Number.isNaN(settledNs));
+  return unawaitedCallbacks(trace).concat(known.concat(awaitedCallbackApis(trace)).flatMap((call) => withUse(trace, call)));
+}
+
+function withUse({ sources, strings, tasks }: Trace, call: IgnoredPromise): UnawaitedCall[] {
+  const [kind, name] = [siteKinds[sources.kind[call.source]], strings[sources.name[call.source]]];
+  if (kind === 'destructured') return [{ ...call, name, use: 'used as value' }];
+  if (kind !== 'named callback') return [{ ...call, name, use: siteUses.find((use) => use === kind) ?? 'dropped' }];
+  // A synchronous callback may start other functions in the background.
+  const isCallback =
+    tasks.kind[call.task] === asyncFunction && strings[tasks.name[call.task]].split('.').at(-1) === name.split(/[.()]/).at(-2);
+  return isCallback ? [{ ...call, name, use: /\b(?:forEach|map)\(/.test(name) ? 'iteration' : 'predicate' }] : [];
 }
 
 function unawaitedCallbacks({ sources, strings, tasks, promises }: Trace): UnawaitedCall[] {
@@ -50,7 +69,9 @@ function unawaitedCallbacks({ sources, strings, tasks, promises }: Trace): Unawa
   return calls;
 }
 
-function useOfCallback(name: string): 'predicate' | 'iteration' | null {
+function useOfCallback(name: string): UnawaitedCall['use'] | null {
+  if (reducer.test(name)) return 'reducer';
+  if (listener.test(name) && !connection.test(name)) return 'listener';
   if (predicate.test(name)) return 'predicate';
   return iteration.test(name) ? 'iteration' : null;
 }

@@ -1,13 +1,16 @@
 // The rule `unbounded-concurrency`: code that starts more operations at once than a resource can serve.
 
+import type { TaskIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import { type FanOut, findFanOut } from '../awaits/fanOut.ts';
 import { idleTime } from '../awaits/idleTime.ts';
+import { findOverlappingCalls } from '../awaits/overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from '../awaits/peaks.ts';
 import { findingId } from '../finding.ts';
+import { accessFindings, type Occurrence } from '../races/accessFindings.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../rule.ts';
 
 const errors: Record<Resource, RegExp | null> = {
@@ -28,7 +31,7 @@ export const unboundedConcurrency: Rule = {
   help: [
     'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
     'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
-    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server.',
+    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a job such as `poll` or `sync` overlap, because `setInterval` does not wait for them.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
@@ -42,9 +45,24 @@ export const unboundedConcurrency: Rule = {
       if (known === undefined || (known.severity === 'information' && harm !== null))
         bySource.set(fanOut.source, findingOf(trace, peak, fanOut, harm));
     }
-    return [...bySource.values()];
+    const overlaps = findOverlappingCalls(trace).flatMap((calls) => calls.map((call) => overlapOf(trace, call)));
+    return [...bySource.values(), ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
   },
 };
+
+function overlapOf({ tasks, strings }: Trace, call: TaskIndex): Occurrence {
+  return {
+    source: tasks.source[tasks.parent[call]],
+    severity: 'information',
+    message: translatableText(
+      'Calls of {0} overlap: the interval starts the next one before the last has finished.',
+      strings[tasks.name[call]],
+    ),
+    suggestion: translatableText('Skip a call while another one runs, or start the next one with setTimeout when it has finished.'),
+    tasks: [call],
+    related: [],
+  };
+}
 
 function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
   const { resource, operations, atNs, longestNs } = peak;

@@ -21,6 +21,8 @@ export const contextSteps = [
   'call', // that callback starts
   'enqueue', // a job was appended to an array
   'batch', // a loop is about to read the store for each job of an array
+  'create', // a storage was created; `pass` and `call` refer to it if they have no operand
+  'read', // `getStore` is about to be called
 ] as const;
 
 export type ContextStep = (typeof contextSteps)[number];

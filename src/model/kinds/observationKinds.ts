@@ -4,7 +4,7 @@
 export const observationKinds = [
   /** Not recorded: what a reader makes of a kind from a newer version. */
   'unknown',
-  /** The call at the site returned a promise, and its caller ignores that. `value`: the number of newer promises. */
+  /** The call at the site returned a promise, and its caller ignores that. `value`: the number of newer promises. `object`: how many of them can be the result instead. */
   'ignoredPromise',
   /** An earlier access of shared state, on which the next `secondAccess` relies. Its time is `object` × 2³² + `value`. */
   'firstAccess',

@@ -3,7 +3,7 @@
 import type { SiteKind } from '../../model/vocabulary.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
-import { findQueryWrappers, type QueryFile, queryName, readsBody } from './queries.ts';
+import { findQueryWrappers, possibleQueryName, type QueryFile, queryName, readsBody } from './queries.ts';
 
 export interface AwaitRole {
   readonly kind: SiteKind;
@@ -40,10 +40,11 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
   const { source } = file;
   const body = effectsOf(loop.body);
   const awaits = body.awaits.sort((a, b) => a.end - b.end);
-  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryName(awaits[0], file);
+  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : possibleQueryName(awaits[0], file);
   if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
   if (outerLoop !== null && countAwaits(outerLoop) === awaits.length) return;
   if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
+  else if (awaits.length === 1) markStep(awaits, { kind: 'possible loop step', name }, roles);
 }
 
 const awaitCounts = new WeakMap<Node, number>();

@@ -5,7 +5,7 @@ import { calleeName, nameOf } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 const reading =
-  /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|api|db|repo|repository|service)\b/;
+  /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|api|db|repo|repository|service)\b|^\w+ (?:of|for)$/;
 const changing =
   /^(?:create|insert|update|upsert|delete|remove|save|write|set|add|put|post|patch|send|push|pop|shift|take|acquire|begin|commit|run|exec|open|start|wait|login|charge|reserve|incr|increment)\b|\b(?:next|lock|connect|connection|port|input|or create|and)\b/;
 /** In the arguments: HTTP methods and SQL. */
@@ -41,12 +41,17 @@ function onlyResult(body: Node): Node {
 }
 
 /** The name of the called function; null if it may change something. */
-export function queryName({ argument }: { readonly argument: Node }, { source, wrappers }: QueryFile): string | null {
+export function queryName(node: { readonly argument: Node }, file: QueryFile): string | null {
+  const name = possibleQueryName(node, file);
+  return name !== null && (reading.test(wordsOf(name)) || file.wrappers.get(name.split('.').at(-1)!)) ? name : null;
+}
+
+/** The name of the called function; null if its words show that it changes something. */
+export function possibleQueryName({ argument }: { readonly argument: Node }, { source }: QueryFile): string | null {
   const call = firstCall(argument);
   if (call === null || call.arguments.some(isFunction) || changingText.test(source.slice(call.start, call.end))) return null;
   const name = calleeName(call.callee);
-  const method = name.split('.').at(-1)!;
-  return (reading.test(wordsOf(name)) || wrappers.get(method)) && !changing.test(wordsOf(method)) ? name : null;
+  return changing.test(wordsOf(name.split('.').at(-1)!)) ? null : name;
 }
 
 /** `await response.json()`, which completes the query before it. */

@@ -1,11 +1,15 @@
-// The probe around a call that may lack an `await`.
+// The probes around a call that may lack an `await`.
 
 import { visitCall } from '../calls.ts';
+import { boundNames } from '../declarations.ts';
+import { escapeNonAscii } from '../editList.ts';
 import { calleeName } from '../names.ts';
-import type { CallNode, Node } from '../syntax.ts';
+import { type CallNode, is, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
+import { namedCallback } from './callbacks.ts';
+import { effectsOf } from './effects.ts';
 
-/** `save(order);` → `j(site,save(order));` */
+/** `save(order);` → `j(site,save(order));`, and `list.forEach(save)` → `J(I(site),list.forEach(save))` */
 export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
   const kind = walk.ignoredCalls.get(node);
   if (kind === undefined || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
@@ -16,7 +20,29 @@ export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, wal
     }
     return visitCall(node, parent, scope, walk);
   }
-  walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site(kind, calleeName(node.callee), node));
+  if (kind === 'named callback') {
+    const site = walk.edits.site(kind, `${calleeName(node.callee)}(${namedCallback(node, true)})`, node);
+    walk.edits.insert(node.start, walk.probes.open('J', walk.probes.statement('I', '\0')), site);
+  } else walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site(kind, calleeName(node.callee), node));
   visitCall(node, parent, scope, walk);
   walk.edits.insert(node.end, ')');
+}
+
+/** `const { rows } = query()` → `const {}=I(site),{ rows } = query(),{}=rows===void 0&&J(site,0)`: a promise has none of the properties. */
+export function visitDeclarator(node: NodeOf<'VariableDeclarator'>, _parent: Node, scope: Scope, walk: Walk): void {
+  const { id, init } = node;
+  const isSuspect = is(id, 'ObjectPattern') && is(init, 'CallExpression') && walk.ignoredCalls.has(init) && !walk.isLibrary(init);
+  if (!isSuspect || scope.namespace !== null || effectsOf(node).awaits.length > 0) return walk.visitChildren(node, scope);
+  const names = boundNames(id);
+  // An error is missing from most results.
+  if (names.every((name) => /^err/.test(name))) return walk.visitChildren(node, scope);
+  const { edits, probes } = walk;
+  const site = edits.site('used as value', calleeName(init.callee), init);
+  edits.insert(node.start, `{}=${probes.statement('I', '\0')},`, site);
+  walk.visitChildren(node, scope);
+  edits.insert(
+    node.end,
+    `,{}=${names.map((name) => `${escapeNonAscii(name)}===void 0&&`).join('')}${probes.statement('J', '\0', 0)}`,
+    site,
+  );
 }

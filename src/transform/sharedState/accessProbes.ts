@@ -10,7 +10,7 @@ import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
 import { findHazards } from './findHazards.ts';
-import { type Flow, lastName } from './flows.ts';
+import { type Flow, lastName, suspends } from './flows.ts';
 import { memberOperand, operandOf } from './operands.ts';
 import { closest, consumerOf, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, placeOperands } from './places.ts';
@@ -23,13 +23,14 @@ export function addAccessProbes(flows: readonly Flow[], walk: Walk): void {
   let fileSite: number | undefined;
   for (const hazard of withoutSingleWriters(findHazards(flows), walk.source)) {
     const { kind, access, since } = hazard;
-    const place = placeOperands(access);
+    // Updates of different columns don't conflict.
+    const place = placeOperands('column' in access ? { ...access, name: `${access.name} ${access.column}` } : access);
     const scope = place && scopeOperand(access, walk);
     if (scope === undefined) continue;
     const site = walk.edits.site('access', nameOf(hazard), access.path.node);
     fileSite ??= site;
     const firstSite = since === undefined ? site : walk.edits.site('access', nameOf(hazard), since.node);
-    const stamp = since && addStamp(kind === 'use' ? 'after' : 'before', since, firstSite, walk);
+    const stamp = since && addStamp(kind === 'use' && !suspends(since) ? 'after' : 'before', since, firstSite, walk);
     const text = `${walk.probes.open('W', '\0')}[${accessKinds.indexOf(kind)},\0,${stamp ?? 0},${valueOperand(access) ?? '[]'},${scope},${place}])`;
     const sites = scope.includes('\0') ? [site, firstSite, fileSite] : [site, firstSite];
     if (stamp === undefined) addReport(hazard, { text: `${stampProbe(walk)}&&${text}`, sites: [site, ...sites] }, walk);

@@ -3,6 +3,7 @@
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { lastName, receiverOf } from './flows.ts';
 import { consumerOf, type Path } from './paths.ts';
+import { sqlRowOf } from './sqlRows.ts';
 
 export interface Access {
   readonly path: Path;
@@ -19,6 +20,8 @@ export interface Write extends Access {
   /** `=`, `+=`, `++`, or the verb of a call, such as `set`. */
   readonly operator: string;
   readonly value: Node | undefined;
+  /** What an SQL statement sets to the value. */
+  readonly column?: string | undefined;
 }
 
 const reader = /^(?:get|has|includes|some|exists|read|load|find|fetch)([A-Z]\w*?)??(?:By\w+|One)?(?:Sync)?$/;
@@ -27,6 +30,8 @@ const writer = /^(set|put|write|save|update|insert|create|add$|delete$|push$)([A
 export function readAt(path: Path): Access | undefined {
   const { node, parent } = path;
   if (is(node, 'CallExpression')) {
+    const row = rowAt(node, path);
+    if (row !== undefined) return row.operator === 'select' ? row : undefined;
     const match = reader.exec(lastName(node.callee));
     return match ? { path, owner: receiverOf(node.callee), name: `()${match[1] ?? ''}`, keys: searchKeys(node) } : undefined;
   }
@@ -54,6 +59,8 @@ export function writeAt(path: Path): Write | undefined {
 }
 
 function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefined {
+  const row = rowAt(node, path);
+  if (row !== undefined) return row.operator === 'select' ? undefined : row;
   const [name, operator, noun = ''] = writer.exec(lastName(node.callee)) ?? [];
   const args = operator === undefined ? [] : dataArguments(node);
   if (operator === undefined || args.length === 0 || (name === 'write' && args.length === 1)) return undefined;
@@ -61,6 +68,11 @@ function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefi
   const keys = inserts({ operator }) || (hasValue && args.length === 1) ? [] : args.slice(0, 1);
   const value = hasValue ? unwrap(args[keys.length]!) : undefined;
   return { path, owner: receiverOf(node.callee), name: `()${noun}`, keys, target: node.callee, operator, value };
+}
+
+function rowAt(node: NodeOf<'CallExpression'>, path: Path): Write | undefined {
+  const row = sqlRowOf(node);
+  return row && { ...row, path, owner: receiverOf(node.callee), name: `()${row.table}`, target: node.callee };
 }
 
 /** Such a write has the key that was searched before it. */

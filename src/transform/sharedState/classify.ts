@@ -12,6 +12,7 @@ import { closest, consumerOf, contains, type Path, scopeOf } from './paths.ts';
 export function classify(write: Write, uses: readonly Path[], steps: readonly Path[]): AccessKind | undefined {
   const { value, operator, path } = write;
   const read = uses[0]!;
+  if (write.column !== undefined) return isAnyIn(uses, value) && readsColumn(write.column, steps) ? 'storeUpdate' : undefined;
   const suspensions = steps.filter(suspends);
   const isDefault = (use: Path): boolean => {
     const { node } = consumerOf(use);
@@ -38,6 +39,10 @@ function isPatch({ operator, value }: Write, uses: readonly Path[]): boolean {
   return value.properties.every((each) => is(each, 'ObjectProperty') && (!isAnyIn(uses, each) || !fields.includes(lastName(each.key))));
 }
 
+function readsColumn(column: string, steps: readonly Path[]): boolean {
+  return steps.some(({ node }) => lastName(node) === column);
+}
+
 function isAct(write: Write, uses: readonly Path[], steps: readonly Path[]): boolean {
   const { node } = write.path;
   const handler = closest(write.path, (each) => is(each, 'TryStatement') && !contains(each.block, node));
@@ -59,7 +64,7 @@ function isFlag(write: Write): boolean {
 }
 
 /** Calls that await one shared promise, or the same module, do nothing twice. */
-function startsWork({ node }: Path): boolean {
+export function startsWork({ node }: Path): boolean {
   if (!is(node, 'AwaitExpression')) return true;
   const call = unwrap(node.argument);
   return is(call, 'CallExpression', 'NewExpression') && !/import/i.test(lastName(call.callee) || call.callee.type);

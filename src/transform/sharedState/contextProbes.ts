@@ -3,14 +3,15 @@
 import { countBefore } from '../../model/binarySearch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { runtimeGlobal as G } from '../../model/launch.ts';
-import { is, isFunction, type Node } from '../syntax.ts';
-import type { Walk } from '../walk.ts';
+import { visitCall } from '../calls.ts';
+import { type CallNode, is, isFunction, type Node } from '../syntax.ts';
+import type { Scope, Walk } from '../walk.ts';
 import { type Flow, lastName, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
 import { closest, type Path, statementOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import type { Code } from './statementProbes.ts';
-import { type Call, findStoreReads } from './storeReads.ts';
+import { type Call, findPossibleReads, findStoreReads } from './storeReads.ts';
 
 /** Functions that run a callback in the context of their caller. */
 const keepingCallee = /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|forEach)$/;
@@ -18,29 +19,65 @@ const keepingCallee = /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMic
 const choosingCallee = /exit|without|outside|detach|runIn|snapshot|restore/i;
 
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
-  if (!walk.source.includes('getStore')) return;
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
-  const sorted = calls.toSorted((a, b) => a.node.start - b.node.start);
   const probed = new Set<Path>();
+  if (walk.source.includes('getStore')) probeKnownReads(calls, probed, walk);
+  for (const call of findPossibleReads(calls, flows)) {
+    const callback = callbackAround(call);
+    if (callback === undefined || probed.has(callback)) continue;
+    probeCallback(callback, undefined, walk);
+    probed.add(callback);
+  }
+}
+
+/** `new AsyncLocalStorage()` → `C(site,[create,[new AsyncLocalStorage()]])[1][0]` */
+export function visitNew(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
+  const isStorage =
+    lastName(node.callee) === 'AsyncLocalStorage' && is(parent, 'VariableDeclarator', 'ClassProperty', 'AssignmentExpression');
+  if (!isStorage || walk.isDebugged || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
+  walk.edits.insert(
+    node.start,
+    `${walk.probes.open('C', '\0')}[${contextSteps.indexOf('create')},[`,
+    walk.edits.site('access', 'AsyncLocalStorage', node),
+  );
+  visitCall(node, parent, scope, walk);
+  walk.edits.insert(node.end, ']])[1][0]');
+}
+
+function probeKnownReads(calls: readonly Call[], probed: Set<Path>, walk: Walk): void {
+  const sorted = calls.toSorted((a, b) => a.node.start - b.node.start);
   let batchStorage: Node | undefined;
   for (const [call, storage] of findStoreReads(calls)) {
-    const callback = closest(call, (node, path) => isFunction(node) && !keepsContext(path));
+    const callback = callbackAround(call);
     const loop = closest(call, (node) => isFunction(node) || is(node, 'ForOfStatement'))!;
     if (callback && !probed.has(callback)) probeCallback(callback, storage, walk);
     if (!probed.has(loop) && probeBatch(loop, call, storage, sorted, walk)) batchStorage = storage;
+    if (lastName(call.node.callee) === 'getStore') probeRead(call, storage, walk);
     probed.add(loop).add(callback ?? loop);
   }
   if (batchStorage !== undefined) for (const call of calls) probeEnqueue(call, batchStorage, walk);
+}
+
+function probeRead(call: Call, storage: Node, walk: Walk): void {
+  const operand = operandOf(storage, call);
+  if (operand === undefined) return;
+  const site = walk.edits.site('access', describeExpression(storage), call.node);
+  walk.statements.add('before', statementOf(call), walk.statements.statement(probe('read', site, operand, '0', walk)));
+}
+
+function callbackAround(call: Call): Path | undefined {
+  return closest(call, (node, path) => isFunction(node) && !keepsContext(path));
 }
 
 function keepsContext({ parent }: Path): boolean {
   return is(parent?.node, 'CallExpression', 'NewExpression') && keepingCallee.test(lastName(parent.node.callee));
 }
 
-function probeCallback(callback: Path, storage: Node, walk: Walk): void {
+/** `storage`: undefined if it is in another file. */
+function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): void {
   const call = closest(callback.parent, (node) => !is(node, 'ObjectProperty', 'ObjectExpression'))!;
   const creator = closest(call, (node) => isFunction(node) || is(node, 'ClassBody'));
-  const operand = operandOf(storage, call);
+  const operand = storage ? operandOf(storage, call) : '[]';
   if (!is(call.node, 'CallExpression') || creator === undefined || !isFunction(creator.node) || operand === undefined) return;
   if (choosingCallee.test(lastName(call.node.callee)) || operandOf(receiverOf(call.node.callee), call) === operand) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);

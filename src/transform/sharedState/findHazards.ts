@@ -2,7 +2,9 @@
 
 import { is, isFunction, unwrap } from '../syntax.ts';
 import { inserts, isCall, placeAt, type Write, writeAt } from './accesses.ts';
+import { findCalleeWrite } from './calleeWrites.ts';
 import { calledAs, type Flow, lastName, suspends } from './flows.ts';
+import { findMiddlewareState } from './middlewareState.ts';
 import { type FlowsByName, findOverwrite, handlesMessages } from './overwrites.ts';
 import { consumerOf, type Path, statementOf } from './paths.ts';
 import { findSizeCheck } from './sizeChecks.ts';
@@ -11,7 +13,10 @@ import { findStaleRead, type Hazard, isShared, stepsBefore } from './staleReads.
 export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
   const functions = new Map(flows.map((flow) => [calledAs(flow.root), flow]));
   functions.delete('');
-  const hazards = flows.filter(canInterleave).flatMap((flow) => flow.steps.flatMap((_, index) => hazardsAt(index, flow, functions)));
+  const hazards = flows
+    .filter(canInterleave)
+    .flatMap((flow) => flow.steps.flatMap((_, index) => hazardsAt(index, flow, functions)))
+    .concat(findMiddlewareState(flows, functions));
   const namesOf = (...kinds: readonly Hazard['kind'][]) =>
     new Set(hazards.filter(({ kind }) => kinds.includes(kind)).map(({ access }) => familyOf(access)));
   const [updated, cleared] = [namesOf('update', 'storeUpdate'), namesOf('clear')];
@@ -33,10 +38,10 @@ function canInterleave(flow: Flow): boolean {
 
 function hazardsAt(index: number, flow: Flow, functions: FlowsByName): readonly Hazard[] {
   const write = sharedWriteAt(flow.steps[index]!, flow);
-  if (write === undefined) return [];
+  if (write === undefined) return findCalleeWrite(index, flow, functions);
   const steps = stepsBefore(index, flow);
   const stale = findStaleRead(write, steps, flow) ?? findSizeCheck(write, steps, flow);
-  return stale === undefined ? findOverwrite(write, steps, flow, functions) : [stale];
+  return stale === undefined ? [...findOverwrite(write, steps, flow, functions), ...findCalleeWrite(index, flow, functions)] : [stale];
 }
 
 /** Accesses of different families are assumed to reach different places. */
@@ -54,6 +59,6 @@ function sharedWriteAt(step: Path, flow: Flow): Write | undefined {
 function endsStatement(write: Write): boolean {
   const direct = consumerOf(write.path);
   const { node, parent } = isCall(write) && is(direct.node, 'AwaitExpression') ? consumerOf(direct) : direct;
-  if (is(node, 'VariableDeclarator')) return !isCall(write) && statementOf(write.path) === parent;
+  if (is(node, 'VariableDeclarator')) return (!isCall(write) || write.operator === 'create') && statementOf(write.path) === parent;
   return is(node, 'ExpressionStatement', 'ReturnStatement') || isFunction(node);
 }

@@ -32,17 +32,27 @@ export function invalidates(write: Write, use: Path, guard: Guard): boolean {
   for (let at = use; !is(at.node, 'IfStatement'); at = at.parent!) {
     if (is(at.node, 'UnaryExpression') && at.node.operator === '!') isTrue = !isTrue;
   }
-  const consumer = consumerOf(use);
+  const consumer = consumerOf(write.operator === 'insert' ? countOfRows(use) : use);
   const { node } = is(consumer.node, 'AwaitExpression') ? consumerOf(consumer) : consumer;
   const written = write.operator === 'delete' ? false : constantOf(write.value);
   const removes = written === false || write.operator.startsWith('-');
   if (written === null || written === 0) return false;
-  if (is(node, 'IfStatement', 'UnaryExpression', 'LogicalExpression')) return isTrue === removes;
+  if (is(node, 'IfStatement', 'UnaryExpression', 'LogicalExpression') || (inserts(write) && isPositiveCheck(node)))
+    return isTrue === removes;
   if (!is(node, 'BinaryExpression') || !/^[!=]=/.test(node.operator)) return !inserts(write);
   const compared = constantOf(unwrap(contains(node.left, use.node) ? node.right : node.left));
   const wasEqual = isTrue === node.operator.startsWith('=');
   if (compared === undefined) return !inserts(write);
   return wasEqual !== (compared ? written === compared : removes);
+}
+
+/** `result.rows.length` for `result`. */
+function countOfRows(result: Path): Path {
+  return closest(result, (_, { parent }) => !/^(?:rows|length|rowCount)$/.test(lastName(parent?.node)))!;
+}
+
+function isPositiveCheck(node: Node): boolean {
+  return is(node, 'BinaryExpression') && node.operator === '>' && constantOf(node.right) === 0;
 }
 
 /** Null stands for `undefined` too, and the name for a constant such as `State.Open`. Undefined if the value is not constant. */

@@ -2,8 +2,9 @@
 
 import { is } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
+import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
-import { calleeName, type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
@@ -13,29 +14,50 @@ import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads
 export type FlowsByName = ReadonlyMap<string, Flow>;
 
 /** Only its name shows whether a place is meant to belong to one call, or to hold whatever came last. */
-const perCallName = /current|active|context|ctx|user|tenant|req|session|transaction/i;
-const lastWinsName = /last|prev|recent|err|time|elapsed|duration|latency/i;
+export const perCallName: RegExp = /current|active|context|ctx|user|tenant|req|session|transaction/i;
+export const lastWinsName: RegExp = /last|prev|recent|err|time|elapsed|duration|latency/i;
+/** Of a place or its function: it is meant to continue with the newest value. */
+const newestName = /pending|latest|next|new|stat|value|config|target|desired|wanted|set|update|change|schedule|debounce|save/i;
 
 /** `steps`: those before the write. */
 export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, functions: FlowsByName): readonly Hazard[] {
-  const { operator, target, value, keys, name } = write;
+  const { operator, target, value, keys } = write;
   const root = steps.find(({ node }) => contains(target, node));
   const isReplaced = operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
   if (!isReplaced || root === undefined || !isShared(root, flow) || lastWinsName.test(describeExpression(target))) return [];
   const uses = usesOfParameters(flow.root, steps);
-  if (!isAnyIn(uses, value) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
-  const use = perCallName.test(name) ? findReadBack(write, flow, functions) : undefined;
+  if (!(isAnyIn(uses, value) || empties(write)) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
+  const use = belongsToCall(write, flow) ? findReadBack(write, flow, functions) : undefined;
   if (use !== undefined) return [{ kind: 'lend', access: write }, use];
-  if (checksSharedState(steps, write, flow)) return [];
-  const request = steps.find(suspends);
-  if (request === undefined) return handlesMessages(flow) ? [{ kind: 'message', access: write }] : [];
+  if (empties(write) || checksSharedState(steps, write, flow)) return [];
+  if (steps.some(suspends)) return findLateResult(write, steps, flow);
+  return handlesMessages(flow) ? [{ kind: 'message', access: write }] : [];
+}
+
+/** `currentUser = …`, `this.recipient = to`, or a list that the call starts and then fills. */
+function belongsToCall(write: Write, { root, steps }: Flow): boolean {
+  const { name, value, keys, path } = write;
+  if (empties(write)) {
+    const index = steps.indexOf(path);
+    return steps.slice(index, index + maxSteps).some((step) => lastName(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
+  }
+  const isArgument = is(value, 'Identifier', 'MemberExpression') && (steps.find(suspends)?.node.start ?? 0) >= path.node.end;
+  return perCallName.test(name) || (keys.length === 0 && isArgument && !newestName.test(`${name} ${calledAs(root)}`));
+}
+
+/** A write of an awaited result that depends on the arguments of the call. */
+export function findLateResult(write: Write, steps: readonly Path[], flow: Flow): readonly Hazard[] {
+  const { value, keys } = write;
+  const uses = usesOfParameters(flow.root, steps);
   const isRequest = ({ node, parent }: Path) => isAnyIn(uses, is(node, 'AwaitExpression') ? node : parent?.node);
   const isResult = steps.filter(suspends).some((step) => isRequest(step) && isAnyIn(usesOf(step, steps), value));
-  return isResult && keys.length === 0 && !closest(write.path, isLoop) ? [{ kind: 'response', access: write, since: request }] : [];
+  return isResult && keys.length === 0 && !closest(write.path, isLoop)
+    ? [{ kind: 'response', access: write, since: steps.find(suspends)! }]
+    : [];
 }
 
 /** Undefined if the flow tests the place, as in `if (current !== request) return`. */
-function findReadBack(write: Write, { steps }: Flow, functions: FlowsByName): Hazard | undefined {
+export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByName): Hazard | undefined {
   const index = steps.indexOf(write.path);
   const later = steps.slice(index + 1, index + maxSteps);
   const suspension = later.findIndex(suspends);

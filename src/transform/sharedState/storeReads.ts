@@ -1,8 +1,9 @@
-// Finds the calls that read an `AsyncLocalStorage`, directly or through functions of the same file.
+// Finds the calls that read an `AsyncLocalStorage`, directly or through other functions.
 
-import { isFunction, type Node, type NodeOf } from '../syntax.ts';
-import { calledAs, calleeName, lastName, receiverOf } from './flows.ts';
-import { closest, type Path } from './paths.ts';
+import { wordsOf } from '../../model/wordsOf.ts';
+import { is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { calledAs, calleeName, type Flow, lastName, receiverOf } from './flows.ts';
+import { closest, type Path, scopeOf } from './paths.ts';
 
 export interface Call extends Path {
   readonly node: NodeOf<'CallExpression'>;
@@ -24,4 +25,17 @@ export function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> 
     }
   }
   return reads;
+}
+
+const contextWords = /\b(?:log|logger|audit|context|ctx|current|tenant|(?:request|req|trace|correlation|user) id)\b/;
+
+/** The calls of functions from other files whose names suggest that they read a store. */
+export function findPossibleReads(calls: readonly Call[], flows: readonly Flow[]): readonly Call[] {
+  const own = new Set(flows.map(({ root }) => calledAs(root)));
+  return calls.filter((call) => {
+    const { callee } = call.node;
+    const owner = lastName(receiverOf(callee) ?? callee);
+    if (own.has(calleeName(call.node)) || !contextWords.test(wordsOf(`${owner}.${lastName(callee)}`))) return false;
+    return is(scopeOf(owner, call)?.node, 'Program');
+  });
 }

@@ -34,6 +34,8 @@ const runtime = {
   y: same,
   t: same,
   j: same,
+  I: (site: number) => site,
+  J: same,
   k: same,
   N: (): number => 1,
   W: same,

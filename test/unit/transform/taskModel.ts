@@ -49,6 +49,8 @@ export function createTaskModel(): TaskModel {
     q: resume,
     y: resume,
     t: (_task: number, value: unknown): unknown => value,
+    I: (site: number): number => site,
+    J: (_site: number, value: unknown): unknown => value,
     j: (_site: number, value: unknown): unknown => value,
     k: (_site: number, value: unknown): unknown => value,
     p: (_site: number, _mode: number, value: unknown): unknown => value,

@@ -24,6 +24,8 @@ const runtime = {
   y: last,
   f: last,
   j: last,
+  I: last,
+  J: last,
   k: last,
   p: last,
   a: (promise: unknown) => promise,

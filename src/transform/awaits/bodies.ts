@@ -1,0 +1,86 @@
+// Collects how the code of one function uses the results of its calls, and selects the suspect ones.
+
+import type { SiteKind } from '../../model/vocabulary.ts';
+import { calleeName } from '../names.ts';
+import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
+import { mappedCall } from './callbacks.ts';
+import { canBeQuoted, type ResultUse } from './resultUse.ts';
+
+/** The code of a function or module, with that of its `forEach` callbacks. */
+export interface Body {
+  /** Whether any call is suspect, because the code is async, a request handler or a test, or ends the process. Elsewhere, only calls of the file's async functions are. */
+  isSuspect: boolean;
+  /** Whether it may await the items of an array. */
+  awaitsItems: boolean;
+  readonly calls: Map<CallNode, SiteKind>;
+  /** By variable: the call that initializes it. */
+  readonly variables: Map<string, CallNode>;
+  readonly values: Set<string>;
+  readonly awaited: Set<string>;
+  /** Of the calls that are neither awaited nor destructured. */
+  readonly otherNames: Set<string>;
+}
+
+export interface Context {
+  readonly body: Body;
+  readonly isQuoted: boolean;
+  readonly isInTry: boolean;
+  readonly isAsync: boolean;
+}
+
+/** Calls that return no promise, or one that is not meant to be awaited. */
+const harmless = [
+  /^(?:console|process|performance|path|Math|JSON|Object|Array|Number|String|Date|Buffer|Atomics|test|it|describe|suite)(?:\.|$)/,
+  /(?:^|\.)(?:then|catch|finally|on|off|emit|push|forEach|map|filter|slice|split|join|includes|resolve|reject|require|assert|ok|…)$/,
+  /^(?:set|clear)(?:Timeout|Interval|Immediate)$|^queueMicrotask$|Sync$|[eE]qual$|^__/,
+];
+
+export function isHarmless({ callee }: CallNode): boolean {
+  const name = calleeName(callee);
+  return harmless.some((pattern) => pattern.test(name));
+}
+
+export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }: Context): void {
+  if (is(node, 'Identifier')) {
+    if (use === 'value') body.values.add(node.name);
+  } else if (is(node, 'CallExpression')) {
+    body.isSuspect ||= calleeName(node.callee) === 'process.exit';
+    body.awaitsItems ||= calleeName(node.callee).startsWith('Promise.');
+    if (use === 'dropped') body.calls.set(node, isInTry ? 'dropped in try' : 'dropped');
+    else if (use === 'value' && !isQuoted) body.calls.set(node, 'used as value');
+  } else if (is(node, 'AwaitExpression')) {
+    body.isSuspect = true;
+    if (is(node.argument, 'Identifier')) body.awaited.add(node.argument.name);
+    if (!is(node.argument, 'CallExpression')) body.awaitsItems = true;
+    else if (mappedCall(node.argument)) body.calls.set(node.argument, 'used as value');
+  } else if (is(node, 'ForOfStatement')) {
+    body.awaitsItems ||= node.await;
+  } else if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) {
+    const call = unwrap(node.init);
+    if (is(call, 'CallExpression')) body.variables.set(node.id.name, call);
+  }
+}
+
+export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNames }: Body): void {
+  const isDestructured = is(parent, 'VariableDeclarator', 'ForOfStatement') && canBeQuoted(call, parent);
+  if (isDestructured) calls.set(call, 'destructured');
+  else if (!is(parent, 'AwaitExpression')) otherNames.add(calleeName(call.callee).split('.').at(-1)!);
+}
+
+export function suspectCalls(
+  { isSuspect, awaitsItems, calls, variables, values, awaited, otherNames }: Body,
+  asyncNames: ReadonlySet<string>,
+): [Node, SiteKind][] {
+  for (const [name, call] of variables) if (values.has(name) && !awaited.has(name)) calls.set(call, 'used as value');
+  for (const [call, kind] of calls) {
+    const item = kind === 'used as value' && !awaitsItems ? mappedCall(call) : undefined;
+    if (item !== undefined) calls.set(item, kind);
+  }
+  return [...calls].filter(([call, kind]) => {
+    const method = calleeName(call.callee).split('.').at(-1)!;
+    if (kind === 'used as value' && method === 'map') return false;
+    // Without a probe, only its name identifies the call.
+    if (kind === 'destructured' && otherNames.has(method)) return false;
+    return asyncNames.has(method) || (isSuspect && !isHarmless(call));
+  });
+}

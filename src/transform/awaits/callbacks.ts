@@ -1,0 +1,36 @@
+// Recognizes the callbacks of array methods, servers and test runners.
+
+import { calleeName } from '../names.ts';
+import { type CallNode, type FunctionParts, is, type Node } from '../syntax.ts';
+
+export function takesPredicate({ callee }: CallNode): boolean {
+  return is(callee, 'MemberExpression') && /\b(?:filter|some|every|find)$/.test(calleeName(callee));
+}
+
+/** `check(x)` for the bodies `!check(x)` and `{ return check(x); }`. */
+export function resultCall(body: Node): CallNode | undefined {
+  const last = is(body, 'BlockStatement') ? body.body.at(-1) : body;
+  const result = is(last, 'ReturnStatement') ? last.argument : last;
+  const call = is(result, 'UnaryExpression') && result.operator === '!' ? result.argument : result;
+  return is(call, 'CallExpression') ? call : undefined;
+}
+
+/** `load(id)` for `ids.map((id) => load(id))`. */
+export function mappedCall({ callee, arguments: [callback] }: CallNode): CallNode | undefined {
+  const isMap = is(callback, 'ArrowFunctionExpression') && !callback.async && /\bmap$/.test(calleeName(callee));
+  return isMap ? resultCall(callback.body!) : undefined;
+}
+
+/** `save` for `list.forEach(save)`; null unless the call would ignore the promises of a function that it gets by name. */
+export function namedCallback(call: CallNode, isDropped: boolean): string | null {
+  const [callback] = call.arguments;
+  if (!is(callback, 'Identifier', 'MemberExpression') || calleeName(callback) === 'Boolean') return null;
+  return takesPredicate(call) || (isDropped && /\b(?:forEach|map)$/.test(calleeName(call.callee))) ? calleeName(callback) : null;
+}
+
+/** A request handler, a test or a hook. A test with `done` waits in its own way. */
+export function isEntryPoint({ params }: FunctionParts, parent: Node): boolean {
+  const names = params.map(calleeName).join();
+  if (/^_?req(?:uest)?,_?(?:res|response|reply)\b/.test(names)) return true;
+  return /^t?$/.test(names) && is(parent, 'CallExpression') && /^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee));
+}

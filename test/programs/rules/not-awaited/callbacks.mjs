@@ -1,0 +1,29 @@
+// Array methods, emitters and functions with callbacks don't wait.
+import { once } from 'node:events';
+import { stat } from 'node:fs';
+import { PassThrough, Readable } from 'node:stream';
+import { setImmediate as pause } from 'node:timers/promises';
+
+const notify = async (id) => await pause(id);
+const ids = [1, 2];
+
+async function main() {
+  await stat('.', (error) => error); // finds: not-awaited: stat() returns no promise…
+  await Readable.from(['a']).pipe(new PassThrough()); // finds: not-awaited: pipe() returns no promise…
+  await ids.reduce(async (sum, id) => sum + (await notify(id)), 0); // finds: not-awaited: ids.reduce(async …) is not awaited…
+  await Promise.all(ids.map((id) => {
+    notify(id); // finds: not-awaited: The callback does not return the promise of notify()…
+  }));
+  const { size } = pause({ size: 1 }); // finds: not-awaited: pause() is not awaited: its promise is used…
+  const some = ids.filter((id) => notify(id)); // finds: not-awaited: notify() returns a promise, which the array method tests…
+  ids.forEach(notify); // finds: not-awaited: ids.forEach(notify) is not awaited…
+  console.log(size, some);
+}
+
+await main();
+const all = ids.map((id) => notify(id)); // finds: not-awaited: notify() is not awaited: its promise is used…
+console.log(JSON.stringify(all));
+const rows = Readable.from(ids);
+rows.on('data', async (id) => await notify(id)); // finds: not-awaited: …does not await its listener…
+await once(rows, 'end');
+console.log('imported');
