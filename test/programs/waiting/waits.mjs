@@ -44,8 +44,7 @@ async function waitForResponses() {
 
 async function waitForWorker() {
   const worker = new Worker(`setTimeout(() => require('node:worker_threads').parentPort.postMessage(1), ${waitMs})`, { eval: true });
-  await once(worker, 'message');
-  await once(worker, 'exit');
+  await Promise.all([once(worker, 'message'), once(worker, 'exit')]);
 }
 
 async function waitForSharedMemory() {

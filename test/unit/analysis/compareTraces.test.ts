@@ -5,9 +5,9 @@ import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
-function compare(a: string, b: string, damage: string | null = null): readonly string[] {
+function compare(a: string, b: string, damage: string | null = null, ignoredRules: readonly string[] = []): readonly string[] {
   const load = (drawing: string) => traceFromText(`main: ${drawing} exit`, { atNs: 1e9, code: 0, signal: null });
-  const { differences, missing } = compareTraces({ trace: load(a), damage: null }, { trace: load(b), damage });
+  const { differences, missing } = compareTraces({ trace: load(a), damage: null }, { trace: load(b), damage }, ignoredRules);
   return [...differences.map(({ message }) => message), ...missing].map(translateText);
 }
 
@@ -19,6 +19,12 @@ describe('a comparison', () => {
   it('finds no difference if only the times and the callbacks of libraries differ', () => {
     const noise = 'init(t,Timeout) before(t) after(t)';
     expect(compare(`${both} ${finish('f')} ${finish('g')}`, `${both} ${noise} ${finish('f')}     ${finish('g')}`)).toEqual([]);
+  });
+
+  it('omits the findings of ignored rules', () => {
+    const hanging = 'enter(f) await(f)';
+    expect(compare('', hanging).join()).toContain('never settled');
+    expect(compare('', hanging, null, ['never-settled']).join()).not.toContain('never settled');
   });
 
   it('reports a swap once, without the steps that it has reordered', () => {
