@@ -14,7 +14,8 @@ export function callbackApiName({ argument }: NodeOf<'AwaitExpression'>, parent:
 
 function takesCallback({ arguments: args }: CallNode, method: string): boolean {
   const last = args.at(-1);
-  if (last === undefined || !isFunction(last) || /^(?:then|catch|on|once|use|listen|after)$|Handler$/.test(method)) return false;
+  if (last === undefined || !isFunction(last) || /^(?:then|catch|on|once|use|listen|after|rejects|throws)$|Handler$/.test(method))
+    return false;
   return /^_?err(?:or)?\b|^e,(?!(?:i|idx|index)\b)/.test(last.params.map(calleeName).join());
 }
 
@@ -24,5 +25,6 @@ function endsLater({ callee, arguments: [first, second] }: CallNode, method: str
   if (method === 'pipe') return !/\b(?:res|response|stdout|stderr)$/.test(calleeName(first));
   if (method === 'on' || method === 'once') return is(first, 'StringLiteral') && /^(?:finish|end|close|exit)$/.test(first.value);
   if (method === 'setTimeout') return is(callee, 'Identifier') && second !== undefined;
-  return /^(?:(?:cp|child_process|childProcess)\.)?(?:exec|execFile|spawn)$/.test(calleeName(callee));
+  const isCommand = is(first, 'StringLiteral', 'TemplateLiteral') || /cmd|command|execPath/i.test(calleeName(first));
+  return isCommand && /^(?:(?:cp|child_process|childProcess)\.)?(?:exec|execFile|spawn)$/.test(calleeName(callee));
 }
