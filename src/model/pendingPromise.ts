@@ -18,5 +18,7 @@ export interface PendingPromise {
   readonly needs: readonly number[];
   /** Whether one of them is enough, as for `Promise.race`. */
   readonly needsAny: boolean;
+  /** Whether `Promise.race` or a similar function has settled without it. */
+  readonly hasLostRace: boolean;
   readonly awaitedBy: readonly TaskIndex[];
 }

@@ -31,7 +31,8 @@ function listPending(state: ThreadTasks, thread: number, waiting: readonly numbe
   const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0;
   const awaitedBy = Map.groupBy(waiting, (task) => tasks.awaited[task]);
   const followed = findFollowed(state);
-  const reached = new Set([...awaitedBy.keys()].concat(ofLocks).filter(isPending));
+  const losers = new Set(aggregates.losers(isPending));
+  const reached = new Set([...awaitedBy.keys(), ...losers].concat(ofLocks).filter(isPending));
   const list: PendingPromise[] = [];
   for (const id of reached) {
     const owner = promises.owner[id];
@@ -48,6 +49,7 @@ function listPending(state: ThreadTasks, thread: number, waiting: readonly numbe
       owner: tasks.kind[owner] === taskCode.promise ? -1 : owner,
       needs,
       needsAny: mode === 'race' || mode === 'any',
+      hasLostRace: losers.has(id),
       awaitedBy: awaitedBy.get(id) ?? [],
     });
   }

@@ -20,6 +20,7 @@ export interface Peak {
 
 const io = codeOf(taskKinds, 'io');
 const rejected = codeOf(outcomes, 'rejected');
+const mayBeSynchronous = /^crypto |^zlib$|request$/;
 const minOperations = 50;
 const minRejected = 20;
 
@@ -66,6 +67,8 @@ function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Pe
 function endOf(trace: Trace, task: TaskIndex): Nanoseconds {
   const { tasks, slices, threads } = trace;
   if (tasks.kind[task] === io && tasks.lastSlice[task] >= 0) return slices.startNs.at(slicesOf(trace, task)[0]);
+  // A request without a callback may have been synchronous, like that of `scryptSync`.
+  if (tasks.kind[task] === io && mayBeSynchronous.test(trace.strings[tasks.name[task]])) return tasks.createdNs.at(task);
   const thread = tasks.thread[task];
   return (
     tasks.settledNs.at(task) ||

@@ -14,6 +14,8 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 /** The handles of one kind from one line of user code. */
 export interface OpenHandle {
   readonly kind: HandleKind;
+  /** The remote port of a socket; otherwise empty. */
+  readonly port: string;
   readonly location: SourceLocation;
   readonly caller: SourceLocation | null;
 }
@@ -61,10 +63,10 @@ function describeHandle(
   last: ObservationIndex,
   created: ObservationIndex | undefined,
 ): OpenHandle | null {
-  const { source, task, timeNs, value } = trace.observations;
+  const { name, source, task, timeNs, value } = trace.observations;
   const wait = created === undefined ? -1 : awaitBehind(trace, task[created], timeNs.at(created));
   const location = sourceLocation(trace, wait < 0 ? source[first] : trace.waits.source[wait]);
   const kind = handleKinds[value[first]];
   if (location === null || kind === undefined) return null;
-  return { kind, location, caller: last === first ? null : sourceLocation(trace, source[last]) };
+  return { kind, port: trace.strings[name[first]], location, caller: last === first ? null : sourceLocation(trace, source[last]) };
 }

@@ -1,6 +1,7 @@
 // Adds locks to the wait-for graph: a waiter needs the lock, and the lock needs any of its holders.
 
 import type { Trace } from '../../model/trace.ts';
+import { nameOfSource } from './describeWaits.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';
 import { locksOf } from './lockUses.ts';
@@ -9,6 +10,7 @@ import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
 
 /** A pool may be opening another connection, but a mutex has no reason to take long. */
 const longMutexWaitNs = 1e8;
+const closesPool = /\.(?:end|drain)\(\)$/;
 
 export function addLocks(trace: Trace, graph: WaitGraph): void {
   for (const lock of locksOf(trace)) {
@@ -33,7 +35,9 @@ function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requ
 
 /** Whether only a release can end the requests. The capacity of a lock is unknown, but at least its largest number of holders. */
 function isExhausted(trace: Trace, lock: Lock, holds: readonly LockUse[], requests: readonly LockUse[]): boolean {
-  if (holds.length === 0 || requests.length === 0 || holds.length < peakHolders(lock)) return false;
+  if (holds.length === 0 || requests.length === 0) return false;
+  const needsAll = requests.every(({ source }) => closesPool.test(nameOfSource(trace, source)));
+  if (!needsAll && holds.length < peakHolders(lock)) return false;
   if (trace.threads[lock.thread].isFinished) return true;
   if (holds.some(({ kind }) => kind === 'callback')) return false;
   // A query that has got its connection looks like one that waits for it.

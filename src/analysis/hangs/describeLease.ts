@@ -1,10 +1,11 @@
 // Describes a lock or pool that has stopped granting requests, although its holders are unknown.
 
-import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { ObservationIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { translatableText } from '../../model/translatableText.ts';
-import type { Found } from '../rule.ts';
-import { describeWaiters, foundAt, nameOfSource, relatedAt, tasksAmong } from './describeWaits.ts';
+import { relatedAt } from '../relatedAt.ts';
+import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { describeWaiters, foundAt, nameOfSource, nameOfTask, placeOf, tasksAmong } from './describeWaits.ts';
 import type { StalledLease } from './stalledLeases.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitNode } from './waitNode.ts';
@@ -14,6 +15,8 @@ export function describeLease(trace: Trace, { thread, served, blocked, behind }:
   const { source, task } = trace.observations;
   const last = served.at(-1)!;
   const others = [...new Set(served.map((row) => source[row]))].filter((site) => site !== source[last]);
+  // In a loop, the earlier request has the same site.
+  const isNested = source[blocked[0]] !== source[last] && behind.some((node) => node.task === task[last]);
   return {
     ...foundAt(trace, 'exhausted', task[last], source[last]),
     severity: trace.threads[thread].isFinished ? 'error' : 'information',
@@ -21,12 +24,21 @@ export function describeLease(trace: Trace, { thread, served, blocked, behind }:
       'Calls are blocked at {0}: earlier calls have probably not released what they got from it.',
       nameOfSource(trace, source[blocked[0]]),
     ),
+    ...(isNested && describeNested(trace, task[last], source[blocked[0]])),
     count: blocked.length,
     evidence: [{ kind: 'task', index: task[last] }],
     explains: tasksAmong(behind.concat(blocked.flatMap((row) => pendingCallOf(trace, thread, row)))),
     related: others
       .flatMap((site) => relatedAt(trace, site, translatableText('It is also acquired here')))
       .concat(describeWaiters(trace, behind)),
+  };
+}
+
+function describeNested(trace: Trace, holder: TaskIndex, request: SourceIndex): Pick<Found, 'message' | 'suggestion'> {
+  const values = [capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, request), placeOf(trace, request)];
+  return {
+    message: translatableText('{0} probably still holds what it got from {1}, and waits for another request for it at {2}.', ...values),
+    suggestion: translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
   };
 }
 

@@ -3,8 +3,9 @@
 import type { SourceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { relatedAt } from '../relatedAt.ts';
 import type { Found } from '../rule.ts';
-import { describeWaiters, evidenceOf, foundAt, placeOf, relatedAt, sourceOfWait, tasksAmong } from './describeWaits.ts';
+import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
 
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {

@@ -5,9 +5,10 @@ import type { PendingPromise } from '../../model/pendingPromise.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { waitsOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { translatableText } from '../../model/translatableText.ts';
 import { siteKinds, waitReasons } from '../../model/vocabulary.ts';
 import { type Evidence, type Finding, findingId } from '../finding.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../rule.ts';
 import { isTask, type WaitNode } from './waitNode.ts';
 
@@ -49,11 +50,6 @@ export function isLooping(trace: Trace, { task, wait }: WaitNode): boolean {
 
 export function evidenceOf({ task, wait }: Pick<WaitNode, 'task' | 'wait'>): Evidence {
   return wait < 0 ? { kind: 'task', index: task } : { kind: 'wait', index: wait };
-}
-
-export function relatedAt(trace: Trace, source: SourceIndex, message: TranslatableText): Related {
-  const location = sourceLocation(trace, source);
-  return location === null ? [] : [{ location, message }];
 }
 
 /** One entry for each place, in the order of `waiters`. */

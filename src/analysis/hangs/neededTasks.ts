@@ -13,7 +13,7 @@ import { reachable, type WaitGraph, type WaitNode } from './waitNode.ts';
 const root = codeOf(taskKinds, 'root');
 const reaction = codeOf(taskKinds, 'promise');
 
-/** Of the tasks that no other task waits for, returns those that the program needed. O(tasks + waits + members of aggregates). */
+/** Of the tasks that no other task waits for, returns those that the program needed. O(tasks + waits + graph). */
 export function neededTasks(trace: Trace, graph: WaitGraph): readonly WaitNode[] {
   const { tasks, waits } = trace;
   const pending = [...graph.byTask.values()];
@@ -61,16 +61,13 @@ function isBackground(trace: Trace, { task, wait }: WaitNode): boolean {
 }
 
 /** Tasks that wait for a timer, which the program did not, and those that `Promise.race` or a similar function no longer needed. */
-function dispensableTasks(trace: Trace, { byTask }: WaitGraph): ReadonlySet<TaskIndex> {
-  const { aggregates, waits } = trace;
+function dispensableTasks(trace: Trace, { byTask, nodes }: WaitGraph): ReadonlySet<TaskIndex> {
+  const { waits } = trace;
   const timers = pendingTimersOf(trace);
   const sleepers = [...byTask.values()].filter((node) => timers.has(node.task) && !byTask.has(waits.awaited[node.wait]));
-  const found = new Set(reachable(sleepers, ({ neededBy }) => neededBy).map(({ task }) => task));
-  for (let row = 0; row < aggregates.count; row++) {
-    if (Number.isNaN(waits.endNs.at(aggregates.wait[row]))) continue;
-    for (let at = aggregates.firstMember[row]; at < aggregates.firstMember[row + 1]; at++) found.add(aggregates.memberTask[at]);
-  }
-  return found;
+  const losers = nodes.filter(({ promise }) => promise?.hasLostRace);
+  const found = reachable(sleepers, ({ neededBy }) => neededBy).concat(reachable(losers, ({ needs }) => needs));
+  return new Set(found.map(({ task }) => task));
 }
 
 /** By await and thread, for those where a task is pending: when the last wait began that has ended. */

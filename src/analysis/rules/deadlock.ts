@@ -12,7 +12,6 @@ import {
   mergeAlike,
   nameOfSource,
   nameOfTask,
-  relatedAt,
   sourceOfWait,
   tasksAmong,
 } from '../hangs/describeWaits.ts';
@@ -20,6 +19,7 @@ import { findCycles } from '../hangs/findCycles.ts';
 import type { LockUse } from '../hangs/lock.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
 import { isTask, reachable, type WaitNode } from '../hangs/waitNode.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 export const deadlock: Rule = {

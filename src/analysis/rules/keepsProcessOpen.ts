@@ -41,8 +41,22 @@ const labels: Readonly<Record<HandleKind, TranslatableText>> = {
   port: translatableText('a message port'),
   interval: translatableText('an interval'),
   timeout: translatableText('a timeout'),
-  connection: translatableText('a connection to a server'),
+  connection: translatableText('a client connected to the server'),
 };
+
+const servicesByPort: ReadonlyMap<string, string> = new Map([
+  ['3306', 'MySQL'],
+  ['5432', 'PostgreSQL'],
+  ['5672', 'AMQP'],
+  ['6379', 'Redis'],
+  ['9092', 'Kafka'],
+  ['27017', 'MongoDB'],
+]);
+
+function labelOf({ kind, port }: OpenHandle): TranslatableText {
+  if (port === '') return labels[kind];
+  return translatableText('a connection to port {0}', servicesByPort.has(port) ? `${port} (${servicesByPort.get(port)})` : port);
+}
 
 function describeStop({ threads }: Trace, { thread, overdue, handles }: Stop): Found {
   const [{ kind, location }] = handles;
@@ -66,15 +80,16 @@ function stopText(overdue: Stop['overdue'], list: TranslatableText): Translatabl
 }
 
 function listOf(handles: readonly OpenHandle[]): TranslatableText {
-  const [first, second, third] = handles.map(({ kind, location }) => translatableText('{0} at {1}', labels[kind], shortLocation(location)));
+  const [first, second, third] = handles.map((handle) => translatableText('{0} at {1}', labelOf(handle), shortLocation(handle.location)));
   if (handles.length === 1) return first;
   if (handles.length === 2) return translatableText('{0} and {1}', first, second);
   const rest = handles.length === 3 ? third : translatableText('{0} more handles', { count: handles.length - 2 });
   return translatableText('{0}, {1} and {2}', first, second, rest);
 }
 
-function placesOf({ kind, location, caller }: OpenHandle): Finding['related'] {
-  const own = { location, message: translatableText('Also open: {0}', labels[kind]) };
+function placesOf(handle: OpenHandle): Finding['related'] {
+  const { location, caller } = handle;
+  const own = { location, message: translatableText('Also open: {0}', labelOf(handle)) };
   return caller === null ? [own] : [own, { location: caller, message: translatableText('Called from here') }];
 }
 

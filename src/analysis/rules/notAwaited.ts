@@ -5,9 +5,9 @@ import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { type Consequence, consequenceOf, consequences } from '../awaits/consequence.ts';
 import { purposeOf } from '../awaits/purpose.ts';
-import { relatedAt } from '../awaits/relatedAt.ts';
 import { type UnawaitedCall, unawaitedCalls } from '../awaits/unawaitedCalls.ts';
 import { findingId } from '../finding.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { type Found, functionName, type Rule } from '../rule.ts';
 
 export const notAwaited: Rule = {

@@ -5,8 +5,8 @@ import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import { siteKinds } from '../../model/vocabulary.ts';
-import { relatedAt } from '../awaits/relatedAt.ts';
 import { findingId } from '../finding.ts';
+import { relatedAt } from '../relatedAt.ts';
 import type { Found, Rule } from '../rule.ts';
 
 /** If the promises do settle, a shorter growth is only a burst. */

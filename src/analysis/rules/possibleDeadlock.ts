@@ -2,10 +2,11 @@
 
 import type { Trace } from '../../model/trace.ts';
 import { translatableText } from '../../model/translatableText.ts';
-import { foundAt, mergeAlike, nameOfSource, nameOfTask, relatedAt } from '../hangs/describeWaits.ts';
+import { foundAt, mergeAlike, nameOfSource, nameOfTask } from '../hangs/describeWaits.ts';
 import { entryOf } from '../hangs/entryOf.ts';
 import type { Lock, LockUse } from '../hangs/lock.ts';
 import { findLockOrders, type LockOrder } from '../hangs/lockOrders.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 /** For each pair of locks and each order. */

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Evidence } from '../finding.ts';
 import { describeLease } from '../hangs/describeLease.ts';
-import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, relatedAt, tasksAmong } from '../hangs/describeWaits.ts';
+import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, tasksAmong } from '../hangs/describeWaits.ts';
 import { type Lock, type LockUse, never } from '../hangs/lock.ts';
 import { holdersAt, isLeaked, peakHolders, waitOfRequest } from '../hangs/lockFacts.ts';
 import { locksOf } from '../hangs/lockUses.ts';
@@ -15,6 +15,7 @@ import { isOverdue } from '../hangs/overdue.ts';
 import { findStalledLeases } from '../hangs/stalledLeases.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
 import { reachable, type WaitNode } from '../hangs/waitNode.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 /** A request that fails sooner did not wait for a timeout. */

@@ -3,9 +3,9 @@
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { translatableText } from '../../model/translatableText.ts';
-import { relatedAt } from '../awaits/relatedAt.ts';
 import { findSeries, type Series } from '../awaits/series.ts';
 import { type Evidence, findingId } from '../finding.ts';
+import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../rule.ts';
 
 /** A test checks what happens in a certain order. */

@@ -22,7 +22,7 @@ export const observationKinds = [
   'errorFrame',
   /** A handle was created without user code on the stack. `object`: its group. */
   'handleCreated',
-  /** Handles from the site have begun to keep the thread running; repeated for the site's caller. `object`: their group. `value`: code in `handleKinds`. */
+  /** Handles from the site have begun to keep the thread running; repeated for the site's caller. `object`: their group. `value`: code in `handleKinds`. `name`: the remote port of a socket. */
   'handlesOpen',
   /** No handle of the group `object` keeps the thread running any more. */
   'handlesReleased',

@@ -66,6 +66,11 @@ export class Aggregates {
     return this.#byPromise.get(promise);
   }
 
+  /** The pending members of those that have settled. O(members). */
+  losers(isPending: (promise: number) => boolean): readonly number[] {
+    return [...this.#byPromise].flatMap(([promise, { members }]) => (isPending(promise) ? [] : members.filter(isPending)));
+  }
+
   has(promise: number): boolean {
     return this.#byPromise.size > 0 && this.#byPromise.has(promise);
   }

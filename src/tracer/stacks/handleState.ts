@@ -22,6 +22,7 @@ export interface Handle {
   readonly recvStart?: unknown;
   /** Undefined once the handle is closed. */
   hasRef?(): boolean | undefined;
+  getpeername?(into: { port?: number }): number;
 }
 
 export interface Timer {
@@ -45,6 +46,12 @@ export function stateOf(kind: HandleKind, resource: object | undefined): 'open' 
 
 function isReading(handle: Handle): boolean {
   return handle.recvStart === undefined ? handle.reading === true : handle.fd! >= 0;
+}
+
+/** Empty unless the socket is connected to a port. */
+export function remotePortOf(handle: Handle): string {
+  const peer: { port?: number } = {};
+  return handle.getpeername?.(peer) === 0 ? `${peer.port}` : '';
 }
 
 let refSymbol: symbol | undefined;

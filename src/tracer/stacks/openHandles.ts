@@ -7,7 +7,7 @@ import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import type { Recorder } from '../recorder.ts';
-import { type Handle, stateOf } from './handleState.ts';
+import { type Handle, remotePortOf, stateOf } from './handleState.ts';
 import type { UserStacks } from './userStacks.ts';
 
 /** The site of a probe, or frames in user code. */
@@ -69,13 +69,14 @@ export class OpenHandles {
   #recordOpen(group: Group, handle: Handle): void {
     const { origin } = group;
     const kind = group.kind === 'socket' && handle.fd === 0 ? 'stdin' : group.kind;
-    this.#record(handlesOpen, typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), group, kind);
+    const port = kind === 'socket' ? remotePortOf(handle) : '';
+    this.#record(handlesOpen, typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), group, kind, port);
     if (typeof origin !== 'number' && origin.length > 1) this.#record(handlesOpen, this.#stacks.siteOf(origin[1]), group, kind);
   }
 
   /** With the time of the last record: the program has not run since. */
-  #record(observation: number, site: number, { id }: Group, kind: HandleKind): void {
-    this.#recorder.begin().observation(this.#recorder.clock.time, observation, site, id, codeOf(handleKinds, kind), '');
+  #record(observation: number, site: number, { id }: Group, kind: HandleKind, port = ''): void {
+    this.#recorder.begin(port.length).observation(this.#recorder.clock.time, observation, site, id, codeOf(handleKinds, kind), port);
   }
 }
 

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { after, test } from 'node:test';
 
 test('connects', async () => {
-  const server = createServer().listen(0, '127.0.0.1'); // finds: keeps-process-open: After its tests had finished, the process was kept open by a server at afterTests.ts:8, a socket at afterTests.ts:10 and an interval at afterTests.ts:11.
+  const server = createServer().listen(0, '127.0.0.1'); // finds: keeps-process-open: After its tests had finished, the process was kept open by a server at afterTests.ts:8, a connection to port … at afterTests.ts:10 and an interval at afterTests.ts:11.
   await once(server, 'listening');
   await once(connect((server.address() as AddressInfo).port, '127.0.0.1'), 'connect');
   setInterval(() => {}, 5000);

@@ -1,10 +1,10 @@
 // Builds a related location from a row of the source table.
 
-import type { SourceIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
-import type { TranslatableText } from '../../model/translatableText.ts';
-import type { Finding } from '../finding.ts';
+import type { SourceIndex } from '../model/indexes.ts';
+import { sourceLocation } from '../model/sourceLocation.ts';
+import type { Trace } from '../model/trace.ts';
+import type { TranslatableText } from '../model/translatableText.ts';
+import type { Finding } from './finding.ts';
 
 /** Empty if the source is unknown. */
 export function relatedAt(trace: Trace, source: SourceIndex, message: TranslatableText): Finding['related'] {
