@@ -12,6 +12,8 @@ import { installProcessEmit, type ProcessEvents } from './processEmit.ts';
 import type { Recorder } from './recorder.ts';
 
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
+  /** Called before the last record of a thread that has run out of work. */
+  beforeEnd(): void;
   /** Returns where an error was created, and then the callers; empty if unknown. */
   placesOf(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[];
 }
@@ -50,7 +52,10 @@ export function installFailureMarks(
   });
   installProcessEmit({
     ...handlers,
-    onExited: (code) => endRecording(recorder, process.exitCode ?? code),
+    onExited: (code) => {
+      guarded(handlers.beforeEnd);
+      endRecording(recorder, process.exitCode ?? code);
+    },
     onUnhandledRejection: (reason) => {
       guarded(() => recordFailure('unhandledRejection', reason));
       guarded(() => handlers.onUnhandledRejection(reason));

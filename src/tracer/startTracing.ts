@@ -23,6 +23,8 @@ import { LoopCounters } from './loopCounters.ts';
 import { installMessages } from './messages/installMessages.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
+import { withObstacles } from './obstacles/obstacleProbe.ts';
+import { Obstacles } from './obstacles/obstacles.ts';
 import { installOutputMarks } from './outputMarks.ts';
 import { guarded } from './patchMethod.ts';
 import { installPerformanceMarks } from './performanceMarks.ts';
@@ -72,8 +74,12 @@ export function startTracing(launch: Launch): void {
   guarded(() => applyIgnoredNodeOptions(note));
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
+  const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
-    afterActivity: () => stacks?.handles.recordChanges(),
+    afterActivity: () => {
+      stacks?.handles.recordChanges();
+      obstacles.recordChanges();
+    },
     beforeFlush: () => counters?.sample(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
@@ -87,7 +93,8 @@ export function startTracing(launch: Launch): void {
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
   const light = (): Probes => createLightProbes(recorder, resourceSites, suspended);
-  const probes = promises === undefined ? light() : createFullProbes(recorder, promises, suspended);
+  const ofLevel = promises === undefined ? light() : createFullProbes(recorder, promises, suspended);
+  const probes = { ...ofLevel, l: withObstacles(ofLevel.l, obstacles, recorder) };
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
   installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
   const { handover } = launch;
@@ -98,7 +105,7 @@ export function startTracing(launch: Launch): void {
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
   attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput));
   attempt('failures', () =>
-    installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading), contract.recordsOutput),
+    installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
   );
   attempt('tests', () => loading && installTests(recorder, resources, loading, contract.recordsOutput));
   // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.
@@ -131,7 +138,9 @@ export function startTracing(launch: Launch): void {
       givenStdio: launch.givenStdio ?? [],
     }),
   );
-  const stacks = attempt('stacks', () => installStacks({ contract, recorder, resources, stallDetector, loading, watchdog: mapping }));
+  const stacks = attempt('stacks', () =>
+    installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: mapping }),
+  );
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
   recorder.flush();
@@ -151,8 +160,9 @@ function tracerFolders({ folder, cache, preload }: LaunchContract): readonly str
   return [folder, cache, dirname(preload)];
 }
 
-function createFailureHandlers(loading: Loading | undefined): FailureHandlers {
+function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacles): FailureHandlers {
   return {
+    beforeEnd: () => obstacles.recordChanges(),
     needsIdleEvent: () => loading?.unsettled.hasSuspended === true,
     onIdle: () => loading?.unsettled.print(),
     onUnhandledRejection: (reason) => loading?.rejectionReported(reason),

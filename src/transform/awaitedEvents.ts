@@ -1,18 +1,50 @@
-// Names the event that an `await` or a promise waits for, in a site without a probe.
+// Names the event that an `await` or a promise waits for, and probes the calls that show whether it came too early.
 
+import { escapeNonAscii } from './editList.ts';
+import { pathOf } from './locks/lockCall.ts';
+import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
-import type { Walk } from './walk.ts';
+import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
+import type { Scope, Walk } from './walk.ts';
+
+interface Listener {
+  readonly emitter: Node;
+  /** The last call of `emitter.on(…).on(…)`. Null if V8 could quote it in an error message. */
+  readonly chain: Node | null;
+}
 
 const listens = /^(?:on|once|addListener|addEventListener)$/;
 
 /** For `once(emitter, 'ready')` and `new Promise((resolve) => emitter.on('ready', resolve))`. Call it right after adding their site. */
 export function addAwaitedEvent(expression: Node, walk: Walk): void {
-  const events = new Set<string>();
-  if (is(expression, 'CallExpression')) addEvent(mappedCall(expression) ?? expression, events);
-  else if (isFunction(expression) && expression.body) addListeners(expression.body, events);
+  const events = new Map<string, Listener>();
+  if (is(expression, 'CallExpression')) addChain(mappedCall(expression) ?? expression, true, events);
+  else if (isFunction(expression) && expression.body) addListeners(expression.body, true, events);
   events.delete('error');
-  if (events.size === 1) walk.edits.site('awaited event', [...events][0]!, expression);
+  if (events.size > 1) events.delete('data');
+  if (events.size !== 1) return;
+  const [event, { emitter, chain }] = [...events][0]!;
+  const site = walk.edits.site('awaited event', event, expression);
+  const operands = operandsOf(emitter, event, walk);
+  if (operands !== null && chain !== null) planProbe(chain, 'lateListener', site, operands, walk);
+}
+
+/** For `emitter.emit('ready')`, as a statement or as the body of an arrow function. */
+export function planEmitProbe(call: Node, walk: Walk): void {
+  if (!is(call, 'CallExpression') || !is(call.callee, 'MemberExpression') || lastSegment(call.callee)?.name !== 'emit') return;
+  const [event] = call.arguments;
+  const operands = is(event, 'StringLiteral') && !walk.isLibrary(call) ? operandsOf(call.callee.object, event.value, walk) : null;
+  if (operands !== null) planProbe(call, 'unheardEvent', walk.edits.site('call', 'emit', call), operands, walk);
+}
+
+export function visitExpressionStatement(node: NodeOf<'ExpressionStatement'>, _parent: Node, scope: Scope, walk: Walk): void {
+  planEmitProbe(node.expression, walk);
+  walk.visit(node.expression, node, scope);
+}
+
+function operandsOf(emitter: Node, event: string, walk: Walk): string | null {
+  const path = pathOf(emitter, walk);
+  return path === null ? null : escapeNonAscii(`[${path}],${JSON.stringify(event)}`);
 }
 
 /** The innermost call of `Promise.all(workers.map((worker) => once(worker, 'exit')))`. */
@@ -21,14 +53,21 @@ function mappedCall({ callee, arguments: [list] }: CallNode): CallNode | null {
   return is(mapper, 'ArrowFunctionExpression') && is(mapper.body, 'CallExpression') ? mapper.body : null;
 }
 
-function addListeners(node: Node, events: Set<string>): void {
-  if (is(node, 'CallExpression')) addEvent(node, events);
-  if (!isFunction(node)) forEachChild(node, (child) => addListeners(child, events));
+function addListeners(node: Node, isWhole: boolean, events: Map<string, Listener>): void {
+  if (is(node, 'CallExpression')) addChain(node, isWhole, events);
+  if (!isFunction(node)) forEachChild(node, (child) => addListeners(child, is(node, 'ExpressionStatement'), events));
 }
 
-function addEvent(call: CallNode, events: Set<string>): void {
-  const callee = unwrap(call.callee);
-  const name = lastSegment(is(callee, 'SequenceExpression') ? callee.expressions.at(-1)! : callee)?.name ?? '';
-  const event = call.arguments.find((each) => is(each, 'StringLiteral'));
-  if (event !== undefined && listens.test(name)) events.add(event.value);
+function addChain(chain: CallNode, isWhole: boolean, events: Map<string, Listener>): void {
+  const names: string[] = [];
+  let emitter: Node = chain;
+  while (is(emitter, 'CallExpression')) {
+    const callee = unwrap(emitter.callee);
+    const name = lastSegment(is(callee, 'SequenceExpression') ? callee.expressions.at(-1)! : callee)?.name ?? '';
+    const event = emitter.arguments.find((each) => is(each, 'StringLiteral'));
+    if (event === undefined || !listens.test(name)) break;
+    if (!events.has(event.value)) names.push(event.value);
+    emitter = emitter.arguments[0] === event && is(callee, 'MemberExpression') ? callee.object : emitter.arguments[0]!;
+  }
+  for (const name of names) events.set(name, { emitter, chain: isWhole ? chain : null });
 }

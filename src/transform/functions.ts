@@ -5,11 +5,13 @@
 
 import { taskVariable as c } from '../model/debugging.ts';
 import { runtimeGlobal as G } from '../model/launch.ts';
+import { planEmitProbe } from './awaitedEvents.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
 import { hasAwaitUsing } from './disposal.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { functionName } from './names.ts';
+import { planObstacleProbe } from './obstacles.ts';
 import { type FunctionParts, is, type Node, type NodeOf } from './syntax.ts';
 import { plainScope, type Scope, taskScope, type Walk } from './walk.ts';
 
@@ -23,6 +25,8 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const inner = plainScope();
   for (const parameter of node.params) walk.visit(parameter, node, inner);
   if (!node.body) return;
+  planEmitProbe(node.body, walk);
+  planObstacleProbe(node, parent, walk);
   if (!node.async || !canBeBlock(node.body) || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
   const name = functionName(node, parent, scope.className, walk.source);
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);

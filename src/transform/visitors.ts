@@ -1,5 +1,6 @@
 // Maps node types to their visitors. For any other type only the children are visited.
 
+import { visitExpressionStatement } from './awaitedEvents.ts';
 import { visitDeclarator, visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
 import { visitVariables } from './disposal.ts';
@@ -37,6 +38,7 @@ const visitors: Visitors = {
   ClassPrivateProperty: visitProperty,
   ClassProperty: visitProperty,
   ExportNamedDeclaration: visitExport,
+  ExpressionStatement: visitExpressionStatement,
   ForOfStatement: visitForOf,
   FunctionDeclaration: visitFunction,
   FunctionExpression: visitFunction,

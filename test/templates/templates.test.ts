@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { loadTrace } from '../../src/host/loadTrace.ts';
 import { readCatalog } from '../../src/scaffold/catalog.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
@@ -21,6 +23,11 @@ const maxSourceLines = { template: 2000, lab: 2500 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and fetch. `npm run soak -- templates` runs them in full. */
 const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
+
+/** A busy machine can make any program slow. */
+const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
+/** The server of this example drops connections on purpose. */
+const intendedFindings: Readonly<Record<string, string>> = { fetch: 'closed-by-peer' };
 
 function countCode(source: string): number {
   return source.split('\n').filter((line) => !/^\s*(\/\/|\/\*|\*|$)/.test(line)).length;
@@ -66,7 +73,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     await inProject('npm', 'test');
   });
 
-  it('runs its example, and its trace has the properties that its README promises', async () => {
+  it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
     const trace = join(parent, 'run.ctrace');
     const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
     // MARKS makes Raft record what the check of its safety properties needs.
@@ -83,6 +90,8 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
       check: (lines: readonly object[]) => void;
     };
     check(lines);
+    const findings = collectFindings(loadTrace(trace).trace).map(({ rule }) => rule);
+    expect(findings.filter((rule) => !timingRules.includes(rule) && rule !== intendedFindings[id])).toEqual([]);
   });
 
   if (isLab) {

@@ -8,7 +8,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { isAsleep } from './addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
 import { neededTasks } from './neededTasks.ts';
-import { hungActivityOf, isOverdue } from './overdue.ts';
+import { hungActivityOf, isOverdue, withActiveChild } from './overdue.ts';
 import { timerOfPromise } from './pendingTimers.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import { isTask, reachable, type WaitGraph, type WaitNode } from './waitNode.ts';
@@ -107,6 +107,8 @@ function isHung(trace: Trace, node: WaitNode, promise: PendingPromise | null, en
   if (node.wait < 0 || !isOverdue(trace, node.thread, waits.startNs.at(node.wait))) return false;
   if (ending === 'timedOut') return true;
   if (isAsleep(trace, node)) return threads[node.thread].threadId === 0;
+  const event = awaitedEventOf(trace, node, promise);
+  if (event === 'exit' && withActiveChild(trace).has(node.thread)) return false;
   const isSleeping = promise !== null && timerOfPromise(trace, promise) >= 0;
-  return !isSleeping && waitReasons[waits.reason[node.wait]] === 'await' && !shutdownEvent.test(awaitedEventOf(trace, node, promise));
+  return !isSleeping && waitReasons[waits.reason[node.wait]] === 'await' && !shutdownEvent.test(event);
 }

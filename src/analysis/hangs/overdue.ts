@@ -2,6 +2,7 @@
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
@@ -41,6 +42,13 @@ export function isOverdue(trace: Trace, thread: ThreadIndex, sinceNs: Nanosecond
   const { resumedNs, timedOutNs } = spansByThread(trace)[thread];
   return isFinished || timedOutNs > sinceNs || endNs - Math.max(sinceNs, resumedNs) >= limitNs;
 }
+
+/** The threads with a worker or child process that was still doing something shortly before their end. */
+export const withActiveChild: (trace: Trace) => ReadonlySet<ThreadIndex> = oncePerTrace((trace) => {
+  const children = trace.threads.filter(({ creator, eventCount }) => creator >= 0 && eventCount > 0);
+  const active = children.filter((child) => !isOverdue(trace, child.creator, trace.events.timeNs.at(eventAt(child, child.eventCount))));
+  return new Set(active.map(({ creator }) => creator));
+});
 
 /** Whether the task is the function of a test that timed out, or of a test or request that never ended. */
 export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unfinished' | null {

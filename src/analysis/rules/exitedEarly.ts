@@ -2,6 +2,8 @@
 
 import type { Trace } from '../../model/trace.ts';
 import { translatableText } from '../../model/translatableText.ts';
+import { withCause } from '../hangs/describeCause.ts';
+import { describeObstacles } from '../hangs/describeObstacles.ts';
 import { describeAwaited, describeUnsettled } from '../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../hangs/findUnsettled.ts';
@@ -17,7 +19,12 @@ export const exitedEarly: Rule = {
   ].join('\n\n'),
   severity: 'error',
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
-  find: (trace) => mergeAlike(findUnsettled(trace).flatMap((each) => (each.ending === 'exitedEarly' ? [describe(trace, each)] : []))),
+  find(trace) {
+    const waits = findUnsettled(trace).flatMap((each) =>
+      each.ending === 'exitedEarly' ? [withCause(trace, each, describe(trace, each))] : [],
+    );
+    return mergeAlike(describeObstacles(trace, 'exited-early').concat(waits));
+  },
 };
 
 function describe(trace: Trace, unsettled: Unsettled): Found {

@@ -3,6 +3,8 @@
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { withCause } from '../hangs/describeCause.ts';
+import { describeObstacles } from '../hangs/describeObstacles.ts';
 import { describeAwaited, describeUnsettled } from '../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../hangs/findUnsettled.ts';
@@ -13,12 +15,17 @@ export const neverSettled: Rule = {
   question: 'Which async calls never finished?',
   help: [
     'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
-    'Typical causes are a promise whose `resolve` or `reject` is not called on every path, and an event that was emitted before the listener was added.',
+    'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler with the parameters `req` and `res` that does not respond.',
     'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
-  find: (trace) => mergeAlike(findUnsettled(trace).flatMap((each) => (each.ending === 'exitedEarly' ? [] : [describe(trace, each)]))),
+  find(trace) {
+    const waits = findUnsettled(trace).flatMap((each) =>
+      each.ending === 'exitedEarly' ? [] : [withCause(trace, each, describe(trace, each))],
+    );
+    return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits));
+  },
 };
 
 function describe(trace: Trace, unsettled: Unsettled): Found {

@@ -7,6 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { Evidence } from '../finding.ts';
 import { describeLease } from '../hangs/describeLease.ts';
+import { describeObstacles } from '../hangs/describeObstacles.ts';
 import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, tasksAmong } from '../hangs/describeWaits.ts';
 import { type Lock, type LockUse, never } from '../hangs/lock.ts';
 import { holdersAt, isLeaked, peakHolders, waitOfRequest } from '../hangs/lockFacts.ts';
@@ -25,7 +26,7 @@ export const resourceExhausted: Rule = {
   name: 'resource-exhausted',
   question: 'Who holds the connections, permits or locks?',
   help: [
-    'Calls could not get a lock, a permit or a connection: they were still waiting at the end, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information.',
+    'Calls could not get a lock, a permit or a connection: they were still waiting at the end, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
     "Release in a `finally` block, and don't hold a connection while waiting for something else.",
     'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait.',
   ].join('\n\n'),
@@ -37,7 +38,11 @@ export const resourceExhausted: Rule = {
     const blocking = new Set(locks.map(({ holds }) => holds![0].lock));
     const failed = locksOf(trace).flatMap((lock) => (blocking.has(lock) ? [] : describeFailed(trace, lock)));
     const stalled = findStalledLeases(trace).map((lease) => describeLease(trace, lease));
-    return mergeAlike(locks.flatMap((node) => describeBlocking(trace, node, listed)).concat(failed, stalled));
+    return mergeAlike(
+      locks
+        .flatMap((node) => describeBlocking(trace, node, listed))
+        .concat(failed, stalled, describeObstacles(trace, 'resource-exhausted')),
+    );
   },
 };
 

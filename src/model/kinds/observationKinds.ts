@@ -58,6 +58,26 @@ export const observationKinds = [
   'leaseRequested',
   /** Some request from the same site was granted. */
   'leaseGranted',
+  /** An obstacle has appeared, like the next six kinds; `object` identifies it. The child process from the site has a full output buffer, and no reader. */
+  'unreadOutput',
+  /** The stdin of the child process from the site was written to, and is still open. */
+  'openInput',
+  /** Nothing reads the response to the request from the site, while other requests wait for a socket of its `http.Agent`. */
+  'unreadResponse',
+  /** undici has paused a connection until the response to the request from the site is read. */
+  'pausedResponse',
+  /** The `write` or `transform` function at the site has not called its callback. */
+  'unfinishedWrite',
+  /** The stream with the `transform` function at the site is full, and has no reader. */
+  'unreadTransform',
+  /** The handler at the site was the last to receive a request that has no response. */
+  'unansweredRequest',
+  /** The obstacle `object` no longer exists. `value`: 1 if that is because its victim gave up. */
+  'obstacleCleared',
+  /** An event was emitted without a listener. Only recorded right before `lateListener`. */
+  'unheardEvent',
+  /** The task has begun to wait for the event of the site, which had been emitted before. */
+  'lateListener',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

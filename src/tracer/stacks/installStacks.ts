@@ -3,6 +3,9 @@
 import type { LaunchContract } from '../../model/launch.ts';
 import type { AsyncResources } from '../asyncResources.ts';
 import type { Loading } from '../loading/installLoading.ts';
+import { stateOfChild } from '../obstacles/obstacleStates.ts';
+import type { Obstacles } from '../obstacles/obstacles.ts';
+import { watchResponses } from '../obstacles/watchResponses.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
 import type { StallDetector } from '../stallDetector.ts';
@@ -19,6 +22,7 @@ interface StackDependencies {
   readonly resources: AsyncResources;
   readonly stallDetector: StallDetector;
   readonly loading: Loading | undefined;
+  readonly obstacles: Obstacles;
   readonly watchdog: Watchdog | undefined;
 }
 
@@ -34,12 +38,18 @@ export function installStacks({
   resources,
   stallDetector,
   loading,
+  obstacles,
   watchdog,
 }: StackDependencies): StackRecords | undefined {
   if (loading?.places === undefined) return undefined;
   const stacks = new UserStacks(recorder, loading.places);
   const handles = new OpenHandles(recorder, stacks);
   const origins = followHandles(resources, stacks, handles);
+  resources.onInit(['PROCESSWRAP'], (_asyncId, _type, handle) => {
+    const frame = origins.get(handle)?.[0];
+    obstacles.watch(handle, () => stacks.siteOf(frame), stateOfChild);
+  });
+  watchResponses(obstacles, stacks);
   installSecondAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
   return { handles, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };

@@ -53,6 +53,13 @@ export class LockIds {
   }
 }
 
+/** Undefined if it can't be read. */
+export function valueAt(path: Path): unknown {
+  let value = path[0];
+  for (let at = 1; at < path.length; at++) value = isObject(value) ? read(value, valueAt(path[at] as Path)) : undefined;
+  return value;
+}
+
 /** An own data property, or an entry of a map. Reading from a module could throw. */
 function read(object: object, key: unknown): unknown {
   if (isMap(object)) return apply(getFromMap, object, [key]);

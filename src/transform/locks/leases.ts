@@ -31,7 +31,8 @@ export function planCallbackLease(node: CallNode, walk: Walk): void {
   if (start) planLease(isChained ? describeCall(outer.receiver, walk) : outer, node, start, walk);
 }
 
-function startOf(body: Node | null | undefined): Node | null | undefined {
+/** Where a probe at the start of a function goes. */
+export function startOf(body: Node | null | undefined): Node | null | undefined {
   if (!is(body, 'BlockStatement')) return is(body, 'AwaitExpression') ? null : body;
   return canBeBlock(body) ? body.body.find((each) => !isErased(each)) : null;
 }

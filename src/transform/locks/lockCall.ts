@@ -50,7 +50,8 @@ export function pathToLock({ node, receiver, method, text }: LockCall, mayHaveKe
   return path === null ? null : escapeNonAscii(`[${path}]`);
 }
 
-function pathOf(wrapped: Node, walk: Walk): string | null {
+/** Without the outer brackets. */
+export function pathOf(wrapped: Node, walk: Walk): string | null {
   const node = unwrap(wrapped);
   if (is(node, 'Identifier')) return walk.prefixes.has(node) ? null : node.name;
   if (is(node, 'StringLiteral', 'NumericLiteral')) return JSON.stringify(node.value);

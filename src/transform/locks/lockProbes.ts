@@ -1,10 +1,12 @@
-// Inserts the probes that record the uses of locks.
+// Inserts the probes that record the uses of locks, and obstacles.
 
 import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
 import { withoutStop } from '../../model/probeSyntax.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
+
+const atStart: ReadonlySet<ObservationKind> = new Set(['jobStarted', 'unfinishedWrite', 'unansweredRequest', 'obstacleCleared']);
 
 /** The probe is inserted when the walk reaches `node`, around those that were planned before. */
 export function planProbe(node: Node, kind: ObservationKind, site: number, path: string, walk: Walk): void {
@@ -30,7 +32,7 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
     walk.edits.insert(node.start, walk.isDebugged ? withoutStop(alone) : `${alone};`, site);
     return visitInner();
   }
-  const isBefore = kind === 'jobStarted' || (kind === 'leaseGranted' && node.type !== 'AwaitExpression');
+  const isBefore = atStart.has(kind) || (kind === 'leaseGranted' && node.type !== 'AwaitExpression');
   // V8 would stop at the final `[0]` of the body of an arrow function, but stops at the start of a conditional.
   const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : ['', ''];
   openProbe(node, start + (isBefore ? `[${alone},` : open), walk, site);

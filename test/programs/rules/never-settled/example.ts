@@ -5,7 +5,7 @@ const database = new EventEmitter();
 
 async function connect() {
   database.emit('connected');
-  await once(database, 'connected'); // finds: never-settled: connect never settled…
+  await once(database, 'connected'); // finds: never-settled: connect waits for the event "connected", which was emitted before…
 }
 
 connect().then(() => console.log('ready'));

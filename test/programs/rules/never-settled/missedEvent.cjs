@@ -11,7 +11,7 @@ async function connect() {
 
 async function main() {
   await connect();
-  await once(connection, 'ready'); // finds: never-settled: main never settled: it was still waiting for the event "ready".
+  await once(connection, 'ready'); // finds: never-settled: main waits for the event "ready", which was emitted before the listener was added.
 }
 
 void main();

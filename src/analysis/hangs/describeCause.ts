@@ -1,0 +1,83 @@
+// Says why a wait could not end, if the trace shows it: its event came too early, or the worker that was to answer has ended.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { relatedAt } from '../relatedAt.ts';
+import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { isLooping, nameOfSource } from './describeWaits.ts';
+import type { Unsettled } from './findUnsettled.ts';
+import { isOverdue } from './overdue.ts';
+
+const missedByTask = oncePerTrace((trace) =>
+  Map.groupBy(observationsOf(trace, 'unheardEvent', 'lateListener'), (row) => trace.observations.task[row]),
+);
+
+/** By thread: the last of its children that failed, and when it last sent that one a message. O(messages). */
+const failedChildren = oncePerTrace((trace) => {
+  const { threads, messages, events } = trace;
+  const found = new Map<ThreadIndex, { readonly child: ThreadIndex; readonly sentNs: number }>();
+  for (let message = 0; message < (threads.length > 1 ? messages.count : 0); message++) {
+    if (messages.send[message] < 0 || messages.receive[message] < 0) continue;
+    const child = threadOfEvent(trace, messages.receive[message]);
+    const { creator, exitCode, threadId, endNs } = threads[child];
+    const hasFailed = exitCode === null ? threadId === 0 && threads[creator]?.isFinished : exitCode !== 0;
+    if (hasFailed && creator === threadOfEvent(trace, messages.send[message]) && isOverdue(trace, creator, endNs))
+      found.set(creator, { child, sentNs: events.timeNs.at(messages.send[message]) });
+  }
+  return found;
+});
+
+/** Returns `found` unchanged if the cause is unknown. */
+export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Found {
+  const cause = describeMissedEvent(trace, unsettled, found) ?? describeFailedChild(trace, unsettled, found);
+  if (cause !== null) return { ...found, ...cause };
+  return unsettled.event === 'drain'
+    ? { ...found, suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().') }
+    : found;
+}
+
+function describeMissedEvent(
+  trace: Trace,
+  { event, promise, ending, waiting }: Unsettled,
+  { name, related }: Found,
+): Partial<Found> | null {
+  // A consumer that waits for its next job has not listened during the last one.
+  if (event === '' || promise === null || (ending === 'stopped' && isLooping(trace, waiting[0]))) return null;
+  const { source, timeNs } = trace.observations;
+  const [emitted, listened] = missedByTask(trace).get(promise.creator)?.slice(-2) ?? [];
+  if (listened === undefined || nameOfSource(trace, source[listened]) !== event || timeNs.at(listened) < promise.createdNs) return null;
+  return {
+    message: translatableText(
+      '{0} waits for the event "{1}", which was emitted before the listener was added.',
+      capitalizedFunctionName(name),
+      event,
+    ),
+    suggestion: translatableText('Add the listener before the event can be emitted, or check first whether it has happened.'),
+    related: relatedAt(trace, source[emitted], translatableText('The event was emitted here')).concat(related),
+  };
+}
+
+function describeFailedChild(trace: Trace, { event, promise }: Unsettled, { name }: Found): Partial<Found> | null {
+  if (promise === null || (event === '' ? promise.source === 0 : event !== 'message')) return null;
+  const failed = failedChildren(trace).get(promise.thread);
+  if (failed === undefined || failed.sentNs < promise.createdNs) return null;
+  return {
+    message: translatableText(
+      '{0} was still waiting after {1} had ended without an answer.',
+      capitalizedFunctionName(name),
+      nameOfChild(trace, failed.child),
+    ),
+    suggestion: translatableText('Reject the pending requests when a worker or child process emits "error" or "exit".'),
+  };
+}
+
+function nameOfChild({ threads, lanes }: Trace, child: ThreadIndex): TranslatableText {
+  const { name, parent } = lanes[threads[child].lane];
+  return threads[child].threadId === 0
+    ? translatableText('the child process {0}', lanes[parent]?.name ?? name)
+    : translatableText('the worker {0}', name);
+}

@@ -1,0 +1,118 @@
+// Describes the obstacles that did harm, such as an unread response or a callback that was not called.
+
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import { eventAt } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { type Evidence, findingId, type Severity } from '../finding.ts';
+import type { Found } from '../rule.ts';
+import { describeWaiters, evidenceOf, nameOfSource, tasksAmong } from './describeWaits.ts';
+import { findUnsettled } from './findUnsettled.ts';
+import { lastingObstacles, type Obstacle, type ObstacleKind } from './lastingObstacles.ts';
+import {
+  type Victims,
+  victimsOfAgent,
+  victimsOfHandler,
+  victimsOfInput,
+  victimsOfOutput,
+  victimsOfStream,
+  victimsOfUndici,
+} from './obstacleVictims.ts';
+import type { WaitNode } from './waitNode.ts';
+
+interface Traits {
+  readonly rule: 'resource-exhausted' | 'never-settled';
+  /** If the wait might still have ended. */
+  readonly severity: Severity;
+  readonly victims: (trace: Trace, obstacle: Obstacle) => Victims;
+  readonly message: (name: string, ns: Nanoseconds) => TranslatableText;
+  readonly suggestion: TranslatableText;
+}
+
+const unreadResponse: Traits = {
+  rule: 'resource-exhausted',
+  severity: 'warning',
+  victims: victimsOfAgent,
+  message: () => translatableText('Responses to this request were never read, so they hold connections that later requests wait for.'),
+  suggestion: translatableText('Read or discard the body of every response, also after an error status.'),
+};
+
+const traits: Readonly<Record<ObstacleKind, Traits>> = {
+  unreadResponse,
+  pausedResponse: { ...unreadResponse, victims: victimsOfUndici },
+  unreadOutput: {
+    rule: 'resource-exhausted',
+    severity: 'warning',
+    victims: victimsOfOutput,
+    message: () => translatableText('Nothing reads the output of this child process, so it blocks when the pipe is full.'),
+    suggestion: translatableText('Read stdout and stderr of the child, or let it ignore or inherit them.'),
+  },
+  unreadTransform: {
+    rule: 'never-settled',
+    severity: 'warning',
+    victims: victimsOfStream,
+    message: () => translatableText('Nothing reads the output of this transform stream, so it stopped when its buffer was full.'),
+    suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().'),
+  },
+  unfinishedWrite: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfStream,
+    message: (name) => translatableText('{0} did not call its callback for a chunk, so the stream stopped.', name),
+    suggestion: translatableText('Call the callback on every path, also for skipped chunks and after errors.'),
+  },
+  openInput: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfInput,
+    message: () => translatableText('The program waits for the end of this child process, but has not closed its stdin.'),
+    suggestion: translatableText('If the child reads all of its input, call stdin.end() after the last write.'),
+  },
+  unansweredRequest: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfHandler,
+    message: (_name, ns) => translatableText('A request got no response for {0}, and this is the last handler that received it.', { ns }),
+    suggestion: translatableText('End the response or call next() on every path, also after an error.'),
+  },
+};
+
+/** `exited-early` takes those that kept a top-level `await` from ending. */
+export function describeObstacles(trace: Trace, rule: Traits['rule'] | 'exited-early'): readonly Found[] {
+  const obstacles = lastingObstacles(trace);
+  if (obstacles.length === 0) return [];
+  const endings = new Map(findUnsettled(trace).flatMap(({ waiting, ending }) => waiting.map((node) => [node, ending] as const)));
+  return obstacles.flatMap((obstacle) => {
+    const own = traits[obstacle.kind];
+    const victims = own.victims(trace, obstacle);
+    if (victims === null) return [];
+    const ending = endings.get(victims[0]) ?? 'stopped';
+    if (rule !== (ending === 'exitedEarly' ? 'exited-early' : own.rule)) return [];
+    const severity = ending === 'exitedEarly' ? 'error' : ending === 'stopped' ? own.severity : 'warning';
+    return [{ ...describe(trace, obstacle, victims), severity }];
+  });
+}
+
+function describe(
+  trace: Trace,
+  { kind, thread, source, fromNs, toNs, count }: Obstacle,
+  victims: readonly WaitNode[],
+): Omit<Found, 'severity'> {
+  const { message, suggestion } = traits[kind];
+  const name = nameOfSource(trace, source);
+  const location = sourceLocation(trace, source);
+  const end: Evidence = { kind: 'event', index: eventAt(trace.threads[thread], trace.threads[thread].eventCount) };
+  return {
+    id: findingId(kind, location, name),
+    name,
+    location,
+    count,
+    message: message(name, toNs - fromNs),
+    suggestion,
+    evidence: victims.length > 0 ? victims.map(evidenceOf) : [end],
+    // A blocked child is also what keeps the process open.
+    explains: tasksAmong(victims).concat(kind === 'unreadOutput' || kind === 'openInput' ? end : []),
+    related: describeWaiters(trace, victims),
+  };
+}

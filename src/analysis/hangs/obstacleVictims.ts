@@ -1,0 +1,91 @@
+// Decides whether an obstacle did harm, and finds the calls that wait because of it. Each function returns null if it did not.
+
+import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { taskKinds, transports } from '../../model/vocabulary.ts';
+import { awaitedEventOf, placeOf, sourceOfWait } from './describeWaits.ts';
+import { findUnsettled } from './findUnsettled.ts';
+import type { Obstacle } from './lastingObstacles.ts';
+import { isOverdue, longWaitNs } from './overdue.ts';
+import { findStalledLeases } from './stalledLeases.ts';
+import { waitGraphOf } from './waitGraph.ts';
+import type { WaitNode } from './waitNode.ts';
+
+export type Victims = readonly WaitNode[] | null;
+
+function waitersOfChild(trace: Trace, { thread }: Obstacle): readonly WaitNode[] {
+  const own = [...waitGraphOf(trace).byTask.values()].filter((node) => node.thread === thread);
+  return own.filter((node) => /^(?:exit|close)$/.test(awaitedEventOf(trace, node)));
+}
+
+export function victimsOfOutput(trace: Trace, obstacle: Obstacle): Victims {
+  return isLong(obstacle) ? waitersOfChild(trace, obstacle) : null;
+}
+
+export function victimsOfInput(trace: Trace, obstacle: Obstacle): Victims {
+  const { thread } = obstacle;
+  const waiters = waitersOfChild(trace, obstacle);
+  return waiters.length > 0 && isLong(obstacle) && isOverdue(trace, thread, lastSendOf(trace, obstacle, /^pipe$/)) ? waiters : null;
+}
+
+/** The agent had a queue, so there were victims even if none is known. */
+export function victimsOfAgent(trace: Trace, obstacle: Obstacle): Victims {
+  const isBlocked = findUnsettled(trace).length > 0 || isLong(obstacle);
+  return isBlocked ? waitersAt(trace, obstacle) : null;
+}
+
+/** The size of the pool is unknown, so only a later request from the same line that was never sent shows that it is exhausted. */
+export function victimsOfUndici(trace: Trace, obstacle: Obstacle): Victims {
+  const sentNs = lastSendOf(trace, obstacle, /^(?:tcp|tls|http)/);
+  const unsent = waitersAt(trace, obstacle).filter(({ wait }) => wait >= 0 && trace.waits.startNs.at(wait) > sentNs);
+  return unsent.length > 0 ? unsent : null;
+}
+
+export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
+  if (isStillRunning(trace, obstacle)) return null;
+  const waiters = findUnsettled(trace)
+    .filter(({ event, promise }) => (event === '' ? !promise?.source : /^(?:finish|end|close|drain)$/.test(event)))
+    .flatMap(({ waiting }) => waiting.filter(({ thread }) => thread === obstacle.thread));
+  return waiters.length > 0 ? waiters : null;
+}
+
+/** If the handler is waiting for something, that wait is the better answer. */
+export function victimsOfHandler(trace: Trace, obstacle: Obstacle): Victims {
+  const isBrief = trace.threads[obstacle.thread].isFinished && !isLong(obstacle);
+  return isBrief || isStillRunning(trace, obstacle) || findStalledLeases(trace).length > 0 ? null : [];
+}
+
+function isLong({ fromNs, toNs }: Obstacle): boolean {
+  return toNs - fromNs >= longWaitNs / 2;
+}
+
+function waitersAt(trace: Trace, { thread, source }: Obstacle): readonly WaitNode[] {
+  return findUnsettled(trace).flatMap(({ waiting }) =>
+    waiting[0].thread === thread && placeOf(trace, sourceOfWait(trace, waiting[0])) === placeOf(trace, source) ? waiting : [],
+  );
+}
+
+/** Whether the site is an async function with a call that lasted as long as the obstacle. O(tasks). */
+function isStillRunning({ tasks, sources }: Trace, { thread, source, fromNs, toNs }: Obstacle): boolean {
+  for (let task = 0; task < tasks.count; task++) {
+    const own = tasks.source[task];
+    if (sources.line[own] !== sources.line[source] || sources.file[own] !== sources.file[source]) continue;
+    const isCall = tasks.thread[task] === thread && taskKinds[tasks.kind[task]] === 'async function';
+    if (isCall && tasks.createdNs.at(task) <= fromNs && !(tasks.settledNs.at(task) < (fromNs + toNs) / 2)) return true;
+  }
+  return false;
+}
+
+/** O(messages). */
+function lastSendOf(trace: Trace, { thread }: Obstacle, transport: RegExp): Nanoseconds {
+  const { messages, events } = trace;
+  const isWanted = transports.map((name) => transport.test(name));
+  let lastNs = 0;
+  for (let message = 0; message < messages.count; message++) {
+    const send = messages.send[message];
+    if (send >= 0 && isWanted[messages.transport[message]] && threadOfEvent(trace, send) === thread)
+      lastNs = Math.max(lastNs, events.timeNs.at(send));
+  }
+  return lastNs;
+}

@@ -1,0 +1,96 @@
+// Records obstacles: states of streams, requests and child processes that cause a hang if they last.
+//
+// The states are read shortly after each turn of the event loop, so those that pass quickly cost no record.
+
+import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf } from '../../model/vocabulary.ts';
+import type { Recorder } from '../recorder.ts';
+
+/** `none`: there may be an obstacle later. `abandoned`: its victim gave up. */
+export type ObstacleState = ObservationKind | 'none' | 'done' | 'abandoned';
+type ReadState = (subject: object) => ObstacleState;
+/** A function, if it is expensive to find. */
+type Site = number | (() => number);
+
+interface Watch {
+  readonly id: number;
+  readonly subject: WeakRef<object>;
+  readonly read: ReadState;
+  site: Site;
+  state: ObstacleState;
+  hasProgressed: boolean;
+}
+
+const obstacleCleared: number = codeOf(observationKinds, 'obstacleCleared');
+/** Further subjects are ignored until others are done. */
+const maxWatches = 100;
+// Captured at startup, because the program may replace them.
+const Weak = WeakRef;
+const { apply } = Reflect;
+const { get, set } = WeakMap.prototype;
+
+export class Obstacles {
+  readonly #recorder: Recorder;
+  readonly #watches: Watch[] = [];
+  readonly #bySubject = new WeakMap<object, Watch>();
+  #lastId = 0;
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  /** Another call for the same subject counts as progress. Site 0 suspends the watch. `read` must not keep the subject alive. */
+  watch(subject: object, site: Site, read: ReadState): void {
+    const known: Watch | undefined = apply(get, this.#bySubject, [subject]);
+    if (known !== undefined && !hasEnded(known.state)) {
+      known.site = site;
+      known.hasProgressed = true;
+    } else if (this.#watches.length < maxWatches) {
+      const watch: Watch = { id: ++this.#lastId, subject: new Weak(subject), read, site, state: 'none', hasProgressed: false };
+      this.#watches[this.#watches.length] = watch;
+      apply(set, this.#bySubject, [subject, watch]);
+    }
+  }
+
+  /** O(watches). */
+  recordChanges(): void {
+    const watches = this.#watches;
+    let kept = 0;
+    for (let index = 0; index < watches.length; index++) {
+      const watch = watches[index]!;
+      this.#update(watch);
+      if (!hasEnded(watch.state)) watches[kept++] = watch;
+    }
+    watches.length = kept;
+  }
+
+  #update(watch: Watch): void {
+    const state = readState(watch);
+    if (state === watch.state && !watch.hasProgressed) return;
+    if (watch.state !== 'none') this.#record(obstacleCleared, 0, watch, state === 'abandoned' ? 1 : 0);
+    watch.state = state;
+    watch.hasProgressed = false;
+    if (state === 'none' || hasEnded(state)) return;
+    if (typeof watch.site !== 'number') watch.site = watch.site();
+    this.#record(codeOf(observationKinds, state), watch.site, watch, 0);
+  }
+
+  /** With the time of the last record: the program has not run since. */
+  #record(kind: number, site: number, { id }: Watch, value: number): void {
+    this.#recorder.begin().observation(this.#recorder.clock.time, kind, site, id, value, '');
+  }
+}
+
+function readState({ subject, site, read }: Watch): ObstacleState {
+  try {
+    const alive = subject.deref();
+    return alive === undefined || site === 0 ? 'done' : read(alive);
+  } catch {
+    // The subject only resembles an object of Node.js.
+    return 'done';
+  }
+}
+
+function hasEnded(state: ObstacleState): state is 'done' | 'abandoned' {
+  return state === 'done' || state === 'abandoned';
+}

@@ -1,0 +1,42 @@
+// Probes the functions that must finish something: request handlers, and the `write` and `transform` methods of streams.
+
+import type { ObservationKind } from '../model/kinds/observationKinds.ts';
+import { startOf } from './locks/leases.ts';
+import { planProbe } from './locks/lockProbes.ts';
+import { lastSegment } from './names.ts';
+import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
+import type { Walk } from './walk.ts';
+
+type FunctionNode = Node & FunctionParts;
+
+const handlerParameters = /^(?:_?e\w*,)?(?:_|_?req(?:uest)?),(_?(?:res|response|reply))(?:,\w+)?$/;
+const streamMethod = /^_?(?:write|transform)$/;
+const stores = /^(?:push|unshift|add|set|on|once|subscribe)$/;
+
+export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk): void {
+  if (node.params.length < 2) return;
+  const parameters = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
+  const response = handlerParameters.exec(parameters.join())?.[1];
+  const key = is(parent, 'ObjectProperty') && is(node, 'FunctionExpression') ? parent.key : node.key;
+  const name = is(key, 'Identifier') ? key.name : '';
+  const plan = (kind: ObservationKind, subject: string): void => {
+    const start = name === 'constructor' || walk.isLibrary(node) ? null : startOf(node.body);
+    if (start) planProbe(start, kind, walk.edits.site('call', name, node), `[${subject}]`, walk);
+  };
+  if (response !== undefined) plan(isKept(node, response, false) ? 'obstacleCleared' : 'unansweredRequest', response);
+  else if (parameters.length === 3 && streamMethod.test(name)) plan('unfinishedWrite', 'this');
+}
+
+/** Whether the response is stored for a later answer, as in long polling. The listeners of the request itself don't count. */
+function isKept(node: Node, response: string, isStored: boolean): boolean {
+  if (is(node, 'Identifier')) return isStored && node.name === response;
+  if (is(node, 'AssignmentExpression')) return isKept(node.right, response, true);
+  const callee = is(node, 'CallExpression') && is(node.callee, 'MemberExpression') ? node.callee : null;
+  const isStore =
+    callee !== null && stores.test(lastSegment(callee)?.name ?? '') && !/^re[qs]/.test(lastSegment(callee.object)?.name ?? '');
+  let found = false;
+  forEachChild(node, (child) => {
+    found ||= isKept(child, response, isStored || (isStore && child !== callee));
+  });
+  return found;
+}
