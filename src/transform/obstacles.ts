@@ -11,7 +11,7 @@ type FunctionNode = Node & FunctionParts;
 
 const handlerParameters = /^(?:_?e\w*,)?(?:_|_?req(?:uest)?),(_?(?:res|response|reply))(?:,\w+)?$/;
 const streamMethod = /^_?(?:write|transform)$/;
-const stores = /^(?:push|unshift|add|set|on|once|subscribe)$/;
+const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setInterval)$/;
 
 export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk): void {
   if (node.params.length < 2) return;
@@ -27,13 +27,13 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
   else if (parameters.length === 3 && streamMethod.test(name)) plan('unfinishedWrite', 'this');
 }
 
-/** Whether the response is stored for a later answer, as in long polling. The listeners of the request itself don't count. */
+/** Whether the response is kept for a later answer, as in long polling or after a delay. The listeners of the request itself don't count. */
 function isKept(node: Node, response: string, isStored: boolean): boolean {
   if (is(node, 'Identifier')) return isStored && node.name === response;
   if (is(node, 'AssignmentExpression')) return isKept(node.right, response, true);
-  const callee = is(node, 'CallExpression') && is(node.callee, 'MemberExpression') ? node.callee : null;
-  const isStore =
-    callee !== null && stores.test(lastSegment(callee)?.name ?? '') && !/^re[qs]/.test(lastSegment(callee.object)?.name ?? '');
+  const callee = is(node, 'CallExpression') ? node.callee : null;
+  const isOwn = is(callee, 'MemberExpression') && /^(?:req|request|res|response)$/.test(lastSegment(callee.object)?.name ?? '');
+  const isStore = callee !== null && !isOwn && stores.test(lastSegment(callee)?.name ?? '');
   let found = false;
   forEachChild(node, (child) => {
     found ||= isKept(child, response, isStored || (isStore && child !== callee));

@@ -10,7 +10,7 @@ import { addNode, reachable, type WaitGraph, type WaitNode } from './waitNode.ts
 
 const fromOtherThread = /^(?:message|exit)$/;
 /** The end of a killed thread is its last sample, which can be this long before the end of the run. */
-const sameEndNs = 2e9;
+export const sameEndNs: number = 2e9;
 
 export function addThreads(trace: Trace, graph: WaitGraph): void {
   const { threads, header } = trace;

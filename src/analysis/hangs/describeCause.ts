@@ -8,15 +8,16 @@ import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { sameEndNs } from './addThreads.ts';
 import { isLooping, nameOfSource } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
-import { isOverdue } from './overdue.ts';
+import { isOverdue, longWaitNs } from './overdue.ts';
 
 const missedByTask = oncePerTrace((trace) =>
   Map.groupBy(observationsOf(trace, 'unheardEvent', 'lateListener'), (row) => trace.observations.task[row]),
 );
 
-/** By thread: the last of its children that failed, and when it last sent that one a message. O(messages). */
+/** By thread: the last of its children that failed, and when it last sent a message to that child. O(messages). */
 const failedChildren = oncePerTrace((trace) => {
   const { threads, messages, events } = trace;
   const found = new Map<ThreadIndex, { readonly child: ThreadIndex; readonly sentNs: number }>();
@@ -24,8 +25,12 @@ const failedChildren = oncePerTrace((trace) => {
     if (messages.send[message] < 0 || messages.receive[message] < 0) continue;
     const child = threadOfEvent(trace, messages.receive[message]);
     const { creator, exitCode, threadId, endNs } = threads[child];
-    const hasFailed = exitCode === null ? threadId === 0 && threads[creator]?.isFinished : exitCode !== 0;
-    if (hasFailed && creator === threadOfEvent(trace, messages.send[message]) && isOverdue(trace, creator, endNs))
+    const hasFailed = exitCode === null ? threadId === 0 : exitCode !== 0;
+    if (
+      hasFailed &&
+      creator === threadOfEvent(trace, messages.send[message]) &&
+      isOverdue(trace, creator, endNs, exitCode === null ? sameEndNs : longWaitNs)
+    )
       found.set(creator, { child, sentNs: events.timeNs.at(messages.send[message]) });
   }
   return found;

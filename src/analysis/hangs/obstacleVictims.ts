@@ -2,7 +2,6 @@
 
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
-import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
 import { awaitedEventOf, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
@@ -24,9 +23,8 @@ export function victimsOfOutput(trace: Trace, obstacle: Obstacle): Victims {
 }
 
 export function victimsOfInput(trace: Trace, obstacle: Obstacle): Victims {
-  const { thread } = obstacle;
   const waiters = waitersOfChild(trace, obstacle);
-  return waiters.length > 0 && isLong(obstacle) && isOverdue(trace, thread, lastSendOf(trace, obstacle, /^pipe$/)) ? waiters : null;
+  return waiters.length > 0 && isLong(obstacle) && isSilent(trace, obstacle, 'send', /^pipe$/) ? waiters : null;
 }
 
 /** The agent had a queue, so there were victims even if none is known. */
@@ -35,11 +33,11 @@ export function victimsOfAgent(trace: Trace, obstacle: Obstacle): Victims {
   return isBlocked ? waitersAt(trace, obstacle) : null;
 }
 
-/** The size of the pool is unknown, so only a later request from the same line that was never sent shows that it is exhausted. */
+/** The size of the pool is unknown, so only a waiting request from the same line shows that it is exhausted. */
 export function victimsOfUndici(trace: Trace, obstacle: Obstacle): Victims {
-  const sentNs = lastSendOf(trace, obstacle, /^(?:tcp|tls|http)/);
-  const unsent = waitersAt(trace, obstacle).filter(({ wait }) => wait >= 0 && trace.waits.startNs.at(wait) > sentNs);
-  return unsent.length > 0 ? unsent : null;
+  const unsent = waitersAt(trace, obstacle);
+  // A slow reader pauses its connection too, but keeps receiving.
+  return unsent.length > 0 && isSilent(trace, obstacle, 'receive', /^(?:tcp|tls|http)/) ? unsent : null;
 }
 
 export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
@@ -77,15 +75,14 @@ function isStillRunning({ tasks, sources }: Trace, { thread, source, fromNs, toN
   return false;
 }
 
-/** O(messages). */
-function lastSendOf(trace: Trace, { thread }: Obstacle, transport: RegExp): Nanoseconds {
+/** Whether the thread's last such message was long before its end. O(messages). */
+function isSilent(trace: Trace, { thread }: Obstacle, side: 'send' | 'receive', transport: RegExp): boolean {
   const { messages, events } = trace;
   const isWanted = transports.map((name) => transport.test(name));
   let lastNs = 0;
   for (let message = 0; message < messages.count; message++) {
-    const send = messages.send[message];
-    if (send >= 0 && isWanted[messages.transport[message]] && threadOfEvent(trace, send) === thread)
-      lastNs = Math.max(lastNs, events.timeNs.at(send));
+    const event = isWanted[messages.transport[message]] ? messages[side][message] : -1;
+    if (event >= 0 && threadOfEvent(trace, event) === thread) lastNs = Math.max(lastNs, events.timeNs.at(event));
   }
-  return lastNs;
+  return isOverdue(trace, thread, lastNs);
 }

@@ -64,7 +64,7 @@ export const observationKinds = [
   'openInput',
   /** Nothing reads the response to the request from the site, while other requests wait for a socket of its `http.Agent`. */
   'unreadResponse',
-  /** undici has paused a connection until the response to the request from the site is read. */
+  /** undici has paused a connection until the response to the request from the site is read, and waits for no server. */
   'pausedResponse',
   /** The `write` or `transform` function at the site has not called its callback. */
   'unfinishedWrite',

@@ -61,8 +61,8 @@ export function stateOfClientRequest(request: object): ObstacleState {
   return 'none';
 }
 
-export function stateOfUndiciSocket(socket: object): ObstacleState {
+export function stateOfUndiciSocket(socket: object, awaitsServer: boolean): ObstacleState {
   const parser = getSymbolProperty(socket, 'parser');
   if (!parser) return 'done';
-  return dataProperty(parser, 'paused') ? 'pausedResponse' : 'none';
+  return dataProperty(parser, 'paused') && !awaitsServer ? 'pausedResponse' : 'none';
 }

@@ -5,7 +5,7 @@ import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import type { UserStacks } from '../stacks/userStacks.ts';
 import { stateOfClientRequest, stateOfUndiciSocket } from './obstacleStates.ts';
-import type { Obstacles } from './obstacles.ts';
+import type { ObstacleState, Obstacles } from './obstacles.ts';
 
 export function watchResponses(obstacles: Obstacles, stacks: UserStacks): void {
   const capture = stacks.createCapture();
@@ -24,7 +24,25 @@ export function watchResponses(obstacles: Obstacles, stacks: UserStacks): void {
     if (frame !== undefined) obstacles.watch(request as object, siteOf(frame), stateOfClientRequest);
   });
   subscribe('undici:request:create', ({ request }) => addOrigin(request));
+  const awaitsServer = followSentRequests();
+  const read = (socket: object): ObstacleState => stateOfUndiciSocket(socket, awaitsServer());
   subscribe('undici:client:sendHeaders', ({ request, socket }) =>
-    obstacles.watch(socket as object, siteOf(origins.get(request as object)), stateOfUndiciSocket),
+    obstacles.watch(socket as object, siteOf(origins.get(request as object)), read),
   );
+}
+
+/** Returns whether undici has sent a request that has no response yet. If not, each pending request is waiting for a connection. */
+function followSentRequests(): () => boolean {
+  const sent = new WeakSet<object>();
+  let count = 0;
+  subscribe('undici:client:sendHeaders', ({ request }) => {
+    if (dataProperty(request, 'upgrade') || sent.has(request as object)) return;
+    sent.add(request as object);
+    count++;
+  });
+  for (const channel of ['undici:request:headers', 'undici:request:error'])
+    subscribe(channel, ({ request }) => {
+      if (sent.delete(request as object)) count--;
+    });
+  return () => count > 0;
 }
