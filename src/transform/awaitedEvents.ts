@@ -9,7 +9,7 @@ import type { Scope, Walk } from './walk.ts';
 
 interface Listener {
   readonly emitter: Node;
-  /** The last call of `emitter.on(…).on(…)`. Null if V8 could quote it in an error message. */
+  /** The last call of `emitter.on(…).on(…)`. Null if V8 could quote it in an error message, or a probe could move a debugger's stop. */
   readonly chain: Node | null;
 }
 
@@ -18,8 +18,8 @@ const listens = /^(?:on|once|addListener|addEventListener)$/;
 /** For `once(emitter, 'ready')` and `new Promise((resolve) => emitter.on('ready', resolve))`. Call it right after adding their site. */
 export function addAwaitedEvent(expression: Node, walk: Walk): void {
   const events = new Map<string, Listener>();
-  if (is(expression, 'CallExpression')) addChain(mappedCall(expression) ?? expression, true, events);
-  else if (isFunction(expression) && expression.body) addListeners(expression.body, true, events);
+  if (is(expression, 'CallExpression')) addChain(mappedCall(expression) ?? expression, !walk.isDebugged, events);
+  else if (isFunction(expression) && expression.body) addListeners(expression.body, !walk.isDebugged, events);
   events.delete('error');
   if (events.size > 1) events.delete('data');
   if (events.size !== 1) return;

@@ -25,8 +25,9 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const inner = plainScope();
   for (const parameter of node.params) walk.visit(parameter, node, inner);
   if (!node.body) return;
-  planEmitProbe(node.body, walk);
-  planObstacleProbe(node, parent, walk);
+  // A probe would move the debugger's stop in `() => bus.emit(…)` to another column.
+  if (!walk.isDebugged) planEmitProbe(node.body, walk);
+  if (!walk.isDebugged || is(node.body, 'BlockStatement')) planObstacleProbe(node, parent, walk);
   if (!node.async || !canBeBlock(node.body) || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
   const name = functionName(node, parent, scope.className, walk.source);
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);

@@ -41,7 +41,8 @@ export function stateOfChild(handle: object): ObstacleState {
 
 export function stateOfWritable(stream: object): ObstacleState {
   const state = streamState(stream, '_writableState');
-  if (!state?.writing || state.destroyed) return 'done';
+  if (state === undefined || state.finished || state.destroyed) return 'done';
+  if (!state.writing) return 'none';
   if (streamState(stream, '_readableState') === undefined) return 'unfinishedWrite';
   // A transform stream keeps the callback until its output is read. Other duplex streams may do so in their own way.
   if (getSymbolProperty(stream, 'kCallback') === null) return 'unfinishedWrite';

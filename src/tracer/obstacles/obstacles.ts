@@ -24,6 +24,9 @@ interface Watch {
 const obstacleCleared: number = codeOf(observationKinds, 'obstacleCleared');
 /** Further subjects are ignored until others are done. */
 const maxWatches = 100;
+/** A weak reference makes its subject survive minor garbage collections. So after a burst, only one per interval is watched. */
+const burst = 300;
+const intervalNs = 50e6;
 // Captured at startup, because the program may replace them.
 const Weak = WeakRef;
 const { apply } = Reflect;
@@ -34,6 +37,7 @@ export class Obstacles {
   readonly #watches: Watch[] = [];
   readonly #bySubject = new WeakMap<object, Watch>();
   #lastId = 0;
+  #refilledAtNs = 0;
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
@@ -45,7 +49,7 @@ export class Obstacles {
     if (known !== undefined && !hasEnded(known.state)) {
       known.site = site;
       known.hasProgressed = true;
-    } else if (this.#watches.length < maxWatches) {
+    } else if (this.#watches.length < maxWatches && this.#takeFromBudget()) {
       const watch: Watch = { id: ++this.#lastId, subject: new Weak(subject), read, site, state: 'none', hasProgressed: false };
       this.#watches[this.#watches.length] = watch;
       apply(set, this.#bySubject, [subject, watch]);
@@ -62,6 +66,13 @@ export class Obstacles {
       if (!hasEnded(watch.state)) watches[kept++] = watch;
     }
     watches.length = kept;
+  }
+
+  #takeFromBudget(): boolean {
+    const { time } = this.#recorder.clock;
+    if (this.#refilledAtNs - time > burst * intervalNs) return false;
+    this.#refilledAtNs = (this.#refilledAtNs > time ? this.#refilledAtNs : time) + intervalNs;
+    return true;
   }
 
   #update(watch: Watch): void {

@@ -40,6 +40,16 @@ const locked = [
 
 export const steppingCases: Readonly<Record<string, SteppingCase>> = {
   'stepping over awaits': { step: 'stepOver', code: awaits },
+  'stepping through handlers and events': {
+    step: 'stepInto',
+    code: [
+      'const bus = { emit: () => false, once: (name, listener) => listener() };',
+      "const announce = () => bus.emit('ready');",
+      'const forward = (req, res) => announce();',
+      ...['async function handle(req, res) {', "  bus.emit('request');", '  forward(req, res);', '}'],
+      ...main('handle({}, {}); //!', "await new Promise((resolve) => bus.once('ready', resolve));"),
+    ],
+  },
   'stepping through accesses of shared state': {
     step: 'stepInto',
     code: [
