@@ -53,13 +53,6 @@ describe('error messages', () => {
   it('runs programs with the Node that the user chooses in the error message', async () => {
     await workbench.page.locator('.notification-toast .monaco-button', { hasText: 'Choose Node.js…' }).click();
     await workbench.enterPath(process.execPath);
-    // The dialog can lose the key while it loads the folder.
-    const dialog = workbench.page.locator('.quick-input-widget');
-    await waitFor(async () => {
-      if (await dialog.isHidden()) return true;
-      await dialog.locator('input[type="text"]').press('Enter', { timeout: 2000 });
-      return false;
-    }, 'the dialog to close');
     await workbench.waitForNotification(`Node.js ${process.versions.node}`);
     await workbench.clearNotifications();
     expect(readFileSync(join(workspace, '.vscode', 'settings.json'), 'utf8')).toContain(process.execPath);

@@ -54,7 +54,13 @@ export function useSharedWorkbench(prepare: (workbench: Workbench) => void | Pro
     shared = workbench;
     return prepare(workbench);
   });
-  hooks.beforeEach(({ task, onTestFailed }) => onTestFailed(() => shared.recordFailure(task.name)));
+  hooks.beforeEach(({ task, onTestFailed }) =>
+    onTestFailed(async () => {
+      await shared.recordFailure(task.name);
+      // A dialog that stays open would fail the next tests too.
+      await shared.page.keyboard.press('Escape');
+    }),
+  );
   hooks.afterAll(({ workbench }) => reset(workbench));
 }
 

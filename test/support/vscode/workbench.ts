@@ -155,10 +155,14 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
       return items;
     },
     async enterPath(path) {
+      await page.locator('.quick-input-widget .quick-input-action .monaco-button:visible').first().waitFor();
       await waitFor(async () => {
-        await input.fill(path, shortTimeout);
-        await page.keyboard.press('Enter');
-        await page.locator('.quick-input-widget').waitFor({ state: 'hidden', timeout: 5000 });
+        if (await input.isHidden()) return true;
+        // Each input makes the dialog load a folder. Until it has, it can lose the key.
+        if ((await input.inputValue(shortTimeout)) !== path) await input.fill(path, shortTimeout);
+        await page.locator('.quick-input-progress.active').waitFor({ state: 'detached', ...shortTimeout });
+        await input.press('Enter', shortTimeout);
+        await input.waitFor({ state: 'hidden', ...shortTimeout });
         return true as const;
       }, `the file dialog to accept ${path}`);
     },
