@@ -98,7 +98,8 @@ export class FollowedRun {
   #end({ how, manifest, cut, why }: RunUpdate & { kind: 'end' }): void {
     const live = this.#live;
     const hasFile = existsSync(this.#file);
-    const isPacked = how === 'gone' && hasFile;
+    // A folder that is deleted while its manifest is read counts as unreadable.
+    const isPacked = how !== 'ended' && hasFile;
     if (live === null && !hasFile) throw new HostError('INPUT_MISSING', why ?? `${this.#file}: expected a trace`);
     if (live === null || (isPacked && live.fromNs > 0)) return this.#listener.onFile();
     // The launcher has packed the trace and deleted the folder, perhaps before the last frames were read here.

@@ -1,10 +1,12 @@
 // Opening a trace while its run ends.
 
 import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { followTrace } from '../../../src/extension/editor/followTrace.ts';
+import { type CreateSource, followTrace } from '../../../src/extension/editor/followTrace.ts';
 import { packRun } from '../../../src/host/packRun.ts';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { manifestFileName } from '../../../src/model/launch.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { recordedBytes } from '../../support/recordStream.ts';
@@ -28,6 +30,17 @@ describe('followTrace', () => {
     writeFileSync(file, Buffer.concat([...packRun(readRecordedRun(folder))]));
     rmSync(folder, { recursive: true });
     expect(await opened).toEqual({ live: false });
+  });
+
+  it('takes the exit code from the packed trace when the last manifest could not be read', async () => {
+    const folder = writeRunFolder([{ pid: 1, startNs: 0, frames: [recordedBytes({}, (records) => records.mark(100, 0, 'mark'))] }]);
+    const file = `${folder}.ctrace`;
+    const run = readRecordedRun(folder);
+    const create = await new Promise<CreateSource>((resolve, reject) => followTrace(file, resolve, reject));
+    const manifest = { ...run.manifest, ended: { atNs: 200, code: 1, signal: null } };
+    writeFileSync(file, Buffer.concat([...packRun({ ...run, manifest })]));
+    writeFileSync(join(folder, manifestFileName), '');
+    await expect.poll(async () => (await create().overview()).failed).toBe(true);
   });
 
   it('fails with INPUT_MISSING when the run folder was deleted and no trace was written', async () => {
