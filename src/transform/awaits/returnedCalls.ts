@@ -7,6 +7,8 @@ import { effectsOf } from './effects.ts';
 
 const cleanup = /(?:^|\.)(?:release|unlock|close|end|destroy|disconnect|dispose|quit|terminate|clean[uU]p|rm|unlink)(?:[A-Z]\w*)?$/;
 const unlocking = /^release$|unlock|(?:lock|mutex|semaphore)\.|releaseLock/i;
+/** Of a flag or counter that lasts as long as async work. Others, such as `depth`, may be meant for the synchronous part of a call. */
+const inUse = /(?:^|\.)[#_]?(?:is)?(?:busy|loading|saving|syncing|locked|open|connected|in(?:Flight|Progress|Transaction|Use))$/i;
 
 /** The calls that its block returns, except from nested `try` statements. */
 export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>): readonly [CallNode, SiteKind][] {
@@ -18,13 +20,24 @@ export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatem
   const unlocks = cleanups.some(({ callee, arguments: args }) => args.length === 0 && unlocking.test(calleeName(callee)));
   const released = new Set(cleanups.flatMap((call) => [...effectsOf(call.arguments[0] ?? call.callee).read]));
   released.delete('this');
+  const resets = finalizer ? ownNodes(finalizer).some(endsUse) : false;
+  // After an await, the work that the flag stands for may be done.
+  const flaggedUntil = resets ? effectsOf(block).awaits.reduce((first, { start }) => Math.min(first, start), block.end) : 0;
   return ownNodes(block).flatMap((node): [CallNode, SiteKind][] => {
     const call = is(node, 'ReturnStatement') ? node.argument : null;
     if (!is(call, 'CallExpression')) return [];
     const { read, awaits } = effectsOf(call);
-    if (awaits.length === 0 && (unlocks || !read.isDisjointFrom(released))) return [[call, 'returned before cleanup']];
+    if (awaits.length === 0 && (unlocks || call.end <= flaggedUntil || !read.isDisjointFrom(released)))
+      return [[call, 'returned before cleanup']];
     return handler ? [[call, 'returned in try']] : [];
   });
+}
+
+/** `this.isBusy = false`, `inFlight--` */
+function endsUse(node: Node): boolean {
+  if (is(node, 'UpdateExpression')) return node.operator === '--' && inUse.test(calleeName(node.argument));
+  if (!is(node, 'AssignmentExpression') || !inUse.test(calleeName(node.left))) return false;
+  return node.operator === '-=' || (is(node.right, 'BooleanLiteral') && !node.right.value);
 }
 
 /** `save(x)` in `Promise.all(list.map((x) => { save(x); }))` and in `load().then((x) => { save(x); }).then(next)`. */

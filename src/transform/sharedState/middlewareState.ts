@@ -3,7 +3,7 @@
 import { is, isFunction } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
-import { type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, lastWinsName, perCallName } from './overwrites.ts';
 import { scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
@@ -11,6 +11,8 @@ import { type Hazard, maxSteps } from './staleReads.ts';
 
 /** Each one costs a search of the whole file. */
 const maxWrites = 4;
+/** Of a middleware without `next`, or of the method that registers it. A route may change a variable for all requests on purpose. */
+const hookName = /^\.?(?:use|ext|onRequest|pre(?:Handler|Validation)|auth(?:enticate|orize)?|canActivate)$|(?:Hook|[mM]iddleware)$/;
 
 export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByName): readonly Hazard[] {
   const writes = flows.filter(isMiddleware).flatMap(requestWrites).slice(0, maxWrites);
@@ -24,10 +26,11 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
   });
 }
 
-function isMiddleware({ root: { node }, steps }: Flow): boolean {
-  return (
-    isFunction(node) && /^(?:req|request|ctx),(?:\w+,)?(?:next|done)$/.test(node.params.map(lastName).join()) && steps.length <= maxSteps
-  );
+function isMiddleware({ root, steps }: Flow): boolean {
+  if (!isFunction(root.node) || steps.length > maxSteps) return false;
+  const parameters = root.node.params.map(lastName).join();
+  const name = calledAs(root) || (root.parent ? calleeName(root.parent.node) : '');
+  return /^(?:req|request|ctx|context|c)\b/.test(parameters) && (/,(?:next|done)$/.test(parameters) || hookName.test(name));
 }
 
 function requestWrites({ root, steps }: Flow): readonly Write[] {
