@@ -9,13 +9,14 @@ import { findingId } from '../finding.ts';
 import { criticalPath } from '../path/criticalPath.ts';
 import { type SlowLine, slowestLine } from '../path/slowestLine.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../path/whatIf.ts';
+import { findLockQueues } from '../pools/lockQueues.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 import { testsOf } from '../tests.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
   question: 'Which await is slow?',
-  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it.
+  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. The rule also reports an \`await\` during which three or more calls in turn held a mutex, if another call waited 500 ms or more for them.
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
@@ -24,7 +25,11 @@ The rule checks the slowest answered requests of each route, and tests that pass
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
     if (trace.header.level !== 'full' || !hasLongWait(trace)) return [];
-    const found = [...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []), ...findInRun(trace)];
+    const found = [
+      ...findLockQueues(trace),
+      ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
+      ...findInRun(trace),
+    ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
   },
 };
