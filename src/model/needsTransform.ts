@@ -11,7 +11,7 @@ const tasks = new RegExp(
     String.raw`\.${trivia}(?:then|catch|finally)\b`,
     String.raw`\(['"]message['"],`,
     String.raw`\.emit\(['"]|, ?_?(?:res|response|reply)[,:)]|\b(?:Transform|Writable)\b`,
-    String.raw`[pP]ool\.connect\b`,
+    String.raw`[pP]ool\.connect\b|\bwatch\(`,
     String.raw`\bnew${trivia}Promise\b`,
     String.raw`\bPromise${trivia}\??\.`,
   ].join('|'),

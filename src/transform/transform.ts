@@ -20,6 +20,7 @@ import { desugarAlias, dropUnusedNames } from './typescript/modules.ts';
 import { findMemberPrefixes } from './typescript/references.ts';
 import { visitorOf } from './visitors.ts';
 import { moduleScope, type Walk } from './walk.ts';
+import { planWatchProbes } from './watchCalls.ts';
 
 export { findTest } from './findTest.ts';
 export { type CompiledJsx, compileJsx } from './jsx.ts';
@@ -59,6 +60,7 @@ export function transform({ source, fileName, format, typescript, isLibraryAt, i
   addAccessProbes(flows, walk);
   addContextProbes(flows, walk);
   planLockProbes(program, walk);
+  planWatchProbes(program, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.

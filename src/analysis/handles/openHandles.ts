@@ -10,6 +10,7 @@ import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { awaitBehind } from '../awaitBehind.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { watchCallBehind } from './watchCalls.ts';
 
 /** The handles of one kind from one line of user code. */
 export interface OpenHandle {
@@ -65,8 +66,9 @@ function describeHandle(
 ): OpenHandle | null {
   const { name, source, task, timeNs, value } = trace.observations;
   const wait = created === undefined ? -1 : awaitBehind(trace, task[created], timeNs.at(created));
-  const location = sourceLocation(trace, wait < 0 ? source[first] : trace.waits.source[wait]);
   const kind = handleKinds[value[first]];
+  const call = created !== undefined && kind === 'watcher' ? watchCallBehind(trace, task[created]) : 0;
+  const location = sourceLocation(trace, call || (wait < 0 ? source[first] : trace.waits.source[wait]));
   if (location === null || kind === undefined) return null;
   return { kind, port: trace.strings[name[first]], location, caller: last === first ? null : sourceLocation(trace, source[last]) };
 }

@@ -7,13 +7,14 @@ import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';
 import { locksOf } from './lockUses.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
 import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
+import { findWorkerQueues } from './workerQueues.ts';
 
 /** A pool may be opening another connection, but a mutex has no reason to take long. */
 const longMutexWaitNs = 1e8;
 const closesPool = /\.(?:end|drain)\(\)$/;
 
 export function addLocks(trace: Trace, graph: WaitGraph): void {
-  for (const lock of locksOf(trace)) {
+  for (const lock of locksOf(trace).concat(findWorkerQueues(trace))) {
     const promises = graph.byPromise[lock.thread];
     const holds = lock.uses.filter((use) => (use.grantedNs < never && use.releasedNs === never) || promises.has(use.result));
     for (const hold of holds) {

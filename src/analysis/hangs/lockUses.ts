@@ -106,7 +106,7 @@ function startJob({ observations, tasks }: Trace, row: ObservationIndex, use: Lo
   use.releasedNs = use.holder < 0 ? use.grantedNs : tasks.settledNs.at(use.holder) || never;
 }
 
-function addUse({ observations }: Trace, row: ObservationIndex, lock: Lock, kind: LockUse['kind']): LockUse {
+export function addUse({ observations }: Trace, row: ObservationIndex, lock: Lock, kind: LockUse['kind']): LockUse {
   const { source, task, value, timeNs } = observations;
   const use = {
     kind,

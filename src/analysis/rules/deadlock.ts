@@ -28,7 +28,7 @@ export const deadlock: Rule = {
   help: [
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
-    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
   ].join('\n\n'),
   severity: 'error',
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
@@ -73,7 +73,7 @@ function describeSleepers(trace: Trace, nodes: readonly WaitNode[]): Pick<Found,
   return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
 }
 
-function describeReentry({ who, where }: Step, count: number): Pick<Found, 'message' | 'suggestion'> {
+function describeReentry({ who, where }: Step, { 0: hold, length: count }: readonly LockUse[]): Pick<Found, 'message' | 'suggestion'> {
   return {
     message:
       count === 1
@@ -81,12 +81,15 @@ function describeReentry({ who, where }: Step, count: number): Pick<Found, 'mess
         : translatableText('Deadlock: {0} waits at {1}, but all {2} slots are held by calls that wait for another slot.', who, where, {
             count,
           }),
-    suggestion: translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
+    suggestion:
+      hold.kind === 'job'
+        ? translatableText('Run the inner job directly, or queue it without waiting for it.')
+        : translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
   };
 }
 
 function explain(trace: Trace, steps: readonly Step[], locks: readonly (readonly LockUse[])[]): Pick<Found, 'message' | 'suggestion'> {
-  if (locks.length === 1) return describeReentry(steps[0], locks[0].length);
+  if (locks.length === 1) return describeReentry(steps[0], locks[0]);
   if (locks.length > 1)
     return { message: cycleText(steps), suggestion: translatableText('Acquire the locks in the same order everywhere.') };
   if (!steps.some(({ task }) => isStreamWrite(trace, task))) return { message: cycleText(steps) };

@@ -8,7 +8,7 @@ import { taskKinds } from '../../model/vocabulary.ts';
 import { awaitBehind } from '../awaitBehind.ts';
 import type { Finding } from '../finding.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
-import { capitalizedFunctionName, type Rule } from '../rule.ts';
+import { capitalizedFunctionName, type Found, type Rule } from '../rule.ts';
 import { findEndlessStalls } from '../stalls/endlessStalls.ts';
 import { findStalls, type StallGroup } from '../stalls/findStalls.ts';
 import type { StallFrame } from '../stalls/stallFrames.ts';
@@ -25,7 +25,12 @@ export const eventLoopBlocked: Rule = {
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),
   find: (trace) =>
     findEndlessStalls(trace).concat(
-      findStalls(trace).map((found) => ({ ...found, message: messageOf(found), related: relatedOf(trace, found) })),
+      findStalls(trace).map((found) => ({
+        ...found,
+        message: messageOf(found),
+        related: relatedOf(trace, found),
+        ...adviceFor(found.frames[0]),
+      })),
     ),
 };
 
@@ -59,6 +64,11 @@ function subjectOf(name: string, top: StallFrame | undefined): TranslatableText 
   if (top?.callee.endsWith('Sync')) return top.name === '' ? top.callee : translatableText('{0} in {1}', top.callee, top.name);
   if (name !== '') return capitalizedFunctionName(name);
   return top === undefined ? translatableText('Unknown code') : translatableText('Code in {0}', baseName(top.location.file));
+}
+
+function adviceFor(top: StallFrame | undefined): Pick<Found, 'suggestion'> {
+  if (!top?.callee.endsWith('Sync')) return {};
+  return { suggestion: translatableText('Use the asynchronous version of {0}, or move the call to a worker thread.', top.callee) };
 }
 
 function relatedOf(trace: Trace, { frames, evidence }: StallGroup): Finding['related'] {

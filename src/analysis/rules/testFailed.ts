@@ -80,6 +80,9 @@ function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[])
   };
 }
 
+/** `error` is the first line of a message, which can announce the next ones with a colon. */
 function failureText(name: string, error: string): TranslatableText {
-  return error === '' ? translatableText('Test "{0}" failed.', name) : translatableText('Test "{0}" failed: {1}', name, error);
+  return error === ''
+    ? translatableText('Test "{0}" failed.', name)
+    : translatableText('Test "{0}" failed: {1}', name, error.replace(/:$/, '.'));
 }

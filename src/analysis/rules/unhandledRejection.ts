@@ -18,10 +18,18 @@ export const unhandledRejection: Rule = {
     findFailures(trace, 'unhandledRejection').map((found) => ({
       ...found,
       message: messageOf(found),
-      // Node.js also reports a module that fails to load as a rejection.
       ...(found.location === null && { suggestion: null }),
+      ...(isInvalidModule(found) && { message: translatableText('Uncaught error: {0}', found.error), suggestion: null }),
     })),
 };
+
+/** Node.js also reports a module that fails to compile or link as a rejection. */
+function isInvalidModule({ name, error, location }: Failure): boolean {
+  return (
+    /^SyntaxError: (?:The requested module|Named export) /.test(error) ||
+    (error.startsWith('SyntaxError') && name === '' && location === null)
+  );
+}
 
 function messageOf({ name, error, count }: Failure): TranslatableText {
   const once =

@@ -78,6 +78,10 @@ export const observationKinds = [
   'unheardEvent',
   /** The task has begun to wait for the event of the site, which had been emitted before. */
   'lateListener',
+  /** The task is a call of the worker function of a queue, and has added a job to that queue. `value`: the promise of the job. */
+  'nestedJobQueued',
+  /** A call such as `chokidar.watch(…)` has returned. */
+  'watchRequested',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

@@ -7,7 +7,7 @@ import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { Frame } from './stackCorrector.ts';
-import { findMessageEnd, framesTextOf, parseFrames } from './stackText.ts';
+import { findMessageEnd, framesTextOf, parseFrames, parseSyntaxErrorExcerpt } from './stackText.ts';
 
 export interface ErrorPlace {
   /** Absolute path, or the name of a script that has none. */
@@ -43,7 +43,7 @@ export class ErrorPlaces {
     const stack = this.#readStack(error);
     const isText = typeof stack === 'string';
     const frames = isText
-      ? this.#parseStack(stack, error, recordsMessages)
+      ? parseSyntaxErrorExcerpt(stack).concat(this.#parseStack(stack, error, recordsMessages))
       : stack.flatMap((site) => this.#callSites.corrector.locate(site) ?? []);
     let inPackage: ErrorPlace | undefined;
     const places: ErrorPlace[] = [];

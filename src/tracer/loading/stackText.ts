@@ -30,6 +30,12 @@ export function parseFrames(framesText: string): readonly Frame[] {
   });
 }
 
+/** Reads the excerpt that Node.js puts before the stack if a file does not compile or link: `/app/main.js:3`, code, and a caret. */
+export function parseSyntaxErrorExcerpt(stack: string): readonly Frame[] {
+  const found = /^((?:file:|\/|\w:\\).*):(\d{1,9})\n(?:.*\n){1,3}?([ \t]*)\^+\n(?:.*\n){0,3}SyntaxError\b/.exec(framesTextOf(stack));
+  return found === null ? [] : [{ script: copyText(found[1]!), name: '', line: Number(found[2]), column: found[3]!.length + 1 }];
+}
+
 /** In V8, a slice keeps the whole string in memory. A concatenation is copied when it is sliced. */
 function copyText(text: string): string {
   return ` ${text}`.slice(1);

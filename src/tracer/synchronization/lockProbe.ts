@@ -15,6 +15,7 @@ const limitReached = codeOf(observationKinds, 'lockLimitReached');
 const jobQueued = codeOf(observationKinds, 'jobQueued');
 const jobReturned = codeOf(observationKinds, 'jobReturned');
 const leaseRequested = codeOf(observationKinds, 'leaseRequested');
+const nestedJobQueued = codeOf(observationKinds, 'nestedJobQueued');
 const { isPromise } = util.types;
 
 export function createLockProbe(recorder: Recorder): LockProbe {
@@ -23,8 +24,8 @@ export function createLockProbe(recorder: Recorder): LockProbe {
   return (site, kind, operands) => {
     if (count === maxObservations) return operands;
     const value = operands[0];
-    const promise =
-      (kind === jobQueued || kind === jobReturned || kind === leaseRequested) && isPromise(value) ? PromiseStamp.of(value) : 0;
+    const recordsPromise = kind === jobQueued || kind === jobReturned || kind === leaseRequested || kind === nestedJobQueued;
+    const promise = recordsPromise && isPromise(value) ? PromiseStamp.of(value) : 0;
     recorder.observe(kind, site, operands.length > 1 ? ids.idAt(operands[1] as Path) : 0, promise);
     if (++count === maxObservations) recorder.observe(limitReached, 0, 0);
     return operands;

@@ -6,9 +6,10 @@ import { planAcquisitions } from './acquisitions.ts';
 import { indexFunctions } from './functionIndex.ts';
 import { planJob } from './jobs.ts';
 import { planCallbackLease } from './leases.ts';
+import { planWorkerQueues } from './workerQueues.ts';
 
 const mayUseLocks =
-  /acquire|release|(?<!b|c)lock|mutex|exclusive|synchronized|\bsem|permit|pool|limit|queue|withConn|\.(?:give|leave|signal)\(/i;
+  /acquire|release|(?<!b|c)lock|mutex|exclusive|synchronized|\bsem|permit|pool|limit|queue|fastq|withConn|\.(?:give|leave|signal)\(/i;
 
 export function planLockProbes(program: Node, walk: Walk): void {
   if (!mayUseLocks.test(walk.source)) return;
@@ -19,4 +20,5 @@ export function planLockProbes(program: Node, walk: Walk): void {
     planJob(node, walk);
     planCallbackLease(node, walk);
   }
+  planWorkerQueues(program, walk);
 }

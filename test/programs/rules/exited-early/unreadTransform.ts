@@ -1,0 +1,12 @@
+// A transform stream has no destination.
+import { once } from 'node:events';
+import { Readable, Transform } from 'node:stream';
+
+const copy = new Transform({
+  objectMode: true,
+  transform(row, _encoding, done) { // finds: exited-early: Nothing reads the output of this transform stream, …
+    done(null, row);
+  },
+});
+Readable.from(Array(99).keys()).pipe(copy);
+await once(copy, 'finish');
