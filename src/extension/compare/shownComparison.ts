@@ -6,6 +6,11 @@ import type { Bookmark } from '../../protocol/bookmark.ts';
 /** Paths of `.ctrace` files. */
 export type ComparedFiles = Readonly<Record<RunName, string>>;
 
+export interface CompareRequest {
+  readonly files: ComparedFiles;
+  readonly ignoredRules: readonly string[];
+}
+
 export interface ShownPlace extends Omit<Place, 'evidence'> {
   readonly bookmark: Bookmark;
 }

@@ -4,7 +4,7 @@
 export const observationKinds = [
   /** Not recorded: what a reader makes of a kind from a newer version. */
   'unknown',
-  /** The call at the site returned a promise, and its caller ignores that. `value`: the number of newer promises. */
+  /** The call at the site returned a promise, and its caller ignores that. `value`: the number of newer promises. `object`: how many of them can be the result instead. */
   'ignoredPromise',
   /** An earlier access of shared state, on which the next `secondAccess` relies. Its time is `object` × 2³² + `value`. */
   'firstAccess',
@@ -22,7 +22,7 @@ export const observationKinds = [
   'errorFrame',
   /** A handle was created without user code on the stack. `object`: its group. */
   'handleCreated',
-  /** Handles from the site have begun to keep the thread running; repeated for the site's caller. `object`: their group. `value`: code in `handleKinds`. */
+  /** Handles from the site have begun to keep the thread running; repeated for the site's caller. `object`: their group. `value`: code in `handleKinds`. `name`: the remote port of a socket. */
   'handlesOpen',
   /** No handle of the group `object` keeps the thread running any more. */
   'handlesReleased',
@@ -58,6 +58,30 @@ export const observationKinds = [
   'leaseRequested',
   /** Some request from the same site was granted. */
   'leaseGranted',
+  /** An obstacle has appeared, like the next six kinds; `object` identifies it. The child process from the site has a full output buffer, and no reader. */
+  'unreadOutput',
+  /** The stdin of the child process from the site was written to, and is still open. */
+  'openInput',
+  /** Nothing reads the response to the request from the site, while other requests wait for a socket of its `http.Agent`. */
+  'unreadResponse',
+  /** undici has paused a connection until the response to the request from the site is read, and waits for no server. */
+  'pausedResponse',
+  /** The `write` or `transform` function at the site has not called its callback. */
+  'unfinishedWrite',
+  /** The stream with the `transform` function at the site is full, and has no reader. */
+  'unreadTransform',
+  /** The handler at the site was the last to receive a request that has no response. */
+  'unansweredRequest',
+  /** The obstacle `object` no longer exists. `value`: 1 if that is because its victim gave up. */
+  'obstacleCleared',
+  /** An event was emitted without a listener. Only recorded right before `lateListener`. */
+  'unheardEvent',
+  /** The task has begun to wait for the event of the site, which had been emitted before. */
+  'lateListener',
+  /** The task is a call of the worker function of a queue, and has added a job to that queue. `value`: the promise of the job. */
+  'nestedJobQueued',
+  /** A call such as `chokidar.watch(…)` has returned. */
+  'watchRequested',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];
