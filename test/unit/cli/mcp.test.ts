@@ -46,7 +46,7 @@ it('lists its tools, of which only record is not read-only', async () => {
 it('records a command without input, and returns its findings and the end of its output', async () => {
   const { call } = await connect(`for await (const _ of process.stdin);
 process.on('unhandledRejection', () => console.log('first\\n' + 'line\\n'.repeat(5000) + '\\x1b[31m# last'));
-Promise.reject(new Error('boom'));`);
+(async () => { await 0; throw new Error('boom'); })();`);
   await expect(call('findings', {})).rejects.toThrow('found no trace');
   const answer = await call('record', { command: ['node', 'app.mjs'], timeoutSeconds: 600 });
   expect(answer).toMatch(/unhandled-rejection `app.mjs:3`: .*boom/);
@@ -68,7 +68,7 @@ it('stops a hanging program at the time limit, and answers questions about its w
 });
 
 it('compares two runs that were recorded at the same time, with the options of the server', async () => {
-  const program = `process.on('unhandledRejection', () => {});\nif (process.argv[2] === 'b') Promise.reject(new Error('boom'));`;
+  const program = `process.on('unhandledRejection', () => {});\nif (process.argv[2] === 'b') (async () => { await 0; throw new Error('boom'); })();`;
   const { call } = await connect(program, '--traces', 'runs', '--ignore', 'unhandled-rejection');
   const answers = await Promise.all(['a', 'b'].map((run) => call('record', { command: ['app.mjs', run], timeoutSeconds: 600 })));
   expect(answers[1]).not.toContain('unhandled-rejection');
