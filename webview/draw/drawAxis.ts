@@ -18,7 +18,10 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
   ctx.fillRect(0, 0, scale.width, scale.height);
   ctx.font = `11px ${theme.font}`;
   ctx.textBaseline = 'middle';
-  const box = data.cursor && cursorBox(ctx, data.cursor, scale);
+  // The view can move away from the time that the pointer was on.
+  const cursorX = data.cursor === null ? -1 : xOf(scale, data.cursor.timeNs);
+  const cursor = cursorX >= 0 && cursorX <= scale.width ? data.cursor : null;
+  const box = cursor && cursorBox(ctx, cursor, scale);
   for (const { timeNs, label } of data.ticks) {
     const x = Math.round(xOf(scale, timeNs));
     ctx.fillStyle = theme.gridLine;
@@ -29,7 +32,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
     const isCovered = box !== null && right > box.left && x < box.left + box.width;
     if (right <= scale.width && !isCovered) ctx.fillText(label, x + 4, scale.height / 2);
   }
-  if (data.cursor !== null) drawCursorTime(ctx, data.cursor, scale, theme);
+  if (cursor !== null) drawCursorTime(ctx, cursor, scale, theme);
 }
 
 function cursorBox(ctx: CanvasRenderingContext2D, cursor: AxisTick, scale: Scale): { readonly left: number; readonly width: number } {
