@@ -30,7 +30,7 @@ export function exportTrace(trace, format) {
 }
 
 export function runCommandLine(cwd, ...args) {
-  execFileSync(process.execPath, [resolve('dist/cli.cjs'), ...args], { cwd, stdio: ['ignore', 'ignore', 'pipe'] });
+  execFileSync(process.execPath, [resolve('dist/cli.cjs'), ...args], { cwd, encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe'] });
 }
 
 function record(name, program, createProject) {
