@@ -32,7 +32,7 @@ function viewOf(trace, isShown) {
   // The label of a mark is to its right.
   const window = { fromNs: first - (last - first) * 0.04, toNs: last + (last - first) * 0.13 };
   const rows = { options: defaultRowOptions, lanes: [] };
-  return { startedAt, window, rows, scrollTop: 0, range: null, areaRows: null, selection: null, reference: null, notes: [] };
+  return { startedAt, loadedNs: 0, window, rows, scrollTop: 0, range: null, areaRows: null, selection: null, reference: null, notes: [] };
 }
 
 /** Selects a match of `query` and zooms to it. `timeline` is a page, or a frame of the editor. */
