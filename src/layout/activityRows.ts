@@ -68,5 +68,5 @@ export function activityFacts(
 ): string {
   const { spans = [], failed = 0 } = activities.lanes.get(lane) ?? {};
   if (spans.length === 1) return t(activityOutcomes[trace.spans.outcome[spans[0]]]);
-  return failed === 0 ? `×${formatCount(spans.length)}` : t('×{0}, {1} failed', formatCount(spans.length), formatCount(failed));
+  return failed === 0 ? `×${formatCount(spans.length)}` : t('{0} of {1} failed', formatCount(failed), formatCount(spans.length));
 }

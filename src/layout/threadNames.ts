@@ -36,11 +36,18 @@ export function inOrderOfCreation({ threads }: Trace): readonly ThreadIndex[] {
 }
 
 /** Without the suffix that makes the names of lanes unique. */
-function recordedName({ lanes, threads }: Trace, thread: ThreadIndex): string {
+function recordedName({ lanes, threads, header }: Trace, thread: ThreadIndex): string {
+  if (thread === 0 && isTestRunner(header.command)) return 'node --test';
   const { lane, threadId, pid } = threads[thread];
   const { name } = (threadId === 0 && lanes[lanes[lane].parent]) || lanes[lane];
   const suffix = threadId === 0 ? ` (pid ${pid})` : ` #${threadId}`;
   return name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
+}
+
+/** Its recorded name is that of the first test file, which runs in another process. */
+function isTestRunner(command: readonly string[]): boolean {
+  const script = command.findIndex((word, at) => at > 0 && !word.startsWith('-'));
+  return /(?:^|[\\/])node(?:\.exe)?$/.test(command[0]) && command.slice(1, script < 0 ? undefined : script).includes('--test');
 }
 
 const namesOf = oncePerTrace((trace): readonly string[] => {

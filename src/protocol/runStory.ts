@@ -19,6 +19,8 @@ export interface RunStory extends RangeStory {
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
   /** The sentence to show if there are no findings. */
   readonly noFindings: string;
+  /** Whether the run or a request failed, which may have no finding. */
+  readonly hasFailures: boolean;
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
   readonly program: readonly BandSegment[];
   readonly path: readonly BandSegment[];
@@ -72,6 +74,8 @@ export interface TimeSpent {
   readonly knownFromNs: Nanoseconds | null;
   /** The largest ones first. They may add up to less than the total. */
   readonly parts: readonly ActionTotal[];
+  /** A sentence about what made all parts longer. */
+  readonly note?: string | undefined;
 }
 
 export interface Traffic {

@@ -53,7 +53,7 @@ const awaitFirst = translatableText('Get the results with await Promise.all(item
 const returnAwait = translatableText('Write return await.');
 const suggestions: Record<UnawaitedCall['use'], Rule['suggestion']> = {
   dropped: notAwaited.suggestion,
-  'dropped in try': notAwaited.suggestion,
+  'dropped in try': translatableText('Add await, or a catch handler if the call is meant to run in the background.'),
   'used as value': notAwaited.suggestion,
   iteration: translatableText('Use a for…of loop, or await Promise.all(items.map(…)).'),
   listener: translatableText('Read a stream with for await…of, and finish async work before the process exits.'),

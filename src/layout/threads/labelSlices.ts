@@ -1,5 +1,6 @@
 // Names the slices that are wide enough for a label on the strip of their thread.
 
+import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration } from '../../text/format.ts';
@@ -33,7 +34,9 @@ export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: Tile
     add([name], Math.max(from, loadedNs), to);
   });
   forWideSlices(index.trackOfThread(thread), (name, from, to) => {
-    if (weightUntil(user, to) - weightUntil(user, from) < window.stepNs) add([name], from, to, false);
+    if (weightUntil(user, to) - weightUntil(user, from) >= window.stepNs) return;
+    const inner = blockingFunction(trace, thread, from, to)?.name;
+    add(inner === undefined ? [name] : [`${name} ▸ ${inner}`, inner], from, to, false);
   });
   return labels;
 }

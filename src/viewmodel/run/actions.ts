@@ -12,11 +12,24 @@ interface Wording {
   readonly cost?: string;
 }
 
-export type ActionKind = 'start' | 'load' | 'run' | 'wait' | 'call' | 'await' | 'timer' | 'io' | 'ready' | 'exit' | 'message' | 'queued';
+export type ActionKind =
+  | 'start'
+  | 'load'
+  | 'run'
+  | 'wait'
+  | 'call'
+  | 'await'
+  | 'timer'
+  | 'io'
+  | 'child'
+  | 'ready'
+  | 'exit'
+  | 'message'
+  | 'queued';
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
-  start: { state: 'starting', label: translatable('{0} started'), short: translatable('start {0}') },
-  load: { state: 'loading', label: translatable('{0} loaded and ran'), short: translatable('load {0}') },
+  start: { state: 'starting', label: translatable('{0} started up'), short: translatable('start {0}') },
+  load: { state: 'loading', label: translatable('imports and top-level code of {0}'), short: translatable('load {0}') },
   run: { state: 'running', label: translatable('{0} ran'), cost: translatable('running {0}') },
   wait: {
     state: 'waiting',
@@ -37,6 +50,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     label: translatable('{0} waited for I/O'),
     short: translatable('I/O in {0}'),
     cost: translatable('waiting for I/O in {0}'),
+  },
+  child: {
+    state: 'waiting',
+    label: translatable('{0} waited for a child process'),
+    short: translatable('child process of {0}'),
+    cost: translatable('waiting for child processes in {0}'),
   },
   ready: { state: 'waiting', label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
   exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },

@@ -9,9 +9,12 @@ import type { Trace } from '../../model/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { t, translateCount } from '../../text/translate.ts';
+import { hasRunFailed } from '../overview.ts';
 import { allTime } from '../statistics/laneTimes.ts';
+import { countActivities, describeFailedRequests } from './activityCounts.ts';
+import { describeCpuWait } from './cpuWait.ts';
 import { criticalSteps } from './criticalSteps.ts';
-import { headlineOf } from './headline.ts';
+import { gotStuck, headlineOf } from './headline.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { binSteps, totalsByAction, totalTime } from './steps.ts';
@@ -43,15 +46,27 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     return { ...numberFindings(trace, findings, range, lanes), timeSpent, traffic: trafficIn(range, lanes) };
   };
   const binNs = runDuration(trace.header) / binsPerBand;
+  const whole = ofRange(allTime);
+  const failure = describeUnexplainedFailure(trace);
+  // The last line of an error report is a fragment of it, and the findings say more.
+  const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
   const ofRun = {
-    ...ofRange(allTime),
+    ...whole,
+    timeSpent: { ...whole.timeSpent, note: describeCpuWait(trace) },
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
-    lastOutput: lastOutputOf(index),
-    noFindings: describeNoFindings(trace),
+    lastOutput: endsWithReport ? null : lastOutputOf(index),
+    noFindings: failure ?? describeNoFindings(trace),
+    hasFailures: failure !== null,
     program: binSteps(programSteps(index), binNs),
     path: binSteps(path, binNs),
   };
   return { ofRun, ofRange };
+}
+
+function describeUnexplainedFailure(trace: Trace): string | null {
+  if (hasRunFailed(trace.header.ended)) return t('The cause of the failure was not found. See the output of the program.');
+  const requests = describeFailedRequests(trace);
+  return requests === null ? null : t('{0}. No other problems found.', requests);
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

@@ -4,8 +4,10 @@ import { busyTime } from '../../analysis/path/blocks.ts';
 import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
+import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
+import type { TaskIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
@@ -42,19 +44,29 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
   const { tasks, slices, waits, events } = trace;
   const threadName = shortThreadName(trace, thread);
   const subject = location === null || anonymous.test(name) ? threadName : name;
+  const isBusy = (): boolean => busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2;
+  const blocking = (): Action | undefined => {
+    const frame = blockingFunction(trace, thread, startNs, endNs);
+    return frame && actionOf('run', frame.name, frame.location);
+  };
   switch (what) {
     case 'started':
       return actionOf('start', threadName, location);
     case 'message':
-      return actionOf(busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2 ? 'queued' : 'message', threadName, null);
+      return blocking() ?? actionOf(isBusy() ? 'queued' : 'message', threadName, null);
     case 'ready':
-      return actionOf('ready', subject, location);
+      // A whole thread doesn't wait for its turn: it runs something else.
+      return blocking() ?? actionOf(location === null && isBusy() ? 'run' : 'ready', subject, location);
     case 'ran':
       if (row !== null && taskKinds[tasks.kind[slices.task[row.index]]] === 'root') return actionOfTopLevel(trace, row.index, actionOf);
-      return actionOf('run', subject, location);
+      return blocking() ?? actionOf('run', subject, location);
     case 'waited':
       if (row === null) return actionOf('wait', subject, location);
       if (row.kind === 'event') return actionOf('exit', shortThreadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
-      return actionOf(waitKinds[taskKinds[tasks.kind[waits.task[row.index]]]] ?? 'wait', subject, location);
+      return actionOf(kindOfWait(trace, waits.task[row.index]), subject, location);
   }
+}
+
+function kindOfWait({ tasks, strings }: Trace, task: TaskIndex): ActionKind {
+  return strings[tasks.name[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
 }

@@ -1,19 +1,23 @@
-// The headline of a run: its failure, else its tests or requests, else the largest part of its critical path.
+// The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
 import type { Finding } from '../../analysis/finding.ts';
 import { isDetached } from '../../model/launch.ts';
 import type { Trace } from '../../model/trace.ts';
-import { type ActivityOutcome, activityOutcomes, codeOf, eventKinds, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
+import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
 import type { ActionTotal } from '../../protocol/runStory.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { describeEnd, hasRunFailed, uncaughtError, wasStopped } from '../overview.ts';
+import { countActivities, countRequests, describeFailedRequests } from './activityCounts.ts';
 import { totalTime } from './steps.ts';
 
 const errorRules = ['uncaught-exception', 'unhandled-rejection'];
+const hangRules = ['exited-early', 'resource-exhausted', 'deadlock'];
 const maxErrorLength = 140;
 /** A smaller part of the run does not explain its duration. */
 const minShare = 0.1;
+/** Fewer failed requests are not the main fact about a run. */
+const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
@@ -26,7 +30,20 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (wasStopped(ended)) return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return t('{0} in {1}', translateCount(passed, 'test passed', 'tests passed'), duration);
-  return (wasInterrupted(trace) ? describeRequests(trace) : null) ?? explainDuration(duration, durationNs, parts);
+  const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
+  return describeBug(findings, duration) ?? requests ?? explainDuration(duration, durationNs, parts);
+}
+
+/** A wrong result matters more than where the time went. */
+function describeBug(findings: readonly Finding[], duration: string): string | null {
+  const has = (name: string): boolean => findings.some(({ rule, severity }) => rule === name && severity !== 'information');
+  if (has('read-await-write')) return t('Ran for {0}, with a race condition', duration);
+  return has('not-awaited') ? t('Ran for {0}, with a call that was not awaited', duration) : null;
+}
+
+/** Node.js exits with code 13 if nothing can end a top-level `await`. The finding rules out a program's own code 13. */
+export function gotStuck({ header }: Trace, findings: readonly Finding[]): boolean {
+  return header.ended?.code === 13 && findings.some(({ rule }) => hangRules.includes(rule));
 }
 
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
@@ -40,6 +57,7 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
   const error = hasRunFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
   if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
   if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
+  if (gotStuck(trace, findings)) return t('Got stuck at an await, and exited after {0}', formatDuration(durationNs));
   return hasRunFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
 }
 
@@ -62,7 +80,8 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
 
 function describeRequests(trace: Trace): string | null {
   const requests = countRequests(trace);
-  return requests === null ? null : t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
+  if (requests === null) return null;
+  return describeFailedRequests(trace, minFailedShare) ?? t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */
@@ -83,16 +102,4 @@ function explainDuration(lead: string, durationNs: number, parts: readonly Actio
   if (startupNs > durationNs * minShare)
     return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
   return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
-}
-
-function countRequests(trace: Trace): string | null {
-  const count = countActivities(trace, 'request', ['succeeded', 'failed']);
-  return count === 0 ? null : translateCount(count, 'request', 'requests');
-}
-
-function countActivities({ spans }: Trace, kind: SpanKind, outcomes: readonly ActivityOutcome[]): number {
-  let count = 0;
-  for (let span = 0; span < spans.count; span++)
-    if (spanKinds[spans.kind[span]] === kind && outcomes.includes(activityOutcomes[spans.outcome[span]])) count++;
-  return count;
 }

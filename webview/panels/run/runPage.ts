@@ -10,7 +10,7 @@ import { storySections } from './storySections.ts';
 /** @param story - null while the trace is being analyzed */
 export function runPage(story: RunStory | null, actions: StoryActions, hint: Child): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
-  const check = element('span', { 'aria-hidden': 'true' }, '✓ ');
+  const check = story.hasFailures ? null : element('span', { 'aria-hidden': 'true' }, '✓ ');
   return [
     pageHeading(story.headline, outputLink(story, actions)),
     story.findingCount > 0 ? null : section(t('Findings'), null, element('p', {}, check, story.noFindings)),

@@ -21,13 +21,14 @@ export function storySections(story: RangeStory, actions: StoryActions, hint: Ch
   ];
 }
 
-function timeSection({ totalNs, parts, knownFromNs }: TimeSpent, actions: StoryActions): HTMLElement {
+function timeSection({ totalNs, parts, knownFromNs, note }: TimeSpent, actions: StoryActions): HTMLElement {
   const restNs = parts.reduce((rest, { ns }) => rest - ns, totalNs);
   return section(
     t('Where the time went'),
     t('critical path, {0}', formatDuration(totalNs)),
     barList(parts.map((part) => barOf(part, part.ns / parts[0].ns, actions))),
     restNs < 1 ? null : element('p', { class: 'dim' }, t('and {0} in smaller parts', formatDuration(restNs))),
+    note === undefined ? null : element('p', { class: 'dim' }, note),
     knownFromNs === null
       ? null
       : element('p', { class: 'dim' }, t('The critical path before {0} is not known.', formatDuration(knownFromNs))),

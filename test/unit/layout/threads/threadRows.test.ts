@@ -84,3 +84,11 @@ describe('a strip', () => {
     expect(areaOf(busy) - areaOf(user)).toBe(20_000);
   });
 });
+
+it.each([
+  ['node --test app.ts', ['node --test', 'app.ts']],
+  ['node app.ts --test', ['app.ts', 'app 1']],
+])('the processes of "%s" are named %j', (command, names) => {
+  const segments = [1, 2].map((pid) => segmentOf({ pid }, () => undefined));
+  expect(labelsOf(replay({ ...testManifest, command: command.split(' ') }, segments))).toEqual(names);
+});

@@ -24,7 +24,9 @@ describe('the headline', () => {
     ['1 of 2 tests failed', 'test', ['succeeded', 'failed'], exit(1)],
     ['Failed after 2.00 s: exit code 3', 'test', ['succeeded'], exit(3)],
     ['Failed after 2.00 s: killed by SIGKILL', 'request', ['succeeded'], signal('SIGKILL')],
-    ['Handled 2 requests in 2.00 s', 'request', ['succeeded', 'failed'], signal('SIGINT')],
+    ['Handled 2 requests in 2.00 s', 'request', ['succeeded', 'succeeded'], signal('SIGINT')],
+    ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], signal('SIGINT')],
+    ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], exit(0)],
     ['1 request so far', 'request', ['succeeded'], {}],
     ['1.00 s of a run of 9.00 s', 'test', ['failed'], { excerpt: { fromNs: 0, toNs: 1e9, runNs: 9e9 } }],
   ])('is "%s" for each %s in %j', (headline, kind, outcomes, manifest) => {

@@ -1,0 +1,30 @@
+// Names synchronous user code, which has no task, from the stacks that were sampled during stalls.
+
+import { countBefore } from '../../model/binarySearch.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { createFrameFinder, type StallFrame } from './stallFrames.ts';
+
+const minShare = 0.8;
+const frameFinderOf = oncePerTrace(createFrameFinder);
+
+const stallsByThread = oncePerTrace(({ spans }) => {
+  const stalls: SpanIndex[] = [];
+  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'stall') stalls.push(span);
+  stalls.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
+  return Map.groupBy(stalls, (span) => spans.thread[span]);
+});
+
+/** The innermost named function of a stall that is about the same as this time range. O(spans + observations), then O(log stalls). */
+export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): StallFrame | undefined {
+  const { startNs, endNs } = trace.spans;
+  const stalls = stallsByThread(trace).get(thread) ?? [];
+  const stall = stalls[countBefore(stalls.length, (at) => endNs.at(stalls[at]) < (fromNs + toNs) / 2)];
+  if (stall === undefined) return undefined;
+  const [start, end] = [startNs.at(stall), endNs.at(stall)];
+  if (Math.min(toNs, end) - Math.max(fromNs, start) < Math.max(toNs - fromNs, end - start) * minShare) return undefined;
+  return frameFinderOf(trace)(stall).find(({ name }) => name !== '');
+}

@@ -1,0 +1,82 @@
+// What the story of a run blames for its failure and its duration.
+
+import { expect, it } from 'vitest';
+import type { Finding } from '../../../../src/analysis/finding.ts';
+import { withoutPauses } from '../../../../src/analysis/pausable.ts';
+import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
+import { layoutTile } from '../../../../src/layout/tile.ts';
+import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
+import { observationKinds } from '../../../../src/model/kinds/observationKinds.ts';
+import { Times } from '../../../../src/model/times.ts';
+import type { Trace } from '../../../../src/model/trace.ts';
+import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '../../../../src/model/vocabulary.ts';
+import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
+import { replay } from '../../../../src/replay/replay.ts';
+import { createStory } from '../../../../src/viewmodel/run/createStory.ts';
+import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
+import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
+import { traceFromText } from '../../../support/traceFromText.ts';
+
+const storyOf = (trace: Trace) => withoutPauses(createStory(new TraceIndex(trace), [])).ofRun;
+const exit = (code: number) => ({ atNs: 2e9, code, signal: null });
+const runOf = (write: (records: RecordWriter) => void): Trace => replay({ ...testManifest, ended: exit(0) }, [segmentOf({}, write)]);
+const long = ' '.repeat(300);
+
+function failedActivity(kind: 'test' | 'request'): Trace {
+  return runOf((records) => {
+    records.activityStart(0, 1, codeOf(spanKinds, kind), 'a');
+    records.activityEnd(500, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'failed'), '');
+    records.mark(600, codeOf(markKinds, 'stdout'), 'last');
+  });
+}
+
+it.each([
+  ['read-await-write', 'warning', 0, 'Ran for 2.00 s, with a race condition'],
+  ['not-awaited', 'warning', 0, 'Ran for 2.00 s, with a call that was not awaited'],
+  ['not-awaited', 'information', 0, 'Ran for 2.00 s'],
+  ['resource-exhausted', 'error', 13, 'Got stuck at an await, and exited after 2.00 s'],
+  ['not-awaited', 'warning', 13, 'Failed after 2.00 s: exit code 13'],
+])('the headline for %s (%s) and exit code %i is "%s"', (rule, severity, code, headline) => {
+  expect(headlineOf(traceFromText('A: a', exit(code)), [{ rule, severity } as Finding], [])).toBe(headline);
+});
+
+it('a run without findings is not called free of problems if it or a request failed', () => {
+  expect(storyOf(failedActivity('request')).noFindings).toBe('1 of 1 request failed. No other problems found.');
+  expect([0, 1].map((code) => storyOf(traceFromText('A: a', exit(code))).hasFailures)).toEqual([false, true]);
+});
+
+it('the last line of a report of failed tests is not quoted', () => {
+  expect([failedActivity('request'), failedActivity('test')].map((trace) => storyOf(trace).lastOutput?.text)).toEqual(['last', undefined]);
+});
+
+it.each([
+  ['A waited for a child process', `init(t,Timeout) before(t) init(c,PROCESSWRAP) after(t) ${long} before(c) a after(c)`],
+  ['A ran', `init(t,TickObject) init(u,TickObject) before(t) ${long} after(t) before(u) a after(u)`],
+])('the largest part of the time is "%s"', (label, drawing) => {
+  expect(storyOf(traceFromText(`A: ${drawing} exit`, exit(0))).timeSpent.parts[0].action.label).toBe(label);
+});
+
+it('a synchronous function that blocked a callback of Node.js is named in the headline and on its thread', () => {
+  const trace = runOf((records) => {
+    records.sourceFile('/app/app.ts', [site('call', 'hash', 3)]);
+    records.string('TickObject');
+    records.asyncInit(1e6, 2, 1, 1);
+    records.asyncBefore(4e6, 2);
+    records.asyncAfter(1004e6, 2);
+    records.span(1004e6, codeOf(spanKinds, 'stall'), 1e9, 1e9, '');
+    records.observation(1004e6, codeOf(observationKinds, 'stallFrame'), 1, 4, 0, '');
+  });
+  const index = new TraceIndex(trace);
+  const tile = layoutTile(index, layoutRows(index, defaultRowOptions), { fromNs: 0, toNs: 2e9, firstRow: 0, endRow: 3, nsPerPixel: 2e6 });
+  expect(storyOf(trace).headline).toBe('2.00 s, of which 1.00 s went into running hash');
+  expect(tile.threads[0].labels.map(({ texts }) => texts.at(-1))).toEqual(['hash']);
+});
+
+it('a busy machine is mentioned if a thread waited for a CPU for much of the run', () => {
+  const series = [{ lane: 0, kind: codeOf(counterKinds, 'runnable'), thread: 0, firstSample: 0, endSample: 1, endNs: 2e9 }];
+  const notes = [0.1, 0.5].map((share) => {
+    const counters = { series, count: 1, fromNs: Times.of(Float64Array.of(0)), value: Float64Array.of(share) };
+    return storyOf({ ...traceFromText('A: a', exit(0)), counters }).timeSpent.note;
+  });
+  expect(notes).toEqual([undefined, 'The machine was busy: A waited 1.00 s for a CPU.']);
+});
