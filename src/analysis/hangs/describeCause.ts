@@ -1,9 +1,10 @@
 // Says why a wait could not end, if the trace shows it: its event came too early, or the worker that was to answer has ended.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
+import type { EventIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { type Transport, transports } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { relatedAt } from '../relatedAt.ts';
@@ -17,17 +18,41 @@ const missedByTask = oncePerTrace((trace) =>
   Map.groupBy(observationsOf(trace, 'unheardEvent', 'lateListener'), (row) => trace.observations.task[row]),
 );
 
-/** By thread: the last of its children that failed, and when it last sent a message to that child. O(messages). */
+/** A child that fails writes its error to its output. */
+const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);
+
+/** By thread: how many messages from its creator were not followed by one in return. */
+function countUnanswered(trace: Trace): Uint32Array {
+  const { threads, messages } = trace;
+  const changes: { readonly child: ThreadIndex; readonly event: EventIndex; readonly by: number }[] = [];
+  for (let message = 0; message < messages.count; message++) {
+    const [send, receive] = [messages.send[message], messages.receive[message]];
+    if (send < 0 || receive < 0) continue;
+    const [from, to] = [threadOfEvent(trace, send), threadOfEvent(trace, receive)];
+    if (threads[to].creator === from && hasFailed(threads[to])) changes.push({ child: to, event: receive, by: 1 });
+    else if (threads[from].creator === to && hasFailed(threads[from]) && !notAnswers.has(transports[messages.transport[message]]))
+      changes.push({ child: from, event: send, by: -1 });
+  }
+  const counts = new Uint32Array(threads.length);
+  for (const { child, by } of changes.sort((a, b) => a.event - b.event)) counts[child] = Math.max(0, counts[child] + by);
+  return counts;
+}
+
+function hasFailed({ exitCode, threadId }: Trace['threads'][number]): boolean {
+  return exitCode === null ? threadId === 0 : exitCode !== 0;
+}
+
+/** By thread: the last of its children that failed before it answered, and when it last sent a message to that child. */
 const failedChildren = oncePerTrace((trace) => {
   const { threads, messages, events } = trace;
+  const unanswered = countUnanswered(trace);
   const found = new Map<ThreadIndex, { readonly child: ThreadIndex; readonly sentNs: number }>();
   for (let message = 0; message < (threads.length > 1 ? messages.count : 0); message++) {
     if (messages.send[message] < 0 || messages.receive[message] < 0) continue;
     const child = threadOfEvent(trace, messages.receive[message]);
-    const { creator, exitCode, threadId, endNs } = threads[child];
-    const hasFailed = exitCode === null ? threadId === 0 : exitCode !== 0;
+    const { creator, exitCode, endNs } = threads[child];
     if (
-      hasFailed &&
+      unanswered[child] > 0 &&
       creator === threadOfEvent(trace, messages.send[message]) &&
       isOverdue(trace, creator, endNs, exitCode === null ? sameEndNs : longWaitNs)
     )
