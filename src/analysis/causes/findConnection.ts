@@ -3,9 +3,10 @@
 import type { EventIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
 import type { ClockIndex } from '../clocks.ts';
 import { edgesUpTo } from '../crossThreadEdges.ts';
-import { type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
+import { blocksOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
 import { type Hop, hopsInto } from './hops.ts';
 import { arrivalStep, type Step } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
@@ -48,12 +49,14 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
 }
 
 /** Depth first, back from `to`, and the latest hop first: if the chain of causes of `to` passes `from`, that is the path. */
-function searchPath(trace: Trace, from: Point, to: Point): Path | 'scheduled' | 'undecided' {
+function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'scheduled' | 'undecided' {
   const { slices, header } = trace;
   const reachedNs = new Map<number, number>();
   const stack: Path[] = [];
   let work = 0;
+  let fromStart: Path | null | undefined;
   const expand = (point: Point, rest: Path | null): void => {
+    if (fromStart === undefined && startsThreadOf(trace, from, point)) fromStart = rest;
     const hops = hopsInto(trace, point);
     work += hops.length;
     for (const hop of hops.toReversed()) if (!hop.isPresumed && hop.to.atNs <= point.atNs) stack.push({ hop, rest });
@@ -69,7 +72,14 @@ function searchPath(trace: Trace, from: Point, to: Point): Path | 'scheduled' | 
     reachedNs.set(hop.block, atNs);
     expand({ block: hop.block, atNs }, path);
   }
+  if (fromStart !== undefined) return fromStart;
   return header.level === 'full' && trace.threads.every(({ complete }) => complete) ? 'scheduled' : 'undecided';
+}
+
+/** The top-level code of a thread runs before all its callbacks, even those whose creation was not recorded. */
+function startsThreadOf(trace: Trace, { block }: Point, other: Point): boolean {
+  const isFirst = block !== other.block && block === blocksOf(trace)[threadOfSlice(trace, other.block)][0];
+  return isFirst && taskKinds[trace.tasks.kind[trace.slices.task[block]]] === 'root';
 }
 
 /** A path with the fewest edges between threads. O(edges in the past of `second`). */

@@ -133,6 +133,13 @@ describe('order', () => {
   it.each([
     ['a cause and its effect', relay, 'a', 'x', 'A happened first, by 3 steps'],
     ['an effect and its cause', relay, 'x', 'b', 'B happened first, by 1 step'],
+    [
+      'the start of a thread and the message of a later callback',
+      `A: a init(h,MESSAGEPORT) before(h) after(h) before(h) send(m) after(h) exit\nB: ${' '.repeat(70)} recv(m) x exit`,
+      'a',
+      'x',
+      'A happened first, by 1 step',
+    ],
     ['two events of one slice', relay, 'b', 'c', 'A happened first'],
     ['concurrent events', relay, 'c', 'x', 'Neither happened before the other'],
     ['unrelated callbacks of one thread', twoSockets, 'a', 'b', 'A ran first in this run'],
