@@ -38,7 +38,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
   const trafficIn = createTraffic(trace);
   yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {
-    const totals = totalsByAction(path, range, ({ select }) => isOnLanes(trace, select, lanes));
+    const totals = totalsByAction(path, range, ({ select, waiter = -1 }) => lanes?.has(waiter) || isOnLanes(trace, select, lanes));
     const totalNs = totalTime(totals);
     const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
     const isCut = path.length > 0 && path[0].fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);

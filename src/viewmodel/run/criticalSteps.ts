@@ -7,7 +7,7 @@ import type { Pausable } from '../../analysis/pausable.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
-import type { TaskIndex } from '../../model/indexes.ts';
+import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
@@ -34,6 +34,7 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
       action: actionOfStep(trace, step, actionOf),
       hue: hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
+      waiter: waiterOf(trace, step),
     });
     if (steps.length % stepsBetweenPauses === 0) yield;
   }
@@ -69,4 +70,9 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
 
 function kindOfWait({ tasks, strings }: Trace, task: TaskIndex): ActionKind {
   return strings[tasks.name[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
+}
+
+function waiterOf({ tasks, waits, strings }: Trace, { chain, name, thread }: PathStep): LaneIndex | undefined {
+  const task = chain === null ? -1 : waits.task[chain.wait];
+  return task >= 0 && tasks.thread[task] === thread && strings[tasks.name[task]] === name ? tasks.lane[task] : undefined;
 }

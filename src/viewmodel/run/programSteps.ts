@@ -49,13 +49,26 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const { tasks, slices, threads } = trace;
   const root = slices.task[first];
   const minNs = (threads[tasks.thread[root]].endNs - slices.endNs.at(first)) * minShareOfMain;
+  // The light level does not record what is awaited, but an awaited call ends before its wait.
+  const awaitedUntilNs = trace.header.level === 'light' ? endOfLongWait(trace, root, minNs) : -1;
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
     if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;
-    const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1 || trace.header.level === 'light';
+    const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1 || taskEnd(trace, task) <= awaitedUntilNs;
     if (isAwaited && taskEnd(trace, task) - tasks.createdNs.at(task) >= minNs) calls.push(task);
   }
   return calls.length === 1 ? calls[0] : -1;
+}
+
+/** Infinite if the wait has not ended; −1 if no wait of the task lasted `minNs`. */
+function endOfLongWait(trace: Trace, task: TaskIndex, minNs: number): number {
+  const { waits, header } = trace;
+  for (const { kind, index } of historyOf(trace, task)) {
+    if (kind !== 'wait') continue;
+    const endNs = waits.endNs.at(index) || Infinity;
+    if (Math.min(endNs, header.durationNs) - waits.startNs.at(index) >= minNs) return endNs;
+  }
+  return -1;
 }
 
 function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: number): Generator<ActionStep> {

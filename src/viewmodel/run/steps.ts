@@ -2,6 +2,7 @@
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
+import type { LaneIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Action, ActionTotal, BandSegment, StoryItem } from '../../protocol/runStory.ts';
 
@@ -9,6 +10,8 @@ export interface ActionStep extends TimeRange {
   readonly action: Action;
   readonly hue: number;
   readonly select: StoryItem;
+  /** The function that the step is named after, if `select` belongs to a timer or another callback that it waited for. */
+  readonly waiter?: LaneIndex | undefined;
 }
 
 /** The largest first. `steps` are in order of time. O(steps in the range). */

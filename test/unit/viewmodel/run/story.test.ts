@@ -12,7 +12,7 @@ import { replay } from '../../../../src/replay/replay.ts';
 import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
 import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
 import { segmentOf, testManifest } from '../../../support/recordStream.ts';
-import { traceFromText } from '../../../support/traceFromText.ts';
+import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';
 
 const storyOf = (trace: Trace): Story => withoutPauses(createStory(new TraceIndex(trace), collectFindings(trace)));
 const exit = (code: number) => ({ ended: { atNs: 2e9, code, signal: null } });
@@ -56,6 +56,13 @@ it('the program has loaded when it first calls an async function, as on the stri
   expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).toEqual(['load A', 'A']);
 });
 
+it('at the light level, a call that outlasts the waits of the top-level code does not stand for the program', () => {
+  const drawing = `A: enter(f) promise(p) await(f,p) await(root) ${' '.repeat(200)} resume(root) exit`;
+  const trace = replay({ ...testManifest, level: 'light', ...exit(0) }, segmentsFromText(drawing));
+  const waits = storyOf(trace).ofRun.program.filter(({ largest }) => largest.select.kind === 'wait');
+  expect(waits.map(({ largest }) => trace.waits.task[largest.select.index])).toEqual([0]);
+});
+
 describe('the story of the sample', () => {
   const { trace } = loadTrace('test/fixtures/sample.ctrace');
   const { ofRun, ofRange } = storyOf(trace);
@@ -70,6 +77,11 @@ describe('the story of the sample', () => {
     expect(early.timeSpent.totalNs).toBe(8e8);
     expect(early.timeSpent.totalNs + late.timeSpent.totalNs).toBe(ofRun.timeSpent.totalNs);
     expect(early.traffic.messages + late.traffic.messages).toBe(trace.messages.count);
+  });
+
+  it('counts the timers that a function waited for in an area of its row', () => {
+    const lane = trace.lanes.findIndex(({ name }) => name === 'renderPage');
+    expect(ofRange({ fromNs: 0, toNs: 2e9 }, new Set([lane])).timeSpent.parts[0]).toEqual(ofRun.timeSpent.parts[0]);
   });
 
   it('lists a finding only in ranges with its evidence', () => {
