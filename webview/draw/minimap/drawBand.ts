@@ -4,6 +4,7 @@ import type { CssPixels, Nanoseconds } from '../../../src/model/units.ts';
 import type { BandSegment } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import type { Theme } from '../../theme/theme.ts';
+import { joinRepeats } from './joinRepeats.ts';
 
 export interface BandScale {
   readonly top: CssPixels;
@@ -18,14 +19,13 @@ export interface Band {
 }
 
 const padding = 6;
+const fadedAlpha = 0.15;
 /** Narrower segments have no gap between them. */
 const minSeparateWidth = 10;
 
 /** Where short steps are combined, the height of the solid part is the share of the time in which code ran. */
 export function drawBand(ctx: CanvasRenderingContext2D, { segments, highlighted }: Band, scale: BandScale, theme: Theme): void {
   const { top, height } = scale;
-  ctx.font = `600 11px ${theme.font}`;
-  ctx.textBaseline = 'middle';
   for (const segment of segments) {
     const { fromNs, toNs, runningNs, largest } = segment;
     const left = Math.round(scale.xOf(fromNs));
@@ -34,15 +34,36 @@ export function drawBand(ctx: CanvasRenderingContext2D, { segments, highlighted 
     const solid = Math.round((runningNs / (toNs - fromNs)) * height);
     ctx.fillStyle = theme.background;
     ctx.fillRect(left, top, width, height);
-    ctx.globalAlpha = highlighted === null || highlighted === largest.action.id ? 1 : 0.15;
+    ctx.globalAlpha = highlighted === null || highlighted === largest.action.id ? 1 : fadedAlpha;
     const inner = width < minSeparateWidth ? width : width - 1;
     ctx.fillStyle = colors.waiting;
     ctx.fillRect(left, top, inner, height - solid);
     ctx.fillStyle = colors.fill;
     ctx.fillRect(left, top + height - solid, inner, solid);
     if (theme.outlined || highlighted === largest.action.id) for (const y of [top, top + height - 1]) ctx.fillRect(left, y, inner, 1);
-    ctx.fillStyle = solid === height ? colors.text : theme.foreground;
-    if (width > 4 * padding) ctx.fillText(fittingLabel(ctx, segment, width - 1.5 * padding), left + padding, top + height / 2 + 0.5);
+    ctx.globalAlpha = 1;
+  }
+  drawLabels(ctx, { segments: joinRepeats(segments, scale.xOf), highlighted }, scale, theme);
+}
+
+function drawLabels(ctx: CanvasRenderingContext2D, { segments, highlighted }: Band, scale: BandScale, theme: Theme): void {
+  ctx.font = `600 11px ${theme.font}`;
+  ctx.textBaseline = 'middle';
+  const y = scale.top + scale.height / 2;
+  for (const segment of segments) {
+    const { fromNs, toNs, runningNs, largest } = segment;
+    const left = Math.round(scale.xOf(fromNs));
+    const width = Math.round(scale.xOf(toNs)) - left;
+    if (width <= 4 * padding) continue;
+    const label = fittingLabel(ctx, segment, width - 1.5 * padding);
+    const colors = theme.hues[largest.hue];
+    const isFaded = highlighted !== null && highlighted !== largest.action.id;
+    // Covers the gaps between repeats.
+    ctx.fillStyle = runningNs > 0 ? colors.fill : colors.waiting;
+    if (!isFaded) ctx.fillRect(left + padding, y - 5, ctx.measureText(label).width, 11);
+    ctx.globalAlpha = isFaded ? fadedAlpha : 1;
+    ctx.fillStyle = runningNs > 0 ? colors.text : theme.foreground;
+    ctx.fillText(label, left + padding, y + 0.5);
     ctx.globalAlpha = 1;
   }
 }

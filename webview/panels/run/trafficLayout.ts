@@ -24,6 +24,7 @@ const top = nodeSize.height / 2 + 1;
 const starStep = 34;
 const ringStep = 66;
 const gap = 3;
+const labelSize = { width: 40, height: 12 } as const;
 
 export function layoutTraffic({ nodes, links }: Traffic): TrafficLayout {
   const hub = nodes.findIndex((_, node) => links.every(({ a, b }) => a === node || b === node));
@@ -57,6 +58,15 @@ function borderToward(center: Point, other: Point): Point {
   return between(center, other, Math.min((left + gap) / Math.abs(other.x - center.x), (top + gap) / Math.abs(other.y - center.y)));
 }
 
-export function between(from: Point, to: Point, fraction: number): Point {
+/** The middle of a link, unless the diagonals of a ring cross there, or a node would cover the label. */
+export function labelPoint({ isStar, centers, ends }: TrafficLayout, a: number, b: number): Point {
+  const isDiagonal = !isStar && 2 * (b - a) === centers.length;
+  const points = [isDiagonal ? 0.36 : 0.5, 0.3, 0.7].map((fraction) => between(...ends(a, b), fraction));
+  const isFree = ({ x, y }: Point): boolean =>
+    centers.every((center) => Math.abs(center.x - x) > left + labelSize.width / 2 || Math.abs(center.y - y) > top + labelSize.height / 2);
+  return points.find(isFree) ?? points[0];
+}
+
+function between(from: Point, to: Point, fraction: number): Point {
   return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }

@@ -7,7 +7,7 @@ import { disclosure } from '../../dom/disclosure.ts';
 import { element } from '../../dom/element.ts';
 import { section } from '../../dom/sections.ts';
 import { cssHue } from '../../theme/theme.ts';
-import { between, graphWidth, layoutTraffic, nodeSize, type Point, type TrafficLayout } from './trafficLayout.ts';
+import { graphWidth, labelPoint, layoutTraffic, nodeSize, type Point, type TrafficLayout } from './trafficLayout.ts';
 
 /** More counts would overlap. The other links are faint, and the list has their counts. */
 const maxLabeledLinks = 7;
@@ -52,10 +52,9 @@ function arrowHead(from: Point, tip: Point): string {
   return `M${tip.x} ${tip.y}L${corner(0.4)}L${corner(-0.4)}Z`;
 }
 
-/** The sum of both directions. In a ring it is off center, where the diagonals cross. */
+/** The sum of both directions. */
 function countLabel({ a, b, forward, back }: TrafficLink, layout: TrafficLayout): SVGElement {
-  const isDiagonal = !layout.isStar && 2 * (b - a) === layout.centers.length;
-  return svg('text', { ...between(...layout.ends(a, b), isDiagonal ? 0.36 : 0.5) }, formatCount(forward + back));
+  return svg('text', { ...labelPoint(layout, a, b) }, formatCount(forward + back));
 }
 
 function nodeBox({ name, hue }: Traffic['nodes'][number], { x, y }: Point): SVGElement {

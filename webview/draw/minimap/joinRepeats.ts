@@ -1,0 +1,25 @@
+// Joins the repeated steps of a loop, which are too narrow for a label each.
+
+import type { CssPixels, Nanoseconds } from '../../../src/model/units.ts';
+import type { BandSegment } from '../../../src/protocol/runStory.ts';
+
+/** A wider segment has room for its own label. */
+const maxWidth = 80;
+/** Narrower segments between two repeats don't end the loop, if they take less than `maxGapShare` of a repeat. */
+const minWidth = 8;
+const maxGapShare = 1 / 4;
+
+/** The segments to label. The duration of a joined one is the sum of its repeats. */
+export function joinRepeats(segments: readonly BandSegment[], xOf: (timeNs: Nanoseconds) => CssPixels): BandSegment[] {
+  const joined: BandSegment[] = [];
+  for (const segment of segments) {
+    const { fromNs, toNs, largest } = segment;
+    const width = xOf(toNs) - xOf(fromNs);
+    if (width < minWidth) continue;
+    const last = joined.at(-1);
+    if (last?.largest.action.id === largest.action.id && width < maxWidth && fromNs - last.toNs < (toNs - fromNs) * maxGapShare)
+      joined[joined.length - 1] = { ...last, toNs, largest: { ...largest, ns: last.largest.ns + largest.ns } };
+    else joined.push(segment);
+  }
+  return joined;
+}
