@@ -55,6 +55,17 @@ describe('navigation', () => {
     expect(await windowWidth(page)).toBeLessThan(lanes.width * 0.8);
   });
 
+  it('W zooms around the time that is under the pointer after keys have moved the view', async () => {
+    await page.locator('.timeline').hover();
+    const centerAfter = async (keys: string): Promise<number> => {
+      for (const key of keys) await page.keyboard.press(key);
+      await waitForPaint(page);
+      const { x, width } = (await page.locator('.minimap .window').boundingBox())!;
+      return x + width / 2;
+    };
+    expect(await centerAfter('wwwddd')).toBeCloseTo(await centerAfter('w'), -1);
+  });
+
   it('the wheel scrolls the lanes', async () => {
     const { page } = await fixture.openSample({ viewport: { width: 1000, height: 480 } });
     const lanes = (await page.locator('.timeline').boundingBox())!;

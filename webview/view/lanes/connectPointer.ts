@@ -32,12 +32,19 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
   };
 
-  // Another item is under the pointer when the view has moved.
+  let pointerX = 0;
+  const followPointer = (): void => {
+    if (store.get().cursorNs !== null) store.update({ cursorNs: timeAt(lanes.scale(), pointerX) });
+  };
+
+  // Another item and another time are under the pointer when the view has moved.
   store.subscribe((now, before) => {
     if (now.window !== before.window || now.scrollTop !== before.scrollTop || now.rows !== before.rows) hovering.leave();
+    if (now.window !== before.window) queueMicrotask(followPointer);
   });
   listenToPointer(lanes.timeline, {
     hover(x, y) {
+      pointerX = x;
       const pick = pickNow(x, y);
       lanes.timeline.classList.toggle('over', pick !== null);
       store.update({ cursorNs: timeAt(lanes.scale(), x) });
@@ -62,6 +69,7 @@ export function connectPointer({ store, navigation, selecting, lanes, tiles, hov
     // Doesn't look for the item again: since the click, a new tile may show another one at this point.
     doubleClick: () => void selected?.then(doubleClick, () => undefined),
     selectRange(from, to, done) {
+      pointerX = to.x;
       const scale = lanes.scale();
       const [fromNs, toNs] = [Math.min(from.x, to.x), Math.max(from.x, to.x)].map((x) => Math.max(0, timeAt(scale, x)));
       const rows = keysBetween(store.get().rows, rowAt(scale, from.y), rowAt(scale, to.y));
