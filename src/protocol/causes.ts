@@ -46,6 +46,8 @@ export interface ThreadOrder extends ThreadLanes {
 export interface Causes {
   /** The question that the causes answer. */
   readonly title: string;
+  /** If the question is about the duration of a wait, its start. Earlier steps are no part of the answer. */
+  readonly waitStartNs: Nanoseconds | null;
   /** The item itself. */
   readonly own: CauseStep;
   /** The latest first. `end` says why the list ends. */

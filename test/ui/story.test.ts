@@ -53,6 +53,19 @@ it('a flag selects the finding with its number, and N and Shift+N continue from 
   await waitForCard(/^2rankPages blocked/);
 });
 
+it('Enter goes to the line of the finding, which its card names once', async () => {
+  await page.locator('.flags').getByText('2').click();
+  await waitForCard(/^2rankPages blocked/);
+  await page.locator('.timeline').press('Enter');
+  expect.soft(await page.locator('.toast', { hasText: 'crawler.ts' }).textContent()).toContain('crawler.ts:78');
+  expect(await page.locator('.current-finding').getByText('crawler.ts:78').count()).toBe(1);
+});
+
+it('the chain of a wait separates the steps before the wait', async () => {
+  await page.getByRole('button', { name: 'renderPage waited for a timer' }).click();
+  await page.locator('.chain [aria-current] + li', { hasText: 'Before the wait' }).waitFor();
+});
+
 it('the critical path is solid only where code ran, and fades while the pointer is on the bar of another part', async () => {
   const solid = await themeColor(page, 'hue-0');
   expect(isNear(await pathColor(mainRuns), solid)).toBe(true);

@@ -72,7 +72,11 @@ function adviceFor(top: StallFrame | undefined): Pick<Found, 'suggestion'> {
 }
 
 function relatedOf(trace: Trace, { frames, evidence }: StallGroup): Finding['related'] {
-  const callers = frames.slice(1).map(({ location }) => ({ location, message: translatableText('Called from here') }));
+  const callers = frames
+    .filter(
+      ({ location }, at) => at > 0 && (location.file !== frames[at - 1].location.file || location.line !== frames[at - 1].location.line),
+    )
+    .map(({ location }) => ({ location, message: translatableText('Called from here') }));
   const delayed = evidence.slice(0, maxSearchedStalls).flatMap(({ index }) => delayedBy(trace, index));
   return [...callers, ...new Map(delayed.map((each) => [shortLocation(each.location), each])).values()];
 }

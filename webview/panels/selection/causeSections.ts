@@ -22,9 +22,13 @@ const note = (text: string): Child => (text === '' ? null : element('p', { class
 export function causeSections(causes: Causes, trail: Trail, actions: SelectionActions): Child[] {
   const itemOf = (move: Move): StepItem => ({ step: move.step, go: () => actions.move(move) });
   const chain = [...movesBack(trail, 'cause').map(itemOf), { step: causes.own, go: null }, ...movesOn(causes, trail, 'cause').map(itemOf)];
+  const list = stepList(chain, true, actions);
+  const own = chain.findIndex(({ go }) => go === null);
+  const earlier = chain.findIndex(({ step }, at) => at > own && step.to.atNs <= (causes.waitStartNs ?? -1));
+  list?.children[earlier]?.before(element('li', { class: 'dim' }, element('span'), t('Before the wait:')));
   const effects = stepList(movesOn(causes, trail, 'effect').map(itemOf), false, actions);
   return [
-    section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), stepList(chain, true, actions), note(causes.cause.end)),
+    section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), list, note(causes.cause.end)),
     section(t('What it led to'), keyHint(actions.keyOf('effect'), t('later')), effects, note(causes.effect.end)),
     causes.order.length < 2
       ? null

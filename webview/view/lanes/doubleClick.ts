@@ -1,6 +1,7 @@
 // The action of a double click on a timeline item: zoom to it, or open its source location, depending on the host.
 
 import { t } from '../../../src/text/translate.ts';
+import { currentFinding } from '../../state/currentFinding.ts';
 import type { ViewContext } from '../viewContext.ts';
 
 /** The returned function acts on the selection, which the clicks of the double click have made. */
@@ -18,9 +19,9 @@ export function createDoubleClick({
   };
 }
 
-/** Opens the source location of the selection. */
+/** Opens the source location of the finding that the panel shows, or else of the selection. */
 export function revealSelection({ store, links, announcer }: Pick<ViewContext, 'store' | 'links' | 'announcer'>): void {
-  const source = store.get().detail?.source ?? null;
+  const source = currentFinding(store.get())?.finding.location ?? store.get().detail?.source ?? null;
   if (source === null) announcer.showToast(t('No known source location'));
   else links.reveal(source);
 }
