@@ -47,7 +47,7 @@ export interface Causes {
   /** The question that the causes answer. */
   readonly title: string;
   /** If the question is about the duration of a wait, its start. Earlier steps are no part of the answer. */
-  readonly waitStartNs: Nanoseconds | null;
+  readonly waitStartNs?: Nanoseconds | undefined;
   /** The item itself. */
   readonly own: CauseStep;
   /** The latest first. `end` says why the list ends. */

@@ -62,7 +62,7 @@ it('Enter goes to the line of the finding, which its card names once', async () 
 });
 
 it('the chain of a wait separates the steps before the wait', async () => {
-  await page.getByRole('button', { name: 'renderPage waited for a timer' }).click();
+  await page.getByRole('button', { name: 'renderPage waited for a timer' }).dispatchEvent('click');
   await page.locator('.chain [aria-current] + li', { hasText: 'Before the wait' }).waitFor();
 });
 

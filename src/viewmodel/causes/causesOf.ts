@@ -45,7 +45,7 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
   const steps = latest.slice(skipped, skipped + maxCauses);
   return {
     title: titleOf(index, selection, anchor),
-    waitStartNs: selection.kind === 'wait' && anchor.step.kind !== 'waited' ? index.trace.waits.startNs.at(selection.index) : null,
+    waitStartNs: selection.kind === 'wait' && anchor.step.kind !== 'waited' ? index.trace.waits.startNs.at(selection.index) : undefined,
     own: skipped > 0 ? latest[0] : ownStep(index, selection, anchor),
     cause: { steps, end: endText(index, chain, chain.steps.length - skipped - steps.length) },
     effect: describeEffects(index, selection, anchor),

@@ -72,7 +72,7 @@ function kindOfWait({ tasks, strings }: Trace, task: TaskIndex): ActionKind {
   return strings[tasks.name[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
 }
 
-function waiterOf({ tasks, waits, strings }: Trace, { chain, name, thread }: PathStep): LaneIndex | undefined {
-  const task = chain === null ? -1 : waits.task[chain.wait];
+function waiterOf({ tasks, waits, strings }: Trace, { what, chain, name, thread }: PathStep): LaneIndex | undefined {
+  const task = chain === null || what === 'ran' ? -1 : waits.task[chain.wait];
   return task >= 0 && tasks.thread[task] === thread && strings[tasks.name[task]] === name ? tasks.lane[task] : undefined;
 }

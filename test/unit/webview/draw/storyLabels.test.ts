@@ -19,7 +19,7 @@ it.each([
     nowNs += Number(step.slice(1));
     return { fromNs, toNs: nowNs, action: createActions()('call', step[0], null), hue: 0, select: { kind: 'wait', index: 0 } as const };
   });
-  const joined = joinRepeats(binSteps(steps, 1), (timeNs) => timeNs);
+  const joined = joinRepeats(binSteps(steps, 1), Number);
   expect(joined.map(({ largest }) => largest.action.shortLabel + largest.ns).join(' ')).toBe(labels);
 });
 
