@@ -78,7 +78,7 @@ it('a step of the critical path has a hover card, and is selected by a click or 
   const { width, height } = (await page.locator('.minimap').boundingBox())!;
   const position = { x: width * mainRuns, y: height * 0.75 };
   await page.locator('.minimap').hover({ position });
-  await page.locator('.step-card', { hasText: /main ran.*crawler\.ts:87/ }).waitFor();
+  await page.locator('.step-card', { hasText: /rankPages ran.*crawler\.ts:\d+/ }).waitFor();
   await page.locator('.minimap').click({ position });
   await page.locator('[data-page=selection] .headline', { hasText: /^main/ }).waitFor();
   await page.keyboard.press('Shift+ArrowDown');

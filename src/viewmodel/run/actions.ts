@@ -22,6 +22,7 @@ export type ActionKind =
   | 'timer'
   | 'io'
   | 'child'
+  | 'blocked'
   | 'ready'
   | 'exit'
   | 'message'
@@ -56,6 +57,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     label: translatable('{0} waited for a child process'),
     short: translatable('child process of {0}'),
     cost: translatable('waiting for child processes in {0}'),
+  },
+  blocked: {
+    state: 'waiting',
+    label: translatable('delay caused by {0}'),
+    short: translatable('delay caused by {0}'),
+    cost: translatable('waiting for {0}, which was busy'),
   },
   ready: { state: 'waiting', label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
   exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },

@@ -46,21 +46,21 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
   const threadName = shortThreadName(trace, thread);
   const subject = location === null || anonymous.test(name) ? threadName : name;
   const isBusy = (): boolean => busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2;
-  const blocking = (): Action | undefined => {
+  const blocking = (kind: ActionKind): Action | undefined => {
     const frame = blockingFunction(trace, thread, startNs, endNs);
-    return frame && actionOf('run', frame.name, frame.location);
+    return frame && actionOf(kind, frame.name, frame.location);
   };
   switch (what) {
     case 'started':
       return actionOf('start', threadName, location);
     case 'message':
-      return blocking() ?? actionOf(isBusy() ? 'queued' : 'message', threadName, null);
+      return blocking('blocked') ?? actionOf(isBusy() ? 'queued' : 'message', threadName, null);
     case 'ready':
       // A whole thread doesn't wait for its turn: it runs something else.
-      return blocking() ?? actionOf(location === null && isBusy() ? 'run' : 'ready', subject, location);
+      return blocking('blocked') ?? actionOf(location === null && isBusy() ? 'run' : 'ready', subject, location);
     case 'ran':
       if (row !== null && taskKinds[tasks.kind[slices.task[row.index]]] === 'root') return actionOfTopLevel(trace, row.index, actionOf);
-      return blocking() ?? actionOf('run', subject, location);
+      return blocking('run') ?? actionOf('run', subject, location);
     case 'waited':
       if (row === null) return actionOf('wait', subject, location);
       if (row.kind === 'event') return actionOf('exit', shortThreadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
