@@ -52,7 +52,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
   const ofRun = {
     ...whole,
-    timeSpent: { ...whole.timeSpent, note: describeCpuWait(trace) },
+    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace) },
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
     lastOutput: endsWithReport ? null : lastOutputOf(index),
     noFindings: failure ?? describeNoFindings(trace),
@@ -67,6 +67,11 @@ function describeUnexplainedFailure(trace: Trace): string | null {
   if (hasRunFailed(trace.header.ended)) return t('The cause of the failure was not found. See the output of the program.');
   const requests = describeFailedRequests(trace);
   return requests === null ? null : t('{0}. No other problems found.', requests);
+}
+
+function noteOnTime(trace: Trace): string | undefined {
+  const level = trace.header.level === 'light' && t('At the light level, a wait includes the code that it waited for.');
+  return [level, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

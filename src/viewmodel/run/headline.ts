@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../analysis/finding.ts';
 import { isDetached } from '../../model/launch.ts';
+import { shortLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
 import type { ActionTotal } from '../../protocol/runStory.ts';
@@ -98,8 +99,14 @@ function explainDuration(lead: string, durationNs: number, parts: readonly Actio
   const startupNs = totalTime(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
   if (largest !== undefined && largest.ns >= Math.max(startupNs, durationNs * minShare))
-    return t('{0}, of which {1} went into {2}', lead, formatDuration(largest.ns), largest.action.cost);
+    return t('{0}, of which {1} went into {2}', lead, formatDuration(largest.ns), costOf(largest, parts));
   if (startupNs > durationNs * minShare)
     return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
   return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
+}
+
+/** Adds the line if the function spent time in the same way elsewhere. */
+function costOf({ action }: ActionTotal, parts: readonly ActionTotal[]): string {
+  const isAmbiguous = parts.some((part) => part.action.id !== action.id && part.action.cost === action.cost);
+  return isAmbiguous && action.source !== null ? `${action.cost} (${shortLocation(action.source)})` : action.cost;
 }

@@ -9,7 +9,9 @@ import type { RunManifest } from '../../../../src/model/launch.ts';
 import type { Trace } from '../../../../src/model/trace.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
 import { replay } from '../../../../src/replay/replay.ts';
+import { createActions } from '../../../../src/viewmodel/run/actions.ts';
 import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
+import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
 import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
 import { segmentOf, testManifest } from '../../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';
@@ -54,6 +56,16 @@ it.each([
 it('the program has loaded when it first calls an async function, as on the strip of its thread', () => {
   const trace = traceFromText('A: a enter(f) exit(f) enter(g) exit(g) exit', { atNs: 1e5, code: 0, signal: null });
   expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).toEqual(['load A', 'A']);
+});
+
+it('the headline names the line of a wait if its function also waited elsewhere', () => {
+  const parts = [12, 14].map((line) => {
+    const action = createActions()('wait', 'f', { file: '/app.ts', line, column: 1 });
+    return { action, ns: 6e8, hue: 0, select: { kind: 'wait', index: 0 } as const };
+  });
+  expect(headlineOf(traceFromText('A: a exit', exit(0).ended), [], parts)).toBe(
+    '2.00 s, of which 600 ms went into waiting in f (app.ts:12)',
+  );
 });
 
 it('at the light level, a call that outlasts the waits of the top-level code does not stand for the program', () => {
