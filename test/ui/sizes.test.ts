@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { commands } from '../../webview/input/commands.ts';
-import { createUiFixture, type UiFixture } from './support/openPage.ts';
+import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 
 describe('window sizes and toolbar', () => {
   let fixture: UiFixture;
@@ -39,6 +39,13 @@ describe('window sizes and toolbar', () => {
     expect(await bottomOf('.finding [data-link=source] >> nth=0')).toBeLessThanOrEqual(450);
     expect(await bottomOf('.row[data-kind=thread] >> nth=3')).toBeLessThan(await bottomOf('.lanes-frame'));
     await low.close();
+  });
+
+  it('the strips of threads shrink when the view becomes low', async () => {
+    const stripHeight = () => expect.poll(async () => (await boxOf('.row[data-kind=thread] >> nth=1')).height, { timeout: timeoutMs });
+    await stripHeight().toBeGreaterThan(50);
+    await page.setViewportSize({ width: 700, height: 450 });
+    await stripHeight().toBeLessThan(50);
   });
 
   it('the panel can be resized and hidden with the keyboard', async () => {

@@ -16,6 +16,7 @@ export interface RowControl {
   /** Changes from a chart to tracks, from tracks to one row per task, and from there to the default. */
   expandCalls(row: Row): Promise<void>;
   toggleIdle(): Promise<void>;
+  setCompact(isCompact: boolean): Promise<void>;
   setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare?: PrepareRows): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[]): Promise<void>;
@@ -54,6 +55,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     togglePinned: (key) => apply({ ...options(), pinned: toggled(options().pinned, key).slice(-maxPinnedRows) }),
     expandCalls: (row) => apply(expandCalls(options(), row)),
     toggleIdle: () => apply({ ...options(), hideIdle: !options().hideIdle }),
+    setCompact: (isCompact) => apply({ ...options(), isCompact }),
     setFilter: (change, prepare) => apply({ ...options(), ...change }, prepare),
     expand: (lanes) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }),
     get pending() {

@@ -10,7 +10,7 @@ import { restoreView } from './savedView.ts';
 
 const minimapColumns = 1200;
 /** As in an editor above the terminal. */
-const lowView = '(0 < height <= 560px)';
+export const lowView = '(0 < height <= 560px)';
 
 export interface OpenedView {
   readonly overview: Overview;

@@ -11,7 +11,7 @@ import { createExcerptLoader } from './excerptLoader.ts';
 import type { ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
 import { createLiveMode } from './live/liveMode.ts';
-import { onlyPointerMoved, openView } from './openedView.ts';
+import { lowView, onlyPointerMoved, openView } from './openedView.ts';
 import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
@@ -32,6 +32,8 @@ export async function startView(root: HTMLElement, source: TimelineSource, host:
   const parts = buildView(root, source, host, () => tools);
   showOpenedTrace(parts, await opening);
   const tools: ViewTools = addViewTools(parts);
+  const { rowControl, onError } = parts.context;
+  matchMedia(lowView).addEventListener('change', ({ matches }) => void rowControl.setCompact(matches).catch(onError));
   return parts;
 }
 

@@ -1,7 +1,6 @@
 // Places the chain of causes and the boxes of concurrent events on the strips of the threads.
 
 import type { CauseStep, LanePoint, ThreadOrder } from '../../../src/protocol/causes.ts';
-import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { movesBack, stripOf } from '../../state/causeTrail.ts';
 import type { ViewState } from '../../state/viewState.ts';
@@ -69,7 +68,7 @@ function boxesOf(order: readonly ThreadOrder[], rows: Shown['rows'], scale: Scal
       if (row < 0 || concurrent === 0 || right < left) return [];
       const height = (barHeightOf(scale, row) + 4) / threads.length;
       const events = translateCount(concurrent, 'event', 'events');
-      const texts = threads.length > 1 ? [] : [t('no order: {0}', events), events, formatCount(concurrent)];
+      const texts = threads.length > 1 ? [] : [t('no order: {0}', events), events];
       return [{ x: left, y: barTopOf(scale, row) - 2 + at * height, width: Math.max(2, right - left), height, texts }];
     }),
   );
