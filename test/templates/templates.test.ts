@@ -26,8 +26,12 @@ const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
 
 /** A busy machine can make any program slow. */
 const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
-/** The server of this example drops connections on purpose. */
-const intendedFindings: Readonly<Record<string, string>> = { fetch: 'closed-by-peer' };
+/** These examples cut connections on purpose, and one origin of `fetch` never responds. */
+const intendedFindings: Readonly<Record<string, readonly string[]>> = {
+  rpc: ['closed-by-peer'],
+  raft: ['closed-by-peer'],
+  fetch: ['closed-by-peer', 'never-settled'],
+};
 
 function countCode(source: string): number {
   return source.split('\n').filter((line) => !/^\s*(\/\/|\/\*|\*|$)/.test(line)).length;
@@ -90,8 +94,8 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
       check: (lines: readonly object[]) => void;
     };
     check(lines);
-    const findings = collectFindings(loadTrace(trace).trace).map(({ rule }) => rule);
-    expect(findings.filter((rule) => !timingRules.includes(rule) && rule !== intendedFindings[id])).toEqual([]);
+    const allowed = timingRules.concat(intendedFindings[id] ?? []);
+    expect(collectFindings(loadTrace(trace).trace).filter(({ rule }) => !allowed.includes(rule))).toEqual([]);
   });
 
   if (isLab) {
