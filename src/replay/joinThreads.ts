@@ -1,6 +1,7 @@
 // Links threads to the threads that created them (spawn → start) and that saw them end (exit → join).
 
 import type { KnownProcess, KnownThread } from './processes.ts';
+import { ShellChildren } from './shellChildren.ts';
 import { processKey, ThreadFinder, threadKey } from './threadFinder.ts';
 import type { ChildExit, Spawn } from './threadReplay.ts';
 
@@ -32,7 +33,6 @@ export function joinThreads(processes: readonly KnownProcess[]): ThreadJoins {
   const processOf = processes.flatMap((process, index) => process.threads.map(() => index));
   const finder = new ThreadFinder(processes);
   const spawnedBy: (ThreadEdge | null)[] = threads.map(() => null);
-  const joins: { thread: number; event: number; exited: number; timeNs: number }[] = [];
   const unmatchedSpawns: { spawn: Spawn; thread: number; timeNs: number }[] = [];
   const keyOf = (creator: number, { kind, id }: Spawn | ChildExit): string => {
     if (kind === 'process') return processKey(id);
@@ -47,11 +47,6 @@ export function joinThreads(processes: readonly KnownProcess[]): ThreadJoins {
       if (child >= 0) spawnedBy[child] = { fromThread: thread, fromEvent: spawn.event };
       else if (spawn.kind === 'process') unmatchedSpawns.push({ spawn, thread, timeNs });
     }
-    for (const childExit of replay.childExits) {
-      const { event, timeNs } = childExit;
-      const exited = finder.findLast(keyOf(thread, childExit), timeNs, thread);
-      if (exited >= 0) joins.push({ thread, event, exited, timeNs });
-    }
   });
   /** Finds the creator from the ids in the thread's own header. */
   const parentOf = ({ header }: KnownThread, thread: number): number => {
@@ -59,5 +54,19 @@ export function joinThreads(processes: readonly KnownProcess[]): ThreadJoins {
     return finder.findLast(key, header.startNs, thread);
   };
   const creator = threads.map((thread, index) => spawnedBy[index]?.fromThread ?? parentOf(thread, index));
+  const orphans = [...threads.keys()].filter((thread) => creator[thread] < 0 && threads[thread].header.threadId === 0);
+  const shells = new ShellChildren(threads, orphans);
+  for (const [child, { thread, spawn }] of shells.shellOf) {
+    spawnedBy[child] = { fromThread: thread, fromEvent: spawn.event };
+    creator[child] = thread;
+  }
+  const joins = threads.flatMap(({ replay }, thread) =>
+    replay.childExits.flatMap((childExit) => {
+      const { kind, id, event, timeNs, signal } = childExit;
+      const child = finder.findLast(keyOf(thread, childExit), timeNs, thread);
+      const exited = child < 0 && kind === 'process' && signal === '' ? shells.lastExited(id, timeNs) : child;
+      return exited < 0 || exited === thread ? [] : [{ thread, event, exited, timeNs }];
+    }),
+  );
   return { spawnedBy, creator, joins, unmatchedSpawns };
 }

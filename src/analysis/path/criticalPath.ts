@@ -8,6 +8,7 @@ import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
 import { lastWorkUpTo } from './lastWork.ts';
+import { lastSignalOf, launchedBy } from './launchers.ts';
 import { PathSearch } from './pathSearch.ts';
 import type { PathStep } from './pathSteps.ts';
 
@@ -71,8 +72,13 @@ function boundsOf(trace: Trace, end: PathEnd): Bounds {
 function boundsOfRun(trace: Trace): Bounds {
   const { ended, durationNs } = trace.header;
   const last = lastPointOfRun(trace);
-  if (last === null || typeof ended?.code === 'number') return { fromNs: 0, toNs: last?.atNs ?? 0, last, open: [] };
-  return boundsOfUnfinished(trace, threadOfSlice(trace, last.block), 0, durationNs);
+  if (last === null) return { fromNs: 0, toNs: 0, last, open: [] };
+  const first = threadOfSlice(trace, last.block);
+  const signalNs = lastSignalOf(trace, first);
+  if (typeof ended?.code !== 'number') return boundsOfUnfinished(trace, launchedBy(trace, first, signalNs ?? last.atNs), 0, durationNs);
+  const launched = signalNs === null ? first : launchedBy(trace, first, signalNs);
+  const isCutOff = launched !== first && trace.threads[launched].exitCode === null;
+  return isCutOff ? boundsOfUnfinished(trace, launched, 0, durationNs) : { fromNs: 0, toNs: last.atNs, last, open: [] };
 }
 
 function boundsOfSpan(trace: Trace, span: SpanIndex): Bounds {

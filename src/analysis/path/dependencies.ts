@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
-import { presumedCauses } from './presumedCauses.ts';
+import { endOfPreviousCommand, presumedCauses } from './presumedCauses.ts';
 
 export interface Dependency extends Point {
   /** What happened from this point until the block started, if it is the last dependency. */
@@ -28,6 +28,7 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   };
   if (taskKinds[tasks.kind[slices.task[block]]] === 'root' && slices.previous[block] < 0) {
     const spawn = events.cause[eventAt(threads[threadOfSlice(trace, block)], 1)] ?? -1;
+    add('started', endOfPreviousCommand(trace, threadOfSlice(trace, block), spawn), spawn, true);
     add('started', pointOfEvent(trace, spawn), spawn);
     return found;
   }

@@ -1,13 +1,17 @@
-// Skips the timers that Node.js sets for itself, such as the one that clears the cached date of HTTP responses.
+// Finds the code that matters among the last blocks of a thread.
 
 import type { SliceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, endOfBlock, type Point } from './blocks.ts';
+import { isPeriodic } from './periodicWork.ts';
 
 /** A timer that ends later than this after other code has kept its thread alive, or has done real work. */
 const maxSkippedNs = 10e6;
-const maxSkippedBlocks = 16;
+const maxSkippedBlocks = 64;
+const minStallNs = 10e6;
+/** A callback that is due follows the previous one without a break. */
+const maxBreakNs = 2e6;
 
 /** The end of a block. If it is a timer without user code that was due right after other code, the end of that code. */
 export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
@@ -20,6 +24,29 @@ export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
   return endOfBlock(trace, last);
 }
 
+/** The last point up to `last` that did not run by the clock alone. Null if there is none nearby. */
+export function lastPossibleCause(trace: Trace, last: Point | null): Point | null {
+  for (let point = last, skipped = 0; point !== null && point.block >= 0 && skipped < maxSkippedBlocks; skipped++) {
+    if (!isPeriodic(trace, point.block) && !isInternalTimer(trace, point.block)) return point;
+    point = endOfBlock(trace, blockOf(trace, point.block, -1));
+  }
+  return null;
+}
+
+/** The end of a long block that a callback followed without a break, so that it was already due. Otherwise null. */
+export function stallBefore(trace: Trace, callback: SliceIndex): Point | null {
+  const { startNs, endNs } = trace.slices;
+  for (let offset = 1; offset <= maxSkippedBlocks; offset++) {
+    const block = blockOf(trace, callback, -offset);
+    if (block < 0) break;
+    const ns = endNs.at(block) - startNs.at(block);
+    if (startNs.at(callback) - endNs.at(block) > Math.max(maxBreakNs, ns / 100)) break;
+    if (ns >= minStallNs) return endOfBlock(trace, block);
+  }
+  return null;
+}
+
+/** For example the one with which Node.js clears the cached date of HTTP responses. */
 function isInternalTimer({ tasks, slices }: Trace, block: SliceIndex): boolean {
   const task = slices.task[block];
   const kind = taskKinds[tasks.kind[task]];

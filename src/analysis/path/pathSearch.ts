@@ -10,7 +10,9 @@ import type { Pausable } from '../pausable.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
+import { stallBefore } from './lastWork.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, threadTitle, type WaitChain } from './pathSteps.ts';
+import { startOfWaitForTick } from './periodicWork.ts';
 
 /** The work of a search is measured in blocks. */
 const costOfStep = 1 / 10;
@@ -76,8 +78,24 @@ export class PathSearch {
     } else if (waitReasons[waits.reason[wait]] === 'debugger') this.#nowNs = Math.min(this.#nowNs, latest.atNs);
     else if (latest.what === 'started') this.#addStart(block, latest.event, latest.atNs);
     else if (latest.event >= 0) this.#addArrival(latest.event, latest.atNs);
-    else this.#addWait(latest.what, slices.task[block], wait, latest.atNs);
+    else {
+      const since = startOfWaitForTick(trace, block, this.#chain, latest.atNs) ?? latest;
+      if (latest.what === 'waited') this.#addStall(block, wait, since.atNs);
+      this.#addWait(latest.what, slices.task[block], wait, since.atNs);
+      return since;
+    }
     return latest ?? null;
+  }
+
+  /** The time in which other code blocked a callback belongs to that code. */
+  #addStall(block: SliceIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
+    const stall = stallBefore(this.#trace, block);
+    if (stall === null || stall.atNs <= sinceNs) return;
+    this.#addWait('ready', this.#trace.slices.task[block], wait, stall.atNs);
+    const chain = this.#chain;
+    this.#chain = null;
+    this.#addCode(stall.block, sinceNs);
+    this.#chain = chain;
   }
 
   /** Adds a step for each part of a block in which another slice was on top of the stack. */

@@ -1,21 +1,24 @@
 // Presumes what led to a block whose cause is not recorded, such as the callback of a socket to a database.
 
 import { countBefore } from '../../model/binarySearch.ts';
-import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
-import { lastWorkUpTo } from './lastWork.ts';
+import { lastPossibleCause } from './lastWork.ts';
 
 /** A microtask follows the code that made it ready without a break. */
 const maxBreakNs = 1e6;
 const maxSearchedBlocks = 32;
 /** The handles that close when a child process or worker ends. */
 const closesWithChild = /^(?:pipe|message)$/;
+/** The handles that a parent can close or signal. */
+const sharedWithParent = /^(?:pipe|message|signal|tcp socket)$/;
 
 /** `wait`: the one before the block. Empty for timers and operations, which take their time from when they were started. */
 export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex): readonly (Point | null)[] {
@@ -30,17 +33,33 @@ export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex)
 
 /** A handle may have been idle for long. Its callback answers the code that waits for it or else, like a `close` event, the last code that ran. */
 function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null)[] {
-  const { slices, waits, events, threads, tasks, strings } = trace;
+  const { slices, waits, threads, tasks, strings } = trace;
   const thread = threadOfSlice(trace, block);
   const startNs = slices.startNs.at(block);
   const answered = waitEndedBy(trace, block);
-  const hasData = arrivalsIn(trace, block).some((event) => eventKinds[events.kind[event]] === 'receive');
   const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
-  if (hasData) return [asked];
-  const child = closesWithChild.test(strings[tasks.name[slices.task[block]]]) ? endOfLastChild(trace, thread, startNs) : null;
+  if (arrivalsIn(trace, block).some((arrival) => explainsCallback(trace, arrival))) return [asked];
+  const handle = strings[tasks.name[slices.task[block]]];
+  const child = closesWithChild.test(handle) ? endOfLastChild(trace, thread, startNs) : null;
   if (asked !== null) return [asked, child];
   const { creator } = threads[thread];
-  return [lastWorkUpTo(trace, blockOf(trace, block, -1)), child, creator < 0 ? null : pointOfThread(trace, creator, startNs)];
+  const previous = endOfBlock(trace, blockOf(trace, block, -1));
+  const parent = creator >= 0 && sharedWithParent.test(handle) ? pointOfThread(trace, creator, startNs) : null;
+  return [lastPossibleCause(trace, previous), child, lastPossibleCause(trace, parent)];
+}
+
+/** Data does, and so does a child that exited by itself. Who has killed a child is not recorded. */
+function explainsCallback(trace: Trace, arrival: EventIndex): boolean {
+  const { kind, cause } = trace.events;
+  if (eventKinds[kind[arrival]] === 'receive') return true;
+  return cause[arrival] >= 0 && trace.threads[threadOfEvent(trace, cause[arrival])].exitCode !== null;
+}
+
+/** In `a && b`, the shell starts `b` when `a` has ended. Returns the last code of `a`. */
+export function endOfPreviousCommand(trace: Trace, thread: ThreadIndex, spawn: EventIndex): Point | null {
+  const { threads, events } = trace;
+  const end = spawn < 0 ? null : endOfLastChild(trace, threads[thread].creator, threads[thread].startNs);
+  return end !== null && events.cause[eventAt(threads[threadOfSlice(trace, end.block)], 1)] === spawn ? end : null;
 }
 
 /** By creator, in the order of their ends. */

@@ -14,6 +14,8 @@ export interface SlowLine {
   readonly chain: WaitChain;
   /** The wait of the timer or I/O callback that took this time. */
   readonly cause: WaitIndex;
+  /** The end of its step. */
+  readonly endNs: Nanoseconds;
   /** Of all waits at the line. */
   readonly ns: Nanoseconds;
 }
@@ -35,7 +37,7 @@ export function slowestLine(trace: Trace, path: readonly PathStep[], minNs: Nano
   if (lines.length === 0) return null;
   const { longest, ns } = lines[0];
   if (ns < minNs || longest.ns < ns * minLongestPart || ns < 2 * (lines.at(1)?.ns ?? 0)) return null;
-  const endNs = trace.waits.endNs.at(longest.cause);
+  const { endNs } = longest;
   return wasIdle(trace, trace.tasks.thread[trace.waits.task[longest.cause]], endNs - longest.ns, endNs) ? { ...longest, ns } : null;
 }
 
@@ -45,7 +47,7 @@ function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathS
   const callback = waits.task[row.index];
   if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.test(strings[tasks.name[callback]])) return null;
   const blamed = withoutWrappers(trace, chain);
-  return { chain: blamed, cause: row.index, ns: Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait))) };
+  return { chain: blamed, cause: row.index, endNs, ns: Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait))) };
 }
 
 /** A function with one `await` that is quick for other callers, such as `query`, is as slow as its caller makes it. */

@@ -8,13 +8,14 @@ import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.t
 import type { Trace } from '../../../src/model/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
-import { testManifest } from '../../support/recordStream.ts';
+import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 const normalExit = { atNs: 1e5, code: 0, signal: null };
 const stepToText = ({ what, name, location, ns }: PathPart): string =>
   `${ns / 1000} ${what} ${name}${location === null ? '' : `:${location.line}`}`;
 const listSteps = (trace: Trace, end?: PathEnd): readonly string[] => condensePath(criticalPath(trace, end)).map(stepToText);
+const idle = (ms: number): string => ' '.repeat(ms * 1000);
 const sleeps = 'enter(f) promise(p) init(t,Timeout) await(f,p)';
 const wakes = 'before(t) settle(p) after(t) resume(f) exit(f)';
 
@@ -65,6 +66,55 @@ describe('criticalPath', () => {
   ])('%s', (_, end, hasWork) => {
     const trace = traceFromText(`A: init(u,Timeout) init(h,TCPWRAP) ${sleeps} ${wakes} ${end} exit`, normalExit);
     expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
+  });
+
+  const [interval, tick] = ['call(setInterval) init(i,Timeout)', 'before(i) after(i)'];
+
+  it.each([
+    ['does not presume that a heartbeat has closed a socket', tick, true],
+    ['does not presume that the work of a heartbeat has closed a socket', 'before(i) init(n,TickObject) after(i) before(n) after(n)', true],
+    ['does not presume that a late timer of Node.js has closed a socket', 'before(u) after(u)', true],
+    ['presumes that an interval that stopped itself has closed a socket', 'before(i) cancel(i) after(i)', false],
+  ])('%s', (_, last, hasWork) => {
+    const start = `${interval} init(u,Timeout) init(h,TCPWRAP) ${sleeps}`;
+    const trace = traceFromText(`A: ${start} ${tick} ${wakes} ${idle(30)} ${last} before(h) after(h) exit`, normalExit);
+    expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
+  });
+
+  it('follows a heartbeat only back to the start of the await that it ended', () => {
+    const awaitsTick = 'before(t) enter(f) promise(p) await(f,p) after(t) before(i) settle(p) after(i) resume(f) exit(f)';
+    const trace = traceFromText(`A: ${interval} init(t,Timeout) ${tick} ${tick} ${awaitsTick} exit`, normalExit);
+    expect(criticalPath(trace).flatMap(({ what, name }) => (what === 'waited' ? name : []))).toEqual(['timer', 'f']);
+  });
+
+  it.each([
+    ['counts a stall that delays a timer as running', 0, 'ran'],
+    ['ignores a stall that ended before a timer was due', 5, 'waited'],
+  ])('%s', (_, breakMs, what) => {
+    const trace = traceFromText(`A: init(u,Timeout) ${sleeps} before(u) ${idle(30)} after(u) ${idle(breakMs)} ${wakes} exit`, normalExit);
+    expect(longestParts(condensePath(criticalPath(trace)))[0].what).toBe(what);
+  });
+
+  it.each([
+    ['leads through each command of a shell', 'PROCESSWRAP', [0, 1, 2, 0]],
+    ['of a launcher that was stopped leads to the child that never ended', 'SIGNALWRAP', [0, 1, 2]],
+  ])('%s', (_, handle, expected) => {
+    const hasExited = handle === 'PROCESSWRAP';
+    const trace = replay({ ...testManifest, ended: normalExit }, [
+      segmentOf({ pid: 9, name: 'npm' }, (records) => {
+        records.string(handle);
+        records.asyncInit(90, 2, 1, 1);
+        records.spawnProcess(100, 10, 'sh -c node a && node b');
+        records.asyncBefore(5000, 2);
+        if (hasExited) records.processExited(5100, 10, 0, '');
+        records.asyncAfter(5200, 2);
+        records.end(5300, 0, 0);
+      }),
+      segmentOf({ pid: 11, parentPid: 10, startNs: 1000 }, (records) => records.end(2000, 0, 0)),
+      segmentOf({ pid: 12, parentPid: 10, startNs: 3000 }, (records) => (hasExited ? records.end(4000, 0, 0) : records.mark(6000, 0, ''))),
+    ]);
+    const threads = criticalPath(trace).map(({ thread }) => thread);
+    expect(threads.filter((thread, at) => thread !== threads[at - 1])).toEqual(expected);
   });
 
   it('of a stopped run leads to the innermost function that still waits', () => {
@@ -120,7 +170,6 @@ describe('longestParts', () => {
 });
 
 describe('savingIfHalved', () => {
-  const idle = (ms: number): string => ' '.repeat(ms * 1000);
   const other = 'promise(q) init(u,Timeout)';
   const needsOther = wakes.replace('exit(f)', 'exit(f) enter(g) await(g,q) resume(g) exit(g)');
 

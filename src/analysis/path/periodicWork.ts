@@ -1,0 +1,50 @@
+// Periodic work, such as a heartbeat, runs whatever the rest of the program does. That it ran just before something proves nothing.
+
+import type { SliceIndex, TaskIndex } from '../../model/indexes.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { type Point, pointOfTask } from './blocks.ts';
+import type { WaitChain } from './pathSteps.ts';
+
+const maxSearchedWaits = 16;
+
+/** Whether a block is, or was started by, a timer that repeats until other code stops it. O(tasks) once per trace. */
+export function isPeriodic(trace: Trace, block: SliceIndex): boolean {
+  return periodicTasks(trace)[trace.slices.task[block]] === 1;
+}
+
+/** An `await` that a periodic timer ends has needed only the next tick. Returns the start of the last such `await` after `sinceNs`. */
+export function startOfWaitForTick(trace: Trace, block: SliceIndex, chain: WaitChain | null, sinceNs: Nanoseconds): Point | null {
+  const { tasks, slices, waits } = trace;
+  const isTick = taskKinds[tasks.kind[slices.task[block]]] === 'interval' || isRestart(trace, slices.task[block]);
+  if (chain === null || !isTick || !isPeriodic(trace, block)) return null;
+  let last: Point | null = null;
+  for (let link: WaitChain | null = chain, count = 0; link !== null && count < maxSearchedWaits; link = link.outer, count++) {
+    const atNs = waits.startNs.at(link.wait);
+    if (atNs > (last?.atNs ?? sinceNs) && atNs < slices.startNs.at(block)) last = pointOfTask(trace, waits.task[link.wait], atNs);
+  }
+  return last;
+}
+
+const periodicTasks = oncePerTrace((trace) => {
+  const { count, kind, parent, lastSlice } = trace.tasks;
+  const periodic = new Uint8Array(count);
+  for (let task = count - 1; task >= 0; task--) {
+    if (taskKinds[kind[task]] === 'interval' && !hasStoppedItself(trace, task)) periodic[task] = 1;
+    if (isRestart(trace, task) && (periodic[task] || lastSlice[task] < 0)) periodic[parent[task]] = 1;
+  }
+  for (let task = 0; task < count; task++) if (periodic[parent[task]]) periodic[task] = 1;
+  return periodic;
+});
+
+/** Whether it is a timer that has started itself again. */
+function isRestart({ tasks: { kind, lane, parent, source } }: Trace, task: TaskIndex): boolean {
+  return taskKinds[kind[task]] === 'timer' && lane[parent[task]] === lane[task] && source[parent[task]] === source[task];
+}
+
+function hasStoppedItself({ tasks, slices }: Trace, interval: TaskIndex): boolean {
+  const last = tasks.lastSlice[interval];
+  return last >= 0 && outcomes[tasks.outcome[interval]] === 'cancelled' && tasks.settledNs.at(interval) <= slices.endNs.at(last);
+}
