@@ -3,7 +3,7 @@
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
-import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
+import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -33,12 +33,12 @@ export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex)
 
 /** A handle may have been idle for long. Its callback answers the code that waits for it or else, like a `close` event, the last code that ran. */
 function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null)[] {
-  const { slices, waits, threads, tasks, strings } = trace;
+  const { slices, waits, events, threads, tasks, strings } = trace;
   const thread = threadOfSlice(trace, block);
   const startNs = slices.startNs.at(block);
   const answered = waitEndedBy(trace, block);
   const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
-  if (arrivalsIn(trace, block).some((arrival) => explainsCallback(trace, arrival))) return [asked];
+  if (arrivalsIn(trace, block).some((arrival) => eventKinds[events.kind[arrival]] === 'receive')) return [asked];
   const handle = strings[tasks.name[slices.task[block]]];
   const child = closesWithChild.test(handle) ? endOfLastChild(trace, thread, startNs) : null;
   if (asked !== null) return [asked, child];
@@ -46,13 +46,6 @@ function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null
   const previous = endOfBlock(trace, blockOf(trace, block, -1));
   const parent = creator >= 0 && sharedWithParent.test(handle) ? pointOfThread(trace, creator, startNs) : null;
   return [lastPossibleCause(trace, previous), child, lastPossibleCause(trace, parent)];
-}
-
-/** Data does, and so does a child that exited by itself. Who has killed a child is not recorded. */
-function explainsCallback(trace: Trace, arrival: EventIndex): boolean {
-  const { kind, cause } = trace.events;
-  if (eventKinds[kind[arrival]] === 'receive') return true;
-  return cause[arrival] >= 0 && trace.threads[threadOfEvent(trace, cause[arrival])].exitCode !== null;
 }
 
 /** In `a && b`, the shell starts `b` when `a` has ended. Returns the last code of `a`. */

@@ -81,6 +81,12 @@ describe('criticalPath', () => {
     expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
   });
 
+  it('leads to the code that may have terminated an idle worker', () => {
+    const main = `A: spawn(B) init(w,WORKER) ${sleeps} ${wakes} before(w) join(B) after(w) exit`;
+    const trace = traceFromText(`${main}\nB:          b1 exit`, normalExit);
+    expect(criticalPath(trace).map(({ name }) => name)).toContain('f');
+  });
+
   it('follows a heartbeat only back to the start of the await that it ended', () => {
     const awaitsTick = 'before(t) enter(f) promise(p) await(f,p) after(t) before(i) settle(p) after(i) resume(f) exit(f)';
     const trace = traceFromText(`A: ${interval} init(t,Timeout) ${tick} ${tick} ${awaitsTick} exit`, normalExit);
