@@ -28,6 +28,8 @@ interface Scene {
   /** Null until the first tile has been fetched. */
   readonly tile: Tile | null;
   readonly selectedMessages: ReadonlySet<number>;
+  /** A chain of causes needs the gaps between the threads for its own labels. */
+  readonly hasChain?: boolean;
 }
 
 export interface Renderer {
@@ -50,7 +52,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       const { background, tile, selectedMessages } = scene;
       drawRows(sceneContext, background, scale, theme);
       if (tile === null) return;
-      const messages = { lines: tile.messages, paths: messagePaths(tile, scale) };
+      const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
       // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
       if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
       drawThreadTints(sceneContext, tile, scale, theme);

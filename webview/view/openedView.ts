@@ -102,6 +102,7 @@ export function onlyPointerMoved(now: ViewState, before: ViewState): boolean {
     now.rows === before.rows &&
     now.story === before.story &&
     now.detail === before.detail &&
+    now.causes === before.causes &&
     now.selection === before.selection &&
     now.position === before.position &&
     now.rowOptions === before.rowOptions

@@ -62,13 +62,14 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       axis.measure();
     },
     paintScene(tile, theme) {
-      const { rows, detail, window } = store.get();
+      const { rows, detail, window, causes } = store.get();
       const now = scale();
       renderer.drawScene(
         {
           background: { rows, grid: ticksOf(window, width).map(({ at }) => at) },
           tile,
           selectedMessages: new Set(detail?.messages),
+          hasChain: causes !== null,
         },
         now,
         theme,
