@@ -21,7 +21,9 @@ if (isMainThread) {
     const number = Atomics.add(workerData, next, 1);
     sleepAt(workerData, number % places);
     const seen = workerData[counter];
-    Atomics.wait(workerData, never, 0, 1);
+    // The first holder waits for all others, so that they compete even if they start late.
+    do Atomics.wait(workerData, never, 0, 1);
+    while (Atomics.load(workerData, next) < threads);
     workerData[counter] = seen + 1;
     wakeOne(workerData, (number + 1) % places);
   }
