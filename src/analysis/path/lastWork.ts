@@ -2,6 +2,7 @@
 
 import type { SliceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, endOfBlock, type Point } from './blocks.ts';
 import { isPeriodic } from './periodicWork.ts';
@@ -33,12 +34,12 @@ export function lastPossibleCause(trace: Trace, last: Point | null): Point | nul
   return null;
 }
 
-/** The end of a long block that a callback followed without a break, so that it was already due. Otherwise null. */
-export function stallBefore(trace: Trace, callback: SliceIndex): Point | null {
+/** The end of a long block that a callback followed without a break, so that it was already due. Null if there is none after `sinceNs`. */
+export function stallBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Point | null {
   const { startNs, endNs } = trace.slices;
   for (let offset = 1; offset <= maxSkippedBlocks; offset++) {
     const block = blockOf(trace, callback, -offset);
-    if (block < 0) break;
+    if (block < 0 || endNs.at(block) <= sinceNs) break;
     const ns = endNs.at(block) - startNs.at(block);
     if (startNs.at(callback) - endNs.at(block) > Math.max(maxBreakNs, ns / 100)) break;
     if (ns >= minStallNs) return endOfBlock(trace, block);

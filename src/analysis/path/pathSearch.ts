@@ -89,8 +89,8 @@ export class PathSearch {
 
   /** The time in which other code blocked a callback belongs to that code. */
   #addStall(block: SliceIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {
-    const stall = stallBefore(this.#trace, block);
-    if (stall === null || stall.atNs <= sinceNs) return;
+    const stall = stallBefore(this.#trace, block, sinceNs);
+    if (stall === null) return;
     this.#addWait('ready', this.#trace.slices.task[block], wait, stall.atNs);
     const chain = this.#chain;
     this.#chain = null;
