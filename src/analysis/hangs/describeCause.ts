@@ -21,15 +21,26 @@ const missedByTask = oncePerTrace((trace) =>
 /** A child that fails writes its error to its output. */
 const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);
 
+/** Keys of the threads and transports with a message of unknown origin. A child can be terminated before it has recorded its answer. */
+function findUnknownSenders(trace: Trace): ReadonlySet<string> {
+  const { count, send, receive, transport } = trace.messages;
+  const keys = new Set<string>();
+  for (let message = 0; message < count; message++)
+    if (send[message] < 0 && receive[message] >= 0) keys.add(`${threadOfEvent(trace, receive[message])} ${transport[message]}`);
+  return keys;
+}
+
 /** By thread: how many messages from its creator were not followed by one in return. */
 function countUnanswered(trace: Trace): Uint32Array {
   const { threads, messages } = trace;
+  const unknownSenders = findUnknownSenders(trace);
   const changes: { readonly child: ThreadIndex; readonly event: EventIndex; readonly by: number }[] = [];
   for (let message = 0; message < messages.count; message++) {
     const [send, receive] = [messages.send[message], messages.receive[message]];
     if (send < 0 || receive < 0) continue;
     const [from, to] = [threadOfEvent(trace, send), threadOfEvent(trace, receive)];
-    if (threads[to].creator === from && hasFailed(threads[to])) changes.push({ child: to, event: receive, by: 1 });
+    if (threads[to].creator === from && hasFailed(threads[to]) && !unknownSenders.has(`${from} ${messages.transport[message]}`))
+      changes.push({ child: to, event: receive, by: 1 });
     else if (threads[from].creator === to && hasFailed(threads[from]) && !notAnswers.has(transports[messages.transport[message]]))
       changes.push({ child: from, event: send, by: -1 });
   }
