@@ -1,0 +1,18 @@
+// A self-signed certificate for localhost with its key. It protects nothing, and clients don't verify it, so its dates don't matter.
+export const key = `-----BEGIN PRIVATE KEY-----
+MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQg2aPeR7Lr12ZUqfP3
+i4rSVYgaXcD62vWApS3JS8VWxbyhRANCAATApYgXvRAmoy60fgpzcG212OO24613
+lmFpyZ6UhFg5tcpDijov5oSAluF6t6irKzvXMhj40d+AcwE5BNQfyotq
+-----END PRIVATE KEY-----`;
+
+export const cert = `-----BEGIN CERTIFICATE-----
+MIIBmzCCAUGgAwIBAgIUUQpIMp2NoehREwVBOIV9AdLNt6UwCgYIKoZIzj0EAwIw
+FDESMBAGA1UEAwwJbG9jYWxob3N0MCAXDTI2MTIyNTE4MjM1MVoYDzIxMjYxMjAx
+MTgyMzUxWjAUMRIwEAYDVQQDDAlsb2NhbGhvc3QwWTATBgcqhkjOPQIBBggqhkjO
+PQMBBwNCAATApYgXvRAmoy60fgpzcG212OO24613lmFpyZ6UhFg5tcpDijov5oSA
+luF6t6irKzvXMhj40d+AcwE5BNQfyotqo28wbTAdBgNVHQ4EFgQUnLTfcO6tMyUG
+JE/5s7nrN8r46L4wHwYDVR0jBBgwFoAUnLTfcO6tMyUGJE/5s7nrN8r46L4wDwYD
+VR0TAQH/BAUwAwEB/zAaBgNVHREEEzARgglsb2NhbGhvc3SHBH8AAAEwCgYIKoZI
+zj0EAwIDSAAwRQIgODRWs6OQrDNv7/O17L6S8BaVitoM7YJ/5bUf3OeyZ+gCIQCP
+GA4nd6wKi5utTh7DSniILBXcwnMuHLMB/K5UySDrGw==
+-----END CERTIFICATE-----`;
