@@ -1,6 +1,7 @@
 // The summary of a run, printed by `info` and by `run --json`.
 
 import type { RunExcerpt } from '../model/launch.ts';
+import type { TraceLevel } from '../model/levels.ts';
 import type { RunTotals } from '../model/runTotals.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../model/vocabulary.ts';
@@ -14,7 +15,7 @@ export type { MachineUse } from './machineUse.ts';
 export type { NeverSettled } from './neverSettled.ts';
 
 export interface Summary {
-  readonly level: 'light' | 'full';
+  readonly level: TraceLevel;
   readonly durationNs: Nanoseconds;
   /** The part of the run that the summary covers; null if it covers all of it. */
   readonly excerpt: RunExcerpt | null;

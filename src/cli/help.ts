@@ -59,8 +59,8 @@ Options (must come before the program)
   --progress     Print the elapsed time, thread count and size to stderr
   --node PATH    Use this Node.js (${nodeRange}).
                  With "--", its folder is put first on the PATH
-  --level light  Record when tasks ran and waited, but not what woke them.
-                 Reduces the overhead, typically by 20 to 40%. Default: full
+  --level L      full, watch (requests, long waits, stalls and errors), or auto
+                 (default: full, then watch in threads that stay very busy).
   --no-output    Do not record what the program prints, nor the messages of
                  its errors
   --write-mode mapped|buffered

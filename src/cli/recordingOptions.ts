@@ -2,6 +2,7 @@
 
 import type { RunRequest } from '../host/runTraced.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../model/launch.ts';
+import { defaultLevel, isLevelOption, levelOptions } from '../model/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../model/quantities.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
@@ -21,8 +22,8 @@ export function readRecordingOptions({
   values,
   flags,
 }: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
-  const level = values.get('level') ?? 'full';
-  if (level !== 'light' && level !== 'full') throw new UsageError(`unknown level "${level}", expected light or full`);
+  const level = values.get('level') ?? defaultLevel;
+  if (!isLevelOption(level)) throw new UsageError(`unknown level "${level}", expected one of ${levelOptions.join(', ')}`);
   const quantity = (option: 'keep' | 'limit' | 'rate', parse: (text: string) => number | null, expected: string): number | null => {
     const text = values.get(option);
     if (text === undefined) return null;

@@ -11,6 +11,7 @@ import type {
 } from '../analysis/summary.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
 import { isDetached } from '../model/launch.ts';
+import type { TraceLevel } from '../model/levels.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../text/format.ts';
 import type { Colors } from './colors.ts';
 import { warningTexts } from './machineText.ts';
@@ -18,6 +19,12 @@ import { endOf } from './outcome.ts';
 import { printable } from './printable.ts';
 import { fillLines, formatLocation, indent, type TextStyle, wrap } from './style.ts';
 import { type Column, tableLines } from './table.ts';
+
+const levelLines: Readonly<Record<TraceLevel, readonly string[]>> = {
+  full: [],
+  watch: ['recording level: watch; short calls and waits are not counted, and some problems can be found only with --level full'],
+  mixed: ['only part of the run has full detail; elsewhere, short calls and waits are not counted (--level full records all)'],
+};
 
 const maxThreadRows = 8;
 const maxFunctions = 12;
@@ -54,7 +61,7 @@ function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly
     formatQuantity(tasks, 'task'),
     formatQuantity(events, 'event'),
     formatQuantity(messages, 'message'),
-    ...(summary.level === 'light' ? ['recording level: light'] : []),
+    ...levelLines[summary.level],
   ];
   return [exitText(summary, colors), ...excerptLines(summary), ...fillLines(counts, ' · ', width)];
 }

@@ -1,6 +1,7 @@
 // Validates the values of the extension's settings. Missing or invalid values get their defaults.
 
 import { tracesFolderName } from '../model/launch.ts';
+import { defaultLevel, type LevelOption, levelOptions } from '../model/levels.ts';
 import type { LimitTexts } from './runs/limitArguments.ts';
 
 export interface Settings {
@@ -19,7 +20,7 @@ export interface Settings {
   readonly findings: 'whileRunning' | 'afterwards' | 'never';
   /** Rules whose findings the Problems panel hides. */
   readonly ignoredRules: readonly string[];
-  readonly level: 'light' | 'full';
+  readonly level: LevelOption;
   readonly limits: LimitTexts;
   /** Whether runs start with recording paused. */
   readonly startPaused: boolean;
@@ -42,7 +43,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     openTimeline: asMoment(getValue('openTimeline')),
     findings: asMoment(getValue('findings')),
     ignoredRules: asTexts(getValue('ignoredRules')),
-    level: getValue('level') === 'light' ? 'light' : 'full',
+    level: levelOptions.find((level) => level === getValue('level')) ?? defaultLevel,
     limits: { keep: text('keep'), limit: text('limit'), rate: text('rate') },
     startPaused: getValue('startPaused') === true,
     recordOutput: getValue('recordOutput') !== false,

@@ -1,5 +1,6 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
+import type { LevelOption } from './levels.ts';
 import type { MachineDescription } from './machine.ts';
 import type { EndlessStall } from './stackSamples.ts';
 
@@ -20,7 +21,7 @@ export interface LaunchContract {
   readonly cache: string;
   /** `process.hrtime` at the start of the run, as a decimal number of nanoseconds. The times of records are relative to it. */
   readonly origin: string;
-  readonly level: 'light' | 'full';
+  readonly level: LevelOption;
   /** The program's own NODE_OPTIONS, without the tracer's; null if it has none. */
   readonly nodeOptions: string | null;
   /** Whether to record console, stdout and stderr lines. They are truncated to {@link textLimit}. */
@@ -107,7 +108,7 @@ export interface RunManifest {
   readonly origin: string;
   readonly command: readonly string[];
   readonly cwd: string;
-  readonly level: 'light' | 'full';
+  readonly level: LevelOption;
   readonly machine: MachineDescription;
   /** The process of the program, if the launcher has not started it. */
   readonly adopted?: ProcessIdentity;

@@ -4,6 +4,7 @@ import { parseCleanJson } from './cleanText.ts';
 import { formatVersion } from './container.ts';
 import { TraceFormatError } from './errors.ts';
 import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from './launch.ts';
+import { isLevelOption, levelOptions } from './levels.ts';
 import type { MachineDescription } from './machine.ts';
 import { parseOptionalMachine } from './parseMachine.ts';
 import type { EndlessStall } from './stackSamples.ts';
@@ -18,7 +19,7 @@ export function parseManifest(json: string): RunManifest {
     throw new TraceFormatError('TRACE_VERSION_NEWER', `format ${version}; this build reads up to ${formatVersion}`);
   }
   const { level } = fields;
-  if (level !== 'light' && level !== 'full') fail('level', '"light" or "full"', level);
+  if (!isLevelOption(level)) fail('level', `one of ${levelOptions.join(', ')}`, level);
   return {
     version,
     runId: asText(fields, 'runId'),

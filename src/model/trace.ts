@@ -21,6 +21,7 @@ import type {
   WaitIndex,
 } from './indexes.ts';
 import type { RunExcerpt, WriteMode } from './launch.ts';
+import type { TraceLevel } from './levels.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
 import type { PendingPromise } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
@@ -73,7 +74,7 @@ export interface TraceHeader {
   readonly bytes: number;
   readonly command: readonly string[];
   readonly cwd: string;
-  readonly level: 'light' | 'full';
+  readonly level: TraceLevel;
   readonly machine: MachineDescription;
   /** Versions and thread pool of each traced process, ordered by start. */
   readonly processes: readonly ProcessDescription[];

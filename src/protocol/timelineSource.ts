@@ -10,6 +10,7 @@ import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
+import type { TraceLevel } from '../model/levels.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
@@ -146,7 +147,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
 export interface Overview {
   readonly title: string;
   readonly startedAt: string;
-  readonly level: 'light' | 'full';
+  readonly level: TraceLevel;
   /** End of the loaded part of the run. */
   readonly durationNs: Nanoseconds;
   /** The loaded part of a long run; null if the whole run is loaded. */

@@ -8,6 +8,7 @@ import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { withoutIdleStalls, withoutUnsampledStalls } from './busyStalls.ts';
 import { countLosses, describeGaps } from './gaps.ts';
 import { joinThreads, type ThreadJoins } from './joinThreads.ts';
+import { combineLevels } from './levels.ts';
 import { describeProcesses } from './processDescriptions.ts';
 import { groupProcesses, type KnownProcess, type KnownThread } from './processes.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
@@ -129,7 +130,7 @@ function describeParts({ processes, known, seenToEnd, live, durationNs, sampled,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
-      spans: spans.concat(replay.activities.spansUntil(ends[thread]), openPause),
+      spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), openPause),
     };
   });
 }
@@ -178,7 +179,10 @@ function describeRun(
     bytes: threads.reduce((sum, { replay }) => sum + replay.bytes, 0),
     command: manifest.command,
     cwd: manifest.cwd,
-    level: manifest.level,
+    level: combineLevels(
+      manifest.level,
+      threads.map(({ replay }) => replay.levels),
+    ),
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),

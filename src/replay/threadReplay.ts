@@ -12,6 +12,7 @@ import { Activities } from './activities.ts';
 import { eventCode, outcomeCode, taskCode } from './codes.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
+import { Levels } from './levels.ts';
 import { broadcastName } from './matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts';
 import { Pauses } from './pauses.ts';
@@ -74,6 +75,7 @@ export class ThreadReplay implements Records {
   bytes = 0;
   readonly gaps: ThreadGaps;
   readonly pauses: Pauses;
+  readonly levels: Levels;
   /** Maximum size of the records that are lost if the thread is killed. */
   bufferBytes = 0;
   /** Set if the thread closed its segment properly. */
@@ -114,7 +116,8 @@ export class ThreadReplay implements Records {
 
   constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
-    const state = new ThreadTasks(rows, level === 'full');
+    const state = new ThreadTasks(rows, level !== 'watch');
+    this.levels = new Levels(level, rows.texts);
     this.#ids = new ThreadTexts(rows.texts);
     this.#observations = rows.observations;
     this.messages = messages;
@@ -525,6 +528,16 @@ export class ThreadReplay implements Records {
 
   pauseEnd(time: number): void {
     this.pauses.end(time);
+  }
+
+  watchStart(time: number): void {
+    this.state.nowNs = time;
+    this.levels.startWatch(time, this.records);
+  }
+
+  lookStart(time: number, reason: number): void {
+    this.state.nowNs = time;
+    this.levels.startLook(time, reason, this.records);
   }
 
   sampler(headerJson: string): void {

@@ -73,7 +73,7 @@ export class RecordedResources implements AsyncResources {
   constructor(recorder: Recorder, stallDetector: StallDetector, level: LaunchContract['level']) {
     this.#recorder = recorder;
     this.#stallDetector = stallDetector;
-    this.#isLight = level === 'light';
+    this.#isLight = level === 'watch';
   }
 
   /** `isLate`: the program may already have hooks, such as that of `AsyncLocalStorage`, which must keep tracking promises. */

@@ -86,7 +86,7 @@ export function startTracing(launch: Launch): void {
   const stallDetector = new StallDetector(recorder);
   const resources = new RecordedResources(recorder, stallDetector, contract.level);
   resources.hideTimer(timeout);
-  const promises = contract.level === 'full' ? new Promises(recorder, stallDetector) : undefined;
+  const promises = contract.level !== 'watch' ? new Promises(recorder, stallDetector) : undefined;
 
   const resourceSites = new ResourceSites();
   loading = attempt('functions', () => load(recorder, resourceSites, contract, note));
@@ -179,7 +179,7 @@ function load(recorder: Recorder, resourceSites: ResourceSites, contract: Launch
     isDebugged: contract.isDebugged === true,
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);
-      if (contract.level === 'light') resourceSites.add(first, sites);
+      if (contract.level === 'watch') resourceSites.add(first, sites);
       return first;
     },
     note,

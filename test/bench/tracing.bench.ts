@@ -37,7 +37,7 @@ function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] 
   for (let round = 0; round < rounds; round++) {
     const untraced = measure([process.execPath, program]);
     const run = [process.execPath, commandLine, 'run', '--quiet', '--out', trace];
-    const atLight = measure([...run, '--level', 'light', program]);
+    const atLight = measure([...run, '--level', 'watch', program]);
     const traced = measure([...run, program]);
     const withEmptyHooks = measure([process.execPath, '--require', join(workloads, 'emptyHooks.cjs'), program]);
     light.push(atLight.cpuSeconds / untraced.cpuSeconds);

@@ -64,7 +64,7 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
 
   it('the light level records aborts too, and the program behaves the same when traced', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
-    const { trace, ...traced } = await runTraced(['--level', 'light', 'aborts.mjs'], { node: path, cwd: folder });
+    const { trace, ...traced } = await runTraced(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
     expect(abortsIn(exportLines(trace))).toHaveLength(readPrinted(untraced.stdout).aborts.length);
   });

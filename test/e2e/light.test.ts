@@ -8,7 +8,7 @@ import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { exportLines, type Line, makeFolder, run, runTraced } from './support/runs.ts';
 
-const light = ['--level', 'light'] as const;
+const light = ['--level', 'watch'] as const;
 
 /** Programs, and some of the tasks and transports that their traces contain. */
 const realPrograms: readonly (readonly [programArguments: readonly string[], tasks: readonly string[], transports: readonly string[]])[] = [
@@ -38,7 +38,7 @@ describe.each(nodes)('at the light level under Node $version', ({ path }) => {
 
       expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
       const lines = exportLines(traced.trace);
-      expect([...valuesOf(lines, 'trace', 'level')]).toEqual(['light']);
+      expect([...valuesOf(lines, 'trace', 'level')]).toEqual(['watch']);
       expect([...valuesOf(lines, 'task', 'name')]).toEqual(expect.arrayContaining([...tasks]));
       expect([...valuesOf(lines, 'message', 'transport')]).toEqual(expect.arrayContaining([...transports]));
       // Waits in Atomics.wait have a waker at the light level too.

@@ -49,7 +49,7 @@ const waits = [
 
 /** Tasks of callbacks, with the source location of the call that created them. Only the full level records promise reactions. */
 const callbackTasks = {
-  light: ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15'],
+  watch: ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15'],
   full: ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15', 'then | promise | 60:26'],
 };
 
@@ -67,7 +67,7 @@ const location = (line: Line): string => {
 const isInProgram = (line: Line): boolean => (line.source as Source | null)?.file === file;
 
 describe.each(allNodes)('names under Node $version', ({ path }) => {
-  it.each(['full', 'light'] as const)(
+  it.each(['full', 'watch'] as const)(
     'functions, waits and callbacks have the names and locations of the source at the %s level',
     async (level) => {
       const lines = exportLines((await runTraced(['--level', level, 'names.ts'], { node: path })).trace);

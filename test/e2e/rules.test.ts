@@ -13,7 +13,7 @@ describe.each(nodes)('findings under Node $version', ({ path }) => {
     expect(await checkProgram(program, path)).toMatchObject({ missed: [], unexpected: [] });
   });
 
-  it.each(['full', 'light'])('a program that only waits has no finding at the level %s, whatever it waits for', async (level) => {
+  it.each(['full', 'watch'])('a program that only waits has no finding at the level %s, whatever it waits for', async (level) => {
     const { trace, code } = await runTraced(['--level', level, 'waits.mjs'], { node: path, cwd: join(programs, 'waiting') });
     expect([code, collectFindings(loadTrace(trace).trace).map(({ id }) => id)]).toEqual([0, []]);
   });

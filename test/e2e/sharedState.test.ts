@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { exportLines, run, runTraced } from './support/runs.ts';
 
-it.each(['full', 'light'])('at level %s, conflicts are recorded without their keys, and the program notices nothing', async (level) => {
+it.each(['full', 'watch'])('at level %s, conflicts are recorded without their keys, and the program notices nothing', async (level) => {
   const node = process.execPath;
   const [plain, traced] = await Promise.all([run(node, ['sharedState.cjs']), runTraced(['--level', level, 'sharedState.cjs'], { node })]);
   expect(traced.stdout).toBe(plain.stdout);

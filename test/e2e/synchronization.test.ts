@@ -64,7 +64,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
   );
 
   it('the light level records wake-ups too', async () => {
-    const traced = await runTraced(['--level', 'light', 'lock.mjs'], { node: path, cwd: folder });
+    const traced = await runTraced(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
     const lines = exportLines(traced.trace);
     expect(edgesOf(lines).toSorted()).toEqual(printedEdges(traced.stdout).toSorted());
     const slept = lines.filter((line) => line.type === 'wait' && line.reason === 'Atomics.wait' && line.wokenBy !== null);

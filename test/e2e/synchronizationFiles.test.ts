@@ -45,7 +45,7 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
     expect(traced).toMatchObject({ stdout: 'src\n', stderr: '', code: 0 });
   });
 
-  it.each(['full', 'light'])(
+  it.each(['full', 'watch'])(
     'the %s level records a mark for each file that a thread reads or writes, and for nothing else',
     async (level) => {
       const traced = await runTraced(['--level', level, 'handOvers.mjs'], { node: path, cwd: folder });

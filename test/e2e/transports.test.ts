@@ -12,7 +12,7 @@ import { exportLines, programs, runTraced } from './support/runs.ts';
 const lightPrograms = ['ports.mjs', 'tree.mjs', 'http.mjs', 'unixMany.mjs', 'udp.mjs'];
 const cases = [
   ...transportPrograms.map((program) => [program, 'full'] as const),
-  ...lightPrograms.map((program) => [program, 'light'] as const),
+  ...lightPrograms.map((program) => [program, 'watch'] as const),
 ];
 
 describe.each(nodes)('messages under Node $version', ({ path }) => {

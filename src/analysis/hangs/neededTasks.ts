@@ -91,5 +91,5 @@ function keyOf({ sources, tasks, waits }: Trace, wait: WaitIndex): number {
 /** Whether the wait may be for an event that need not happen: its promise comes from Node.js or a library, for example from `events.once`. */
 function mayBeEvent({ header, tasks, waits }: Trace, wait: WaitIndex): boolean {
   const awaited = waits.awaited[wait];
-  return header.level === 'light' || (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0);
+  return header.level !== 'full' || (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0);
 }

@@ -8,6 +8,7 @@ import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
 import { signalProcess } from '../../host/processes.ts';
 import { isRunning } from '../../host/writers.ts';
 import { manifestFileName } from '../../model/launch.ts';
+import { defaultLevel, type LevelOption } from '../../model/levels.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { FoundNode } from '../programs/findNode.ts';
@@ -29,7 +30,7 @@ export interface LaunchOptions {
   /** Path of the `.ctrace` file that the run will create. */
   readonly file: string;
   readonly environment: Readonly<Record<string, string>>;
-  readonly level: 'light' | 'full';
+  readonly level: LevelOption;
   /** Command line options that limit the recording, such as `--keep 30s`. */
   readonly limits: readonly string[];
   readonly startPaused: boolean;
@@ -127,7 +128,7 @@ function terminalOptions(
       // The editor shows the findings. A summary would push the program's last output, such as its error, out of view.
       ...(program.kind === 'process' ? ['attach'] : ['run', '--quiet', '--node', node.path]),
       ...['--out', file],
-      ...(level === 'full' ? [] : ['--level', level]),
+      ...(level === defaultLevel ? [] : ['--level', level]),
       ...limits,
       ...(startPaused ? ['--paused'] : []),
       ...(recordOutput ? [] : ['--no-output']),

@@ -24,6 +24,10 @@ const rows = {
   paused: { label: 'paused in the debugger', shape: 'shade' },
   test: { label: 'test', shape: 'box', group: 'tests' },
   request: { label: 'request', shape: 'box', group: 'requests' },
+  /** The thread records at level `watch`. Outside of these spans, it records in full detail. */
+  watch: { label: 'level watch', shape: 'bracket' },
+  /** A closer look. The name of the span is one of `lookReasons`. */
+  look: { label: 'closer look', shape: 'bracket' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

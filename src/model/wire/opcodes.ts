@@ -60,6 +60,8 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   gapStart: { opcode: 93, fields: ['time', 'byte'] },
   pauseStart: { opcode: 94, fields: ['time'] },
   pauseEnd: { opcode: 95, fields: ['time'] },
+  watchStart: { opcode: 96, fields: ['time'] },
+  lookStart: { opcode: 97, fields: ['time', 'byte'] },
 };
 
 /** Records with their own code in the writer and the reader, because they are frequent or depend on earlier records. */

@@ -7,7 +7,7 @@
 
 import type { Nanoseconds } from '../units.ts';
 
-/** Value of `awaited` in {@link Records.suspend} at the light level, which does not record what a coroutine awaits. */
+/** Value of `awaited` in {@link Records.suspend} at level `watch`, which does not record what a coroutine awaits. */
 export const unknownAwaited = -2;
 
 export interface Site {
@@ -68,12 +68,12 @@ export interface Records {
   throwing(task: number): void;
   /**
    * A coroutine suspends at `site`. `awaited`: id of the awaited promise; 0 for a value that is not a promise; -1 for a thenable that is
-   * not a native promise; {@link unknownAwaited} at the light level.
+   * not a native promise; {@link unknownAwaited} at level `watch`.
    */
   suspend(time: Nanoseconds, task: number, site: number, awaited: number): void;
   resume(time: Nanoseconds, task: number): void;
   /**
-   * A coroutine returns a native promise, which its own promise then follows. `promise`: 0 at the light level, where promises have no
+   * A coroutine returns a native promise, which its own promise then follows. `promise`: 0 at level `watch`, where promises have no
    * ids.
    */
   returnPromise(task: number, promise: number): void;
@@ -173,7 +173,7 @@ export interface Records {
   sleep(time: Nanoseconds, buffer: number, offset: number): void;
   /** `Atomics.wait` returns. `result`: code in {@link wakeResults}. */
   awake(time: Nanoseconds, result: number): void;
-  /** `Atomics.waitAsync` returned `promise`, which is 0 at the light level. `timeout`: in nanoseconds; -1 if there is none. */
+  /** `Atomics.waitAsync` returned `promise`, which is 0 at level `watch`. `timeout`: in nanoseconds; -1 if there is none. */
   waitAsync(time: Nanoseconds, promise: number, buffer: number, offset: number, timeout: number): void;
 
   /**
@@ -205,6 +205,10 @@ export interface Records {
   /** A debugger has stopped the thread. Records before {@link pauseEnd} come from code that it evaluates. */
   pauseStart(time: Nanoseconds): void;
   pauseEnd(time: Nanoseconds): void;
+  /** The thread records at level `watch` from now on. Repeated after each checkpoint. */
+  watchStart(time: Nanoseconds): void;
+  /** The thread takes a closer look, until the next {@link watchStart}. `reason`: code in `lookReasons`. Repeated after each checkpoint. */
+  lookStart(time: Nanoseconds, reason: number): void;
 
   // Counters.
   /**

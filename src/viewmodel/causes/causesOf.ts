@@ -77,7 +77,7 @@ function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseCh
   const last = steps.at(-1);
   const message = last?.kind === 'arrived' ? messages.receivedBy(last.event)[0] : undefined;
   const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier step', 'earlier steps')}. ` : '';
-  const level = trace.header.level === 'light' ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
+  const level = trace.header.level !== 'full' ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
   const detail = end === 'sender' ? unmatchedText(trace, message ?? -1) : trace.strings[trace.tasks.name[trace.slices.task[block]]];
   return more + t(endTexts[end], detail || t('unknown')) + level;
 }

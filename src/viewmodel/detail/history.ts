@@ -87,7 +87,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
 }
 
 function unrecordedEnd({ trace }: TraceIndex): string {
-  return trace.header.level === 'light' ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
+  return trace.header.level !== 'full' ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
 }
 
 /** Waits of ticks and microtasks are listed only if they take at least this fraction of the whole wait. */

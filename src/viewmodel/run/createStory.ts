@@ -70,13 +70,13 @@ function describeUnexplainedFailure(trace: Trace): string | null {
 }
 
 function noteOnTime(trace: Trace): string | undefined {
-  const level = trace.header.level === 'light' && t('At the light level, a wait includes the code that it waited for.');
+  const level = trace.header.level !== 'full' && t('At the watch level, a wait includes the code that it waited for.');
   return [level, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
-  if (header.level === 'light') return t('No problems found. Some can be found only at the recording level "full".');
+  if (header.level !== 'full') return t('No problems found. Some can be found only at the recording level "full".');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

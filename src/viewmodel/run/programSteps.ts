@@ -50,7 +50,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const root = slices.task[first];
   const minNs = (threads[tasks.thread[root]].endNs - slices.endNs.at(first)) * minShareOfMain;
   // The light level does not record what is awaited, but an awaited call ends before its wait.
-  const awaitedUntilNs = trace.header.level === 'light' ? endOfLongWait(trace, root, minNs) : -1;
+  const awaitedUntilNs = trace.header.level !== 'full' ? endOfLongWait(trace, root, minNs) : -1;
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
     if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;

@@ -52,5 +52,5 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 export function caveatOf({ header }: Trace): string | null {
   if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
   if (header.dropped + header.lost > 0) return t('These numbers exclude the gaps in the recording.');
-  return header.level === 'light' ? t('These numbers exclude promise callbacks, which are recorded only at the full level.') : null;
+  return header.level !== 'full' ? t('These numbers exclude promise callbacks, which are recorded only at the full level.') : null;
 }

@@ -56,7 +56,7 @@ process.on('unhandledRejection', () => {});
 await (async (other = later(0)) => { await other; await tick(1); })();
 `;
 
-it.each(['full', 'light'] as const)('random programs have the same trace under a debugger at the %s level', async (level) => {
+it.each(['full', 'watch'] as const)('random programs have the same trace under a debugger at the %s level', async (level) => {
   const bodies = fc.sample(program, { seed: 1, numRuns: 150 });
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));

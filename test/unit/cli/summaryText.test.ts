@@ -109,10 +109,10 @@ describe('summaryLines', () => {
     expect(summaryLines(bare, style)).toHaveLength(2);
   });
 
-  it('names the light recording level', () => {
-    const lines = summaryLines({ ...summary, level: 'light' }, style);
+  it('names the watch recording level', () => {
+    const lines = summaryLines({ ...summary, level: 'watch' }, style);
     expect(lines[1]).toBe('1 machine · 2 processes · 1 thread · 1,318 tasks · 12,043 events · 412 messages');
-    expect(lines[2]).toBe('recording level: light');
+    expect(lines[2]).toMatch(/^recording level: watch; /);
   });
 
   it('omits the size of messages when it is unknown', () => {

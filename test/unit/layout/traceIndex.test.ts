@@ -12,7 +12,7 @@ import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { recordedBytes, site, testManifest } from '../../support/recordStream.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 
-it.each(['full', 'light'] as const)('property: an index that has grown equals a new one after every update, at the %s level', (level) => {
+it.each(['full', 'watch'] as const)('property: an index that has grown equals a new one after every update, at the %s level', (level) => {
   fc.assert(
     fc.property(randomRun, ({ threads, sizes, turns }) => {
       const run = new LiveRun({ ...testManifest, level });

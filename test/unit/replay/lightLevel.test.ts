@@ -7,7 +7,7 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import { eventsToText, tasksToText } from '../../support/traceToText.ts';
 
-const trace = replay({ ...testManifest, level: 'light' }, [
+const trace = replay({ ...testManifest, level: 'watch' }, [
   segmentOf({}, (records) => {
     records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2), site('call', 'setImmediate', 8)]);
     records.string('Immediate');

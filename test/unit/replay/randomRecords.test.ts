@@ -8,7 +8,7 @@ import { recordedBytes, segmentOf, testManifest } from '../../support/recordStre
 import { checkTrace } from '../../support/traceInvariants.ts';
 
 describe('replay', () => {
-  it.each(['full', 'light'] as const)('property: creates a valid trace from any records of the %s level', (level) => {
+  it.each(['full', 'watch'] as const)('property: creates a valid trace from any records of the %s level', (level) => {
     fc.assert(
       fc.property(randomRecords, (random) => {
         const trace = replay({ ...testManifest, level }, [segmentOf({}, (records) => writeRandomRecords(records, random))]);

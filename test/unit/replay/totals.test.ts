@@ -35,7 +35,7 @@ function comparable({ messages, pending, stalls, groups, strings, sources: _, co
 
 function expectSame(
   segments: readonly SegmentInput[],
-  level: 'full' | 'light',
+  level: 'full' | 'watch',
   { live = false, limitFor = undefined as RowLimit | undefined } = {},
 ): void {
   const manifest = { ...testManifest, level };
@@ -53,7 +53,7 @@ function writeStalled(records: RecordWriter, random: readonly RandomRecord[], ag
 }
 
 describe('totalsOf', () => {
-  it.each(['full', 'light'] as const)('property: equals the totals of the trace for any records of the %s level', (level) => {
+  it.each(['full', 'watch'] as const)('property: equals the totals of the trace for any records of the %s level', (level) => {
     fc.assert(
       fc.property(randomRecords, fc.boolean(), (random, live) => {
         expectSame([segmentOf({}, (records) => writeRandomRecords(records, random))], level, { live });
@@ -62,7 +62,7 @@ describe('totalsOf', () => {
     );
   });
 
-  it.each(['full', 'light'] as const)('property: is the same if settled tasks are removed after each frame of the %s level', (level) => {
+  it.each(['full', 'watch'] as const)('property: is the same if settled tasks are removed after each frame of the %s level', (level) => {
     const removing = { limitFor: () => 0 };
     fc.assert(
       fc.property(randomProgram, fc.integer({ min: 1, max: 40 }), (steps, stepsPerFrame) => {

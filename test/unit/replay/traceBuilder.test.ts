@@ -44,7 +44,7 @@ it('a segment that does not start with the header of a thread adds no rows', () 
 
 it('property: every item keeps its index, and the last snapshot equals the trace of the file', () => {
   fc.assert(
-    fc.property(randomRun, fc.constantFrom('full', 'light'), ({ threads, sizes, turns }, level) => {
+    fc.property(randomRun, fc.constantFrom('full', 'watch'), ({ threads, sizes, turns }, level) => {
       const manifest = { ...testManifest, level };
       const segments = threads.map((random, thread) => ({ frames: framesOf(headers[thread], random, sizes), cutBytes: 0 }));
       const rest = segments.map(({ frames }) => [...frames]);

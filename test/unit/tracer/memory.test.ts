@@ -32,7 +32,7 @@ console.log(oldBytes() - before);`;
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
 
-  it.each(['full', 'light'] as const)('leaves no garbage of awaits in the old space at the %s level', async (level) => {
+  it.each(['full', 'watch'] as const)('leaves no garbage of awaits in the old space at the %s level', async (level) => {
     const { code, stdout } = await runTraced(awaits, { file: 'program.mjs', level });
     expect(code).toBe(0);
     expect(Number(stdout)).toBeLessThan(500_000);

@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { writeManifest } from '../../../src/host/runFolder.ts';
 import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/launch.ts';
+import type { LevelOption } from '../../../src/model/levels.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { type Line, readLines } from './recordLines.ts';
 
@@ -25,7 +26,7 @@ export interface TracedRun {
 }
 
 export interface TracedOptions {
-  readonly level?: 'light' | 'full';
+  readonly level?: LevelOption;
   readonly file?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;

@@ -199,9 +199,9 @@ export const findingTests: readonly HostTest[] = [
   {
     name: 'records at the level of the setting',
     async run(context) {
-      await withSettings(context, { level: 'light' }, async () => {
+      await withSettings(context, { level: 'watch' }, async () => {
         const { manifest } = readRun(readFileSync(await runProgram(context, 'two words.ts')));
-        assert.equal(manifest.level, 'light');
+        assert.equal(manifest.level, 'watch');
       });
     },
   },

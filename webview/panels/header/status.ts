@@ -61,7 +61,8 @@ function summaryOf(overview: Overview): Child[] {
   const facts = [
     formatDuration(runDuration(overview)),
     ...(overview.gaps.length > 0 && !overview.isPartial ? [t('incomplete trace')] : []),
-    ...(overview.level === 'light' ? [t('recording level: light')] : []),
+    ...(overview.level === 'watch' ? [t('recording level: watch')] : []),
+    ...(overview.level === 'mixed' ? [t('only partly in full detail')] : []),
     // The counts of a part would be mistaken for those of the run.
     ...(overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview)),
   ];

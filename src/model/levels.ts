@@ -1,0 +1,20 @@
+// The recording levels, and the closer look: a time in which a thread at level `watch` records in full detail.
+
+/** `auto` records at `full`, and changes a thread to `watch` when that becomes expensive. See docs/decisions/0034-level-watch.md. */
+export const levelOptions = ['auto', 'full', 'watch'] as const;
+export type LevelOption = (typeof levelOptions)[number];
+
+export const defaultLevel: LevelOption = 'auto';
+
+export function isLevelOption(value: unknown): value is LevelOption {
+  return levelOptions.includes(value as LevelOption);
+}
+
+/** The detail of a trace. `mixed`: some threads or times are at `full`, others at `watch`. */
+export type TraceLevel = Exclude<LevelOption, 'auto'> | 'mixed';
+
+/** Why a thread takes a closer look. The position is the code in files, so only append. */
+export const lookReasons = ['on demand', 'stall', 'error', 'slow request'] as const;
+
+/** All threads take a closer look until the modification time of the file with this name in the run's folder. It has no contents. */
+export const lookFileName = 'look';

@@ -1,0 +1,64 @@
+// Replays the changes of a thread's recording level as spans: `watch` where it has less detail, and `look` for each closer look.
+
+import { TraceFormatError } from '../model/errors.ts';
+import { type LevelOption, lookReasons, type TraceLevel } from '../model/levels.ts';
+import { codeOf, spanKinds } from '../model/vocabulary.ts';
+import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
+import type { TraceTexts } from './traceTexts.ts';
+
+const watchKind = codeOf(spanKinds, 'watch');
+const lookKind = codeOf(spanKinds, 'look');
+/** A change takes two bytes in a file, and hundreds in memory. The tracer writes other records in between. */
+const minRecordsPerChange = 3;
+const freeChanges = 100;
+
+export class Levels {
+  readonly #texts: TraceTexts;
+  readonly #spans: ReplayedSpan[] = [];
+  readonly #startsAtFull: boolean;
+
+  constructor(option: LevelOption, texts: TraceTexts) {
+    this.#texts = texts;
+    this.#startsAtFull = option !== 'watch';
+  }
+
+  get level(): TraceLevel {
+    if (this.#spans.length === 0) return this.#startsAtFull ? 'full' : 'watch';
+    return this.#startsAtFull || this.#spans.length > 1 || this.#spans[0].kind === lookKind ? 'mixed' : 'watch';
+  }
+
+  get isWatching(): boolean {
+    return this.#spans.length === 0 ? !this.#startsAtFull : this.#spans.at(-1)!.kind === watchKind;
+  }
+
+  /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
+  startWatch(timeNs: number, records: number): void {
+    this.#start(watchKind, timeNs, 0, records);
+  }
+
+  startLook(timeNs: number, reason: number, records: number): void {
+    this.#start(lookKind, timeNs, this.#texts.intern(lookReasons[reason] ?? ''), records);
+  }
+
+  /** The last span lasts as long as its thread. `threadEndNs`: NaN while it runs. */
+  spansUntil(threadEndNs: number): readonly ReplayedSpan[] {
+    return this.#spans.map((span) => (Number.isNaN(span.endNs) ? { ...span, endNs: Math.max(span.startNs, threadEndNs) } : span));
+  }
+
+  #start(kind: number, timeNs: number, name: number, records: number): void {
+    const last = this.#spans.at(-1);
+    // Each file of a thread repeats the level.
+    if (last?.kind === kind && last.name === name) return;
+    const maxChanges = freeChanges + Math.floor(records / minRecordsPerChange);
+    if (this.#spans.length >= maxChanges)
+      throw new TraceFormatError('TRACE_DAMAGED', `expected at most ${maxChanges} changes of the recording level so far, found more`);
+    if (last !== undefined) last.endNs = timeNs;
+    this.#spans.push(createSpan(kind, timeNs, Number.NaN, name, -1));
+  }
+}
+
+/** The level of a trace whose threads have these. */
+export function combineLevels(option: LevelOption, threads: readonly Levels[]): TraceLevel {
+  const first = threads[0]?.level ?? (option === 'watch' ? 'watch' : 'full');
+  return threads.every(({ level }) => level === first) ? first : 'mixed';
+}
