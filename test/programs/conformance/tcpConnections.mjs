@@ -34,9 +34,9 @@ check('a server accepts in the order of connecting, and closes after its connect
 });
 
 check('a port without a server refuses', async () => {
-  // A port that a connected socket occupies can't be given to another process meanwhile.
+  // The server of the pair is closed, but its accepted socket keeps the port from being given to anybody else.
   const pair = await socketPair();
-  const refused = connect(pair[0].localPort, host).on('connect', never('connected to nothing'));
+  const refused = connect(pair[1].localPort, host).on('connect', never('connected to nothing'));
   const step = inOrder('events of a refused socket', ['ECONNREFUSED', 'close true']);
   refused.on('error', (error) => step(error.code)).on('close', (hadError) => step(`close ${hadError}`));
   await closed(refused);
