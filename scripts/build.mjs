@@ -15,6 +15,8 @@ const bundles = {
   enter: 'src/host/auto/enter.ts',
   startOwnRun: 'src/host/auto/startOwnRun.ts',
   adoptMain: 'src/host/auto/adoptMain.ts',
+  register: 'src/cli/register/register.ts',
+  helperMain: 'src/host/flight/helperMain.ts',
   extension: 'src/extension/activate.ts',
   timelineWorker: 'src/extension/editor/timelineWorker.ts',
   compareWorker: 'src/extension/compare/compareWorker.ts',

@@ -3,6 +3,7 @@
 import type { RunExcerpt } from '../model/launch.ts';
 import type { TraceLevel } from '../model/levels.ts';
 import type { RunTotals } from '../model/runTotals.ts';
+import type { Trigger } from '../model/triggers.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../model/vocabulary.ts';
 import { type FunctionSummary, functionSummaries } from './functionSummary.ts';
@@ -21,6 +22,8 @@ export interface Summary {
   readonly excerpt: RunExcerpt | null;
   readonly counts: SummaryCounts;
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
+  /** Absent unless an event saved the trace. */
+  readonly trigger?: Trigger;
   readonly threads: readonly ThreadSummary[];
   /** By running time, then waiting time, longest first. */
   readonly functions: readonly FunctionSummary[];
@@ -88,6 +91,7 @@ export function summarize(totals: RunTotals): Summary {
     excerpt: header.excerpt,
     counts: countAll(totals),
     ended: header.ended,
+    ...(header.trigger === undefined ? {} : { trigger: header.trigger }),
     threads: threadSummaries(totals),
     functions: functionSummaries(totals),
     transports: transportSummaries(totals),

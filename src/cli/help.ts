@@ -2,13 +2,14 @@
 
 import { nodeRange } from '../host/nodeVersion.ts';
 import { exportFormats } from '../interchange/exportFormats.ts';
+import { recorderSignal } from '../model/triggers.ts';
 import { agentTools, toolNames } from '../protocol/agentTools.ts';
 
 const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was
 interrupted.`;
 
-const explainRunFolder = `RUN-FOLDER is the folder of the run in .trace-concurrency; it exists until the
-program ends.`;
+const explainRun = `RUN is the id of a recorded process, or the folder of the run in
+.trace-concurrency, which exists until the program ends.`;
 
 export const overview: string = `Usage: trace-concurrency <command> [options]
 
@@ -25,6 +26,9 @@ Commands
   export     Convert a trace to another format
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
+  look       Record a running program in full detail for a while
+  save       Save a trace of a running program
+  find       Find the traces that contain an OpenTelemetry trace id
   templates  List the templates of concurrent and distributed systems
   new        Create a project from a template
   mcp        Start an MCP server with tools for coding agents
@@ -78,6 +82,12 @@ Limits for long or busy programs
   --paused       Start with recording paused. To start recording, use
                  "trace-concurrency resume"
 
+Flight recorder
+  --save-on error,slow-request=500ms,stall=200ms,signal,exit
+                 Save the kept records as a trace when one of these events
+                 happens, while the program continues. "signal" is ${recorderSignal}.
+                 Changes the default of --keep to 30s
+
 Dropped records are counted, and the timeline shows each gap.
 If child processes outlive the program, "run" waits up to half a second for
 them. Their later records are missing from the trace.
@@ -96,8 +106,8 @@ Options
   --live-edit  Also record functions that are already loaded, where V8 can
                replace them. Blocks the process for seconds, and may crash it
 
---level, --no-output, --write-mode, --keep, --limit, --rate and --paused work as
-for "run".
+--level, --no-output, --write-mode, --keep, --limit, --rate, --save-on and
+--paused work as for "run".
 `;
 
 export const infoHelp: string = `Usage: trace-concurrency info TRACE [--json]
@@ -155,21 +165,54 @@ Exits with code 1 if the runs diverged, and with 0 if they differ at most in
 durations and in findings that are not errors.
 `;
 
-export const pauseHelp: string = `Usage: trace-concurrency pause RUN-FOLDER
+export const pauseHelp: string = `Usage: trace-concurrency pause RUN
 
 Pauses the recording of a program that "trace-concurrency run" started and that
 is still running. This takes up to a tenth of a second. To continue recording,
 use "trace-concurrency resume".
 
-${explainRunFolder}
+${explainRun}
 `;
 
-export const resumeHelp: string = `Usage: trace-concurrency resume RUN-FOLDER
+export const resumeHelp: string = `Usage: trace-concurrency resume RUN
 
 Resumes the recording of a program that was started with --paused or paused
 with "trace-concurrency pause".
 
-${explainRunFolder}
+${explainRun}
+`;
+
+export const lookHelp: string = `Usage: trace-concurrency look RUN [--for 5s]
+
+Takes a closer look at a program that is recorded at level "watch": records all
+its threads in full detail for a while, into the same trace. Returns at once.
+
+${explainRun}
+
+  --for 5s   How long to look. Default: 5s
+
+The signal ${recorderSignal} to the process of "run" or "attach" does the same.
+`;
+
+export const findHelp = `Usage: trace-concurrency find TRACE-ID [PATH…]
+
+Lists the HTTP requests with an OpenTelemetry or W3C trace id, each with the
+trace that contains it. To see one, open its trace and search for the id.
+
+PATH is a trace, the folder of a run, or a folder with several of them.
+Default: .trace-concurrency
+
+Exits with code 1 if there is no such request.
+`;
+
+export const saveHelp: string = `Usage: trace-concurrency save RUN [-o FILE]
+
+Saves what a run has kept so far as a trace, and prints its path. The program
+continues. Also saves the folder that a killed run has left behind.
+
+${explainRun}
+
+  -o, --out FILE   The file to write. Default: next to the folder of the run
 `;
 
 export const exportHelp: string = `Usage: trace-concurrency export TRACE --format FORMAT -o FILE

@@ -12,10 +12,13 @@ import { checkSubcommand } from './subcommands/check.ts';
 import { diffSubcommand } from './subcommands/diff.ts';
 import { explainSubcommand } from './subcommands/explain.ts';
 import { exportSubcommand } from './subcommands/export.ts';
+import { findSubcommand } from './subcommands/find.ts';
 import { infoSubcommand } from './subcommands/info.ts';
+import { lookSubcommand } from './subcommands/look.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
 import { pauseSubcommand, resumeSubcommand } from './subcommands/pauseAndResume.ts';
 import { runSubcommand } from './subcommands/run.ts';
+import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
 import { suggest } from './suggest.ts';
 import { UsageError } from './usageError.ts';
@@ -30,6 +33,9 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['export', exportSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],
+  ['look', lookSubcommand],
+  ['save', saveSubcommand],
+  ['find', findSubcommand],
   ['templates', templatesSubcommand],
   ['new', newSubcommand],
   ['mcp', mcpSubcommand],

@@ -4,18 +4,27 @@ import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import { isDetached, unknownSignal } from '../model/launch.ts';
 import { shortLocation } from '../model/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace.ts';
+import type { Trigger } from '../model/triggers.ts';
+import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatDuration } from '../text/format.ts';
 
 /** Smaller parts of a run don't explain its duration. */
 const minPart = 1 / 10;
 
 /** `path`: the critical path, empty if unknown. */
-export function describeOutcome({ ended, durationNs }: Pick<TraceHeader, 'ended' | 'durationNs'>, path: readonly PathPart[]): string {
+export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
+  const { ended, durationNs, trigger } = header;
+  if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;
   const where = isUseful ? `, of which ${describePart(part)}` : '';
   return `${endOf(ended)} after ${formatDuration(durationNs)}${where}.`;
+}
+
+/** `Saved because GET /cart took 812 ms, 41 s after the start of the run` */
+export function describeSave(trigger: Trigger): string {
+  return `${describeTrigger(trigger)}, ${formatDuration(trigger.atNs)} after the start of the run`;
 }
 
 /** `Exit code 1` */

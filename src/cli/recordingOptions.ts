@@ -5,6 +5,7 @@ import { defaultLimits, type RecordingLimits, type WriteMode } from '../model/la
 import { defaultLevel, isLevelOption, levelOptions } from '../model/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../model/quantities.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
+import { parseSaveOn } from './saveOnOption.ts';
 import { UsageError } from './usageError.ts';
 
 export const recordingOptions: OptionKinds = {
@@ -13,9 +14,13 @@ export const recordingOptions: OptionKinds = {
   keep: 'value',
   limit: 'value',
   rate: 'value',
+  'save-on': 'value',
   paused: 'flag',
   'no-output': 'flag',
 };
+
+/** The default of `--keep` with `--save-on`. */
+const savedNs = 30e9;
 
 /** @throws UsageError for an invalid value */
 export function readRecordingOptions({
@@ -31,10 +36,12 @@ export function readRecordingOptions({
     if (value === null) throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
     return value;
   };
+  const saveOn = values.get('save-on');
   const limits: RecordingLimits = {
-    keepNs: quantity('keep', parseDuration, 'a duration such as 30s, 500ms or 2m'),
+    keepNs: quantity('keep', parseDuration, 'a duration such as 30s, 500ms or 2m') ?? (saveOn === undefined ? null : savedNs),
     bytes: quantity('limit', parseSize, 'a size such as 500MB or 2GiB') ?? defaultLimits.bytes,
     recordsPerSecond: quantity('rate', parseCount, 'a number such as 50000 or 200k'),
+    ...(saveOn === undefined ? {} : { saveOn: parseSaveOn(saveOn) }),
   };
   return {
     level,

@@ -15,7 +15,7 @@ import type { TraceLevel } from '../model/levels.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../text/format.ts';
 import type { Colors } from './colors.ts';
 import { warningTexts } from './machineText.ts';
-import { endOf } from './outcome.ts';
+import { describeSave, endOf } from './outcome.ts';
 import { printable } from './printable.ts';
 import { fillLines, formatLocation, indent, type TextStyle, wrap } from './style.ts';
 import { type Column, tableLines } from './table.ts';
@@ -63,7 +63,13 @@ function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly
     formatQuantity(messages, 'message'),
     ...levelLines[summary.level],
   ];
-  return [exitText(summary, colors), ...excerptLines(summary), ...fillLines(counts, ' · ', width)];
+  const { ended, trigger } = summary;
+  return [
+    ...(ended === null && trigger !== undefined ? [] : [exitText(summary, colors)]),
+    ...(trigger === undefined ? [] : [printable(describeSave(trigger))]),
+    ...excerptLines(summary),
+    ...fillLines(counts, ' · ', width),
+  ];
 }
 
 function excerptLines({ excerpt }: Summary): readonly string[] {

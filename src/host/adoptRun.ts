@@ -1,13 +1,12 @@
 // Monitors and packs the run of a program that is not a child of this process.
 
-import { statSync } from 'node:fs';
 import { type ProcessIdentity, type RecordingLimits, type RunManifest, unknownSignal } from '../model/launch.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
 import type { Records } from '../model/wire/records.ts';
 import { readManifest } from './readRecordedRun.ts';
-import { listSegments, type RunPaths } from './runFolder.ts';
+import { lastWriteNs, listSegments, type RunPaths } from './runFolder.ts';
 import { readFinalFrame } from './segmentFrames.ts';
-import { type PackedRun, type RunExit, superviseRun } from './superviseRun.ts';
+import { type PackedRun, type SaveOptions, superviseRun } from './superviseRun.ts';
 import { valueOrNull } from './valueOrNull.ts';
 import { isAlive, isRunning } from './writers.ts';
 
@@ -18,21 +17,29 @@ export async function adoptRun(
   paths: RunPaths,
   program: ProcessIdentity,
   limits: RecordingLimits,
-  detached?: AbortSignal,
+  { detached, ...saving }: SaveOptions & { readonly detached?: AbortSignal } = {},
 ): Promise<PackedRun> {
   const manifest = readManifest(paths.folder);
   const wasAlive = isAlive(program);
-  const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null);
+  const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null, saving);
   while (wasAlive && isRunning(program.pid) && !detached?.aborted) await new Promise((resume) => setTimeout(resume, pollMs));
   if (detached?.aborted) return { ...(await finish({ code: null, signal: null })), stillRunning: [] };
-  const killed = { code: null, signal: unknownSignal, ...(wasAlive ? {} : { atNs: lastWriteNs(paths.folder, manifest) }) };
-  return finish(valueOrNull(() => readExit(paths.folder, program.pid)) ?? killed);
+  // The last records of an idle program are older than its end.
+  const { atNs, ...exit } = findExit(paths.folder, manifest, program.pid);
+  return finish(wasAlive && exit.code === null ? exit : { ...exit, atNs });
+}
+
+type RecordedExit = NonNullable<RunManifest['ended']>;
+
+/** How a program that is not a child of this process has ended. If it was killed, the time is that of the last write to the run. */
+export function findExit(folder: string, manifest: RunManifest, program: number): RecordedExit {
+  return valueOrNull(() => readExit(folder, program)) ?? { atNs: lastWriteNs(folder, manifest), code: null, signal: unknownSignal };
 }
 
 /** Only the parent of a process gets its exit status, so this reads the last record of its main thread. Null if there is none. */
-function readExit(folder: string, program: number): RunExit | null {
+function readExit(folder: string, program: number): RecordedExit | null {
   const segment = listSegments(folder).findLast(({ pid, threadId }) => pid === program && threadId === 0);
-  let exit: RunExit | null = null;
+  let exit: RecordedExit | null = null;
   const visitor: Pick<Records, 'checkpoint' | 'end'> = {
     checkpoint: () => {},
     end: (atNs, code) => {
@@ -41,10 +48,4 @@ function readExit(folder: string, program: number): RunExit | null {
   };
   if (segment !== undefined) new RecordReader().read(readFinalFrame(segment), visitor as Records);
   return exit;
-}
-
-function lastWriteNs(folder: string, { startedAt }: RunManifest): number {
-  const startMs = Date.parse(startedAt);
-  const lastMs = listSegments(folder).reduce((last, { path }) => Math.max(last, statSync(path).mtimeMs), startMs);
-  return Math.round((lastMs - startMs) * 1e6);
 }

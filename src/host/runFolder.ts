@@ -81,6 +81,19 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
   }
 }
 
+/** The time since the start of a run on this machine. */
+export function runTimeNs({ origin }: RunManifest): number {
+  return Number(process.hrtime.bigint() - BigInt(origin));
+}
+
+/** The time of the last write to a segment, since the start of the run. Valid on any machine that has the folder. */
+export function lastWriteNs(folder: string, { startedAt }: RunManifest): number {
+  const startMs = Date.parse(startedAt);
+  const modifiedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const lastMs = listSegments(folder).reduce((last, { path }) => Math.max(last, modifiedMs(path)), startMs);
+  return Math.round((lastMs - startMs) * 1e6);
+}
+
 export interface ListedSegment extends SegmentName {
   readonly path: string;
 }

@@ -5,7 +5,7 @@ import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '
 import type { SegmentOnDisk } from '../model/segmentLimits.ts';
 import { deleteExpired, measureSegments } from './expiredThreads.ts';
 import { KilledThreads } from './killedThreads.ts';
-import { writeManifest } from './runFolder.ts';
+import { runTimeNs, writeManifest } from './runFolder.ts';
 import { UntracedNodes } from './untracedNodes.ts';
 import { valueOrNull } from './valueOrNull.ts';
 import { isRunning } from './writers.ts';
@@ -53,8 +53,7 @@ export class RunMonitor {
     const writers = writersOf(files);
     valueOrNull(() => this.#untraced?.look(writers));
     const isKilled = (pid: number): boolean => this.#untraced?.hasOtherPids !== true && !isRunning(pid);
-    const nowNs = Number(process.hrtime.bigint() - BigInt(this.#manifest.origin));
-    this.#killed.look(files, nowNs, isKilled);
+    this.#killed.look(files, runTimeNs(this.#manifest), isKilled);
     const expired = deleteExpired(files, this.#limits, this.#expired, isKilled);
     if (expired === this.#expired) return;
     this.#expired = expired;

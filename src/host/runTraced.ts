@@ -9,6 +9,7 @@ import { defaultLimits, type RunManifest } from '../model/launch.ts';
 import { refusesPreload } from '../model/permission.ts';
 import { captureOutput } from './captureOutput.ts';
 import { describeSystemError, HostError } from './errors.ts';
+import type { SaveListener } from './flight/flightRecorder.ts';
 import type { Lifeline } from './lifeline.ts';
 import { chooseNode } from './nodeVersion.ts';
 import { prepareRun, type RecordingOptions } from './prepareRun.ts';
@@ -32,6 +33,7 @@ export interface RunRequest extends RecordingOptions {
   readonly onOutput?: (text: string) => void;
   /** All processes of the run are ended when the lifeline closes. Without one, a run may outlive its parent. */
   readonly lifeline?: Lifeline | null;
+  readonly saving?: SaveListener;
   /** Called once, when the program has started. */
   readonly onStart?: ((paths: RunPaths) => void) | undefined;
 }
@@ -51,7 +53,7 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   }
   const paths = makeFolder(request);
   const { manifest, program } = await start(request, paths, line);
-  const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid);
+  const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
   try {
     request.onStart?.(paths);
     const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pid };

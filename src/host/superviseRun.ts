@@ -6,15 +6,18 @@ import { fullFileBytes } from '../model/segmentLimits.ts';
 import { writePrivateFile } from './atomicFile.ts';
 import { readEndlessStalls } from './endlessStalls.ts';
 import { describeSystemError } from './errors.ts';
+import { FlightRecorder, type SaveListener } from './flight/flightRecorder.ts';
+import { limitSavedTraces, savedTracePath } from './flight/savedTraces.ts';
 import { packRun } from './packRun.ts';
 import { readRunFolder } from './readRecordedRun.ts';
-import { type RunPaths, removeRunFolder, writeManifest } from './runFolder.ts';
+import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from './runFolder.ts';
 import { RunMonitor } from './runMonitor.ts';
 import { type Sampling, startSampling } from './sampling/sampler.ts';
 import { chooseTracePath, fileVersion } from './tracePath.ts';
+import { valueOrNull } from './valueOrNull.ts';
 import { awaitWriters } from './writers.ts';
 
-export interface RunExit {
+interface RunExit {
   readonly code: number | null;
   readonly signal: string | null;
   /** Default: now. */
@@ -22,12 +25,17 @@ export interface RunExit {
 }
 
 export interface PackedRun {
-  /** The trace file, or the folder of the run if writing the file failed; null if the program has deleted that folder. */
+  /** The trace file, or the folder of the run if writing the file failed; null if the program has deleted that folder, or no trace was wanted. */
   readonly trace: string | null;
   /** Why the trace is not in the requested file, and where it is, on one line; null if it is there. */
   readonly failure: string | null;
   /** Pids of traced processes that were still running when the trace was written. */
   readonly stillRunning: readonly number[];
+}
+
+export interface SaveOptions extends SaveListener {
+  /** Whether the last trace is only written if it has a trigger. It is then named and limited like the traces of other triggers. */
+  readonly needsTrigger?: boolean;
 }
 
 /**
@@ -39,14 +47,28 @@ export function superviseRun(
   manifest: RunManifest,
   limits: RecordingLimits,
   program: number | null,
+  saving: SaveOptions = {},
 ): (ended: RunExit) => Promise<PackedRun> {
   const previousTrace = fileVersion(paths.file);
   const isSampled = program !== null && manifest.machine.unsampled === undefined;
   const sampler = isSampled ? startSampling(samplingOf(paths, manifest, limits)) : null;
   const monitor = new RunMonitor(paths.folder, limits, manifest, program);
-  return (ended) => {
+  const recorder = new FlightRecorder(paths.folder, limits, saving);
+  return async (exit) => {
     sampler?.stop();
-    return finish(paths, previousTrace, monitor, ended);
+    const ended = { atNs: runTimeNs(manifest), ...exit };
+    const trigger = recorder.stop(ended);
+    const stillRunning = await awaitWriters(paths.folder);
+    const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
+    if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning);
+    if (trigger === null) {
+      removeRunFolder(paths.folder);
+      return { trace: null, failure: null, stillRunning };
+    }
+    const file = chooseTracePath(savedTracePath(paths.folder, trigger.kind, new Date()), null);
+    const packed = pack({ ...paths, file }, null, last, monitor, stillRunning);
+    valueOrNull(() => limitSavedTraces(file, limits));
+    return packed;
   };
 }
 
@@ -55,14 +77,16 @@ function samplingOf({ folder }: RunPaths, { runId, origin, machine }: RunManifes
 }
 
 /** `previousTrace`: version of the trace file when the run started. */
-async function finish(paths: RunPaths, previousTrace: string | null, monitor: RunMonitor, ended: RunExit): Promise<PackedRun> {
-  const endedNs = process.hrtime.bigint();
-  const stillRunning = await awaitWriters(paths.folder);
-  const manifest = monitor.stop();
-  const atNs = Number(endedNs - BigInt(manifest.origin));
+function pack(
+  paths: RunPaths,
+  previousTrace: string | null,
+  manifest: RunManifest,
+  monitor: RunMonitor,
+  stillRunning: readonly number[],
+): PackedRun {
   try {
     const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
-    writeManifest(paths.folder, { ...manifest, ended: { atNs, ...ended }, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
+    writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
     const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
     if (run.damage !== null) throw new Error(run.damage);
     const trace = writePrivateFile(paths.file, packRun(run), () => chooseTracePath(paths.file, previousTrace));

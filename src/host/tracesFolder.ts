@@ -36,7 +36,10 @@ function cleanFileName(text: string): string {
   return name === '' || /^[.-]+$/.test(name) ? 'program' : name;
 }
 
+/** The start of the names from {@link traceNameOf}. */
+export const timePrefix: RegExp = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-/;
+
 /** Whether a trace file still has a name from {@link traceNameOf}. Returns false if the user has renamed it. */
 export function hasGeneratedName(file: string): boolean {
-  return /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-.*\.ctrace$/.test(basename(file));
+  return timePrefix.test(basename(file)) && file.endsWith('.ctrace');
 }

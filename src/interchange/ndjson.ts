@@ -45,7 +45,7 @@ function traceLine(header: TraceHeader): string {
     header;
   const losses = lost === lostAtMost ? { lost } : { lostAtMost };
   const times = { durationNs: Math.round(durationNs), clockErrorNs: Math.round(clockErrorNs), ...(excerpt === null ? {} : { excerpt }) };
-  return `${JSON.stringify({ type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, command, cwd, level, machine, processes, ended, gaps })}\n`;
+  return `${JSON.stringify({ type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, command, cwd, level, machine, processes, ended, trigger: header.trigger, gaps })}\n`;
 }
 
 function* laneLines(trace: Trace): Generator<string, void> {
@@ -147,7 +147,8 @@ function activityFields({ spans }: Trace, span: number, text: NdjsonText): strin
   if (spans.lane[span] < 0) return '';
   return (
     `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
-    `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}`
+    `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}` +
+    (spans.traceId[span] === 0 ? '' : `,"traceId":${text.string(spans.traceId[span])}`)
   );
 }
 

@@ -88,8 +88,8 @@ export function runDuration({ durationNs, excerpt }: { readonly durationNs: numb
 }
 
 /** Whether the run continues after the trace. Its threads are then neither complete nor killed. */
-export function endsEarly({ excerpt }: RunManifest): boolean {
-  return excerpt !== undefined && excerpt.toNs < excerpt.runNs;
+export function endsEarly({ excerpt, savedNs }: RunManifest): boolean {
+  return savedNs !== undefined || (excerpt !== undefined && excerpt.toNs < excerpt.runNs);
 }
 
 function sectionsOf({ frames, endNs = Infinity }: RecordedThread): readonly Section[] {
@@ -108,6 +108,7 @@ function sectionsOf({ frames, endNs = Infinity }: RecordedThread): readonly Sect
 /** Of a run without an exit status, the last time that is known without replaying it. */
 function durationOf({ manifest, threads }: RecordedRun): number {
   if (manifest.ended !== undefined) return manifest.ended.atNs;
+  if (manifest.savedNs !== undefined) return manifest.savedNs;
   return threads.reduce(
     (last, { frames, endNs = 0 }) => frames.reduce((own, { startNs = 0 }) => Math.max(own, startNs), Math.max(last, endNs)),
     0,

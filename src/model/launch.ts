@@ -3,6 +3,7 @@
 import type { LevelOption } from './levels.ts';
 import type { MachineDescription } from './machine.ts';
 import type { EndlessStall } from './stackSamples.ts';
+import type { SaveTriggers, Trigger } from './triggers.ts';
 
 /** Environment variable with a {@link LaunchContract} as JSON. The preload removes it before the program's first line runs. */
 export const launchVariable = 'TRACE_CONCURRENCY_LAUNCH';
@@ -48,6 +49,8 @@ export interface RecordingLimits {
   readonly bytes: number | null;
   /** Maximum number of records per thread and second. Further records are dropped until the next second. */
   readonly recordsPerSecond: number | null;
+  /** The events that save the kept records as a trace before they are dropped. */
+  readonly saveOn?: SaveTriggers;
 }
 
 export const noLimits: RecordingLimits = { keepNs: null, bytes: null, recordsPerSecond: null };
@@ -122,6 +125,10 @@ export interface RunManifest {
   readonly endlessStalls?: readonly EndlessStall[];
   /** Set if the trace contains only a part of the run. `ended` is then missing if the run continues after it. */
   readonly excerpt?: RunExcerpt;
+  /** The event that saved this trace. */
+  readonly trigger?: Trigger;
+  /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
+  readonly savedNs?: number;
 }
 
 /** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */

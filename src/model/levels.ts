@@ -18,3 +18,6 @@ export const lookReasons = ['on demand', 'stall', 'error', 'slow request'] as co
 
 /** All threads take a closer look until the modification time of the file with this name in the run's folder. It has no contents. */
 export const lookFileName = 'look';
+
+/** Duration of a closer look that the user requests without giving one. */
+export const defaultLookNs = 5e9;

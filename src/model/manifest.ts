@@ -8,6 +8,7 @@ import { isLevelOption, levelOptions } from './levels.ts';
 import type { MachineDescription } from './machine.ts';
 import { parseOptionalMachine } from './parseMachine.ts';
 import type { EndlessStall } from './stackSamples.ts';
+import { type Trigger, triggerKinds } from './triggers.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -35,7 +36,14 @@ export function parseManifest(json: string): RunManifest {
     ...(fields.untraced === undefined ? {} : { untraced: asList(fields, 'untraced').map(asUntraced) }),
     ...(fields.endlessStalls === undefined ? {} : { endlessStalls: asList(fields, 'endlessStalls').map(asEndlessStall) }),
     ...(fields.excerpt === undefined ? {} : { excerpt: asExcerpt(asFields(fields.excerpt, 'excerpt')) }),
+    ...(fields.trigger === undefined ? {} : { trigger: asTrigger(asFields(fields.trigger, 'trigger')) }),
+    ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
   };
+}
+
+/** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid */
+export function parseTrigger(json: string): Trigger {
+  return asTrigger(asFields(parse(json), 'trigger'));
 }
 
 function parse(json: string): unknown {
@@ -77,6 +85,11 @@ function asExcerpt(fields: Fields): RunExcerpt {
     runNs: asTime(fields, 'runNs'),
     ...(fields.exitCode === undefined ? {} : { exitCode: asNumber(fields, 'exitCode') }),
   };
+}
+
+function asTrigger(fields: Fields): Trigger {
+  const kind = triggerKinds.find((known) => known === fields.kind) ?? fail('kind', `one of ${triggerKinds.join(', ')}`, fields.kind);
+  return { kind, atNs: asTime(fields, 'atNs'), durationNs: asTime(fields, 'durationNs'), detail: asText(fields, 'detail') };
 }
 
 function asExpired(fields: Fields): ExpiredThreads {

@@ -27,6 +27,7 @@ import type { PendingPromise } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { Times } from './times.ts';
+import type { Trigger } from './triggers.ts';
 import type { Nanoseconds } from './units.ts';
 import type { LaneKind } from './vocabulary.ts';
 
@@ -84,6 +85,8 @@ export interface TraceHeader {
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
   /** Absent if there are none. */
   readonly endlessStalls?: readonly EndlessStall[];
+  /** The event that saved the trace. The run continued after it, unless `ended` is set. */
+  readonly trigger?: Trigger;
   /** The time range of an excerpt; null if the whole run is loaded. */
   readonly excerpt: RunExcerpt | null;
   /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */
@@ -279,6 +282,8 @@ export interface SpanTable {
   readonly detail: Column<SpanIndex, StringIndex>;
   /** For an activity: where its error was created. */
   readonly source: Column<SpanIndex, SourceIndex>;
+  /** For a request: the id of its distributed trace; empty if it has none. */
+  readonly traceId: Column<SpanIndex, StringIndex>;
 }
 
 /** See `observationKinds.ts`. Those of one thread are in order of time. */

@@ -12,6 +12,7 @@ import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { TraceLevel } from '../model/levels.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Trigger } from '../model/triggers.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
@@ -163,6 +164,8 @@ export interface Overview {
     readonly lost: number;
     readonly lostAtMost: number;
   };
+  /** The event that saved the trace; null if there is none. */
+  readonly trigger: Trigger | null;
   /** True while only the first part of the trace has been loaded. */
   readonly isPartial: boolean;
   /** Indexes of items stay valid as long as this is the same, also while the trace grows. */

@@ -20,13 +20,19 @@ export class Activities {
   /** Those that have started since the last gap are at this position of the list and after it. */
   #firstAfterGap = 0;
   #gapEndNs = 0;
+  /** Of the activity that ends next, whose start may be in a gap. */
+  #traced = { id: -1, traceId: 0 };
 
   start(timeNs: number, id: number, kind: number, name: number): void {
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
-    const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0 };
+    const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
     this.#open.set(id, span);
+  }
+
+  setTraceId(id: number, traceId: number): void {
+    this.#traced = { id, traceId };
   }
 
   /** An activity whose start is in a gap starts at the end of that gap. */
@@ -40,6 +46,7 @@ export class Activities {
     span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
     span.activity.detail = result.detail;
     span.activity.source = result.source;
+    if (this.#traced.id === id) span.activity.traceId = this.#traced.traceId;
   }
 
   /** Open activities may end in a gap, so they count as ended unless their end follows. */

@@ -71,7 +71,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const untraced = findUntraced(manifest, joins, known);
   const lanes = assembleLanes(manifest, processes, untraced, lists);
   const lastNs = latestTime(inputs.map(({ replay }) => replay));
-  const durationNs = Math.max(lastNs, (live ? manifest.excerpt?.toNs : manifest.ended?.atNs) ?? 0);
+  const durationNs = Math.max(lastNs, (live ? (manifest.excerpt?.toNs ?? manifest.savedNs) : manifest.ended?.atNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
   const sampled = new SampledThreads(samplers);
   const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
@@ -186,6 +186,7 @@ function describeRun(
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
+    ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
     excerpt: manifest.excerpt ?? null,
   };
 }

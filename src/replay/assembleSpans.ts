@@ -31,5 +31,6 @@ export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
     outcome: fill(new Uint8Array(count), ({ activity }) => activity?.outcome ?? 0),
     detail: fill(new Uint32Array(count), ({ activity }) => activity?.detail ?? 0),
     source: fill(new Uint32Array(count), ({ activity }) => activity?.source ?? 0),
+    traceId: fill(new Uint32Array(count), ({ activity }) => activity?.traceId ?? 0),
   };
 }

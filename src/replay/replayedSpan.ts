@@ -26,4 +26,5 @@ export interface ReplayedActivity {
   outcome: number;
   detail: number;
   source: number;
+  traceId: number;
 }

@@ -493,6 +493,15 @@ export class ThreadReplay implements Records {
     this.activities.start(time, id, kind, this.state.texts.intern(name));
   }
 
+  lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
+    this.state.nowNs = time;
+    this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, this.state.texts.intern(name));
+  }
+
+  traceId(id: number, traceId: string): void {
+    this.activities.setTraceId(id, this.state.texts.intern(traceId));
+  }
+
   activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
     const { texts } = this.state;
     this.state.nowNs = time;

@@ -39,7 +39,9 @@ export function installFailureMarks(
     guarded(() => {
       stack = handlers.placesOf(error, recordsMessages, maxFrames).map((place) => sites.siteOf(place));
     });
-    recorder.mark(codeOf(markKinds, kind), describe(error), stack[0] ?? 0);
+    const text = describe(error);
+    recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
+    recorder.triggers.onError(text);
     if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe(errorFrame, stack[depth]!, 0, depth);
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {

@@ -10,6 +10,7 @@ import type { Mapping } from './recording/mapping.ts';
 import { type SegmentLocation, SegmentWriter } from './recording/segmentWriter.ts';
 import type { WorkerSegment } from './recording/workerSegment.ts';
 import { TaskRecorder } from './taskRecorder.ts';
+import { Triggers } from './triggers.ts';
 
 /** Maximum age of a buffered record while the event loop is running. */
 const maxBufferedNs = 20e6;
@@ -31,6 +32,7 @@ export class Recorder extends TaskRecorder {
    * `--abort-on-uncaught-exception`.
    */
   onEnded: () => void = () => {};
+  readonly triggers: Triggers;
 
   readonly #segments: SegmentWriter;
   readonly #strings = new Map<string, number>();
@@ -45,6 +47,7 @@ export class Recorder extends TaskRecorder {
     const segments = new SegmentWriter(location, limits, mapping, shared);
     super(clock, segments.writer);
     this.#segments = segments;
+    this.triggers = new Triggers(location.folder, clock, limits.saveOn);
     this.#flushedAt = clock.time;
   }
 
@@ -146,17 +149,21 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
-  /** Starts a named interval, such as a test. @returns the function that ends it, to be called once */
-  startActivity(kind: SpanKind, name: string): (result: ActivityResult) => void {
+  /** Starts a named interval, such as a test. `startNs`: if it has started earlier. @returns the function that ends it, to be called once */
+  startActivity(kind: SpanKind, name: string, startNs?: number): (result: ActivityResult) => void {
     const id = ++this.#activities;
     const code = codeOf(spanKinds, kind);
     const short = truncate(name);
-    this.begin(short.length).activityStart(this.clock.read(), id, code, short);
+    const writer = this.begin(short.length);
+    const time = this.clock.read();
+    if (startNs === undefined) writer.activityStart(time, id, code, short);
+    else writer.lateActivityStart(time, id, code, short, time - startNs);
     this.requestFlush();
     return (result) => {
       const finalName = truncate(result.name ?? short);
       const detail = truncate(result.detail ?? '');
       const outcome = codeOf(activityOutcomes, result.outcome);
+      if (result.traceId) this.begin(result.traceId.length).traceId(id, result.traceId);
       this.begin(finalName.length + detail.length).activityEnd(this.clock.read(), id, code, finalName, result.site ?? 0, outcome, detail);
       this.requestFlush();
     };
@@ -201,6 +208,8 @@ export interface ActivityResult {
   readonly name?: string;
   readonly detail?: string;
   readonly site?: number;
+  /** Of a distributed trace; empty if there is none. */
+  readonly traceId?: string;
 }
 
 function truncate(text: string): string {

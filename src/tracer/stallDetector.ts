@@ -55,5 +55,6 @@ export class StallDetector {
     if (blockedNs <= stallNs) return;
     this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
     this.listener?.onStall(start, start + blockedNs);
+    this.#recorder.triggers.onStall(start, blockedNs);
   }
 }

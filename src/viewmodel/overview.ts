@@ -35,6 +35,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
       lost: header.lost,
       lostAtMost: header.lostAtMost,
     },
+    trigger: header.trigger ?? null,
     isPartial,
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),

@@ -276,5 +276,6 @@ function spansOf(recording: Recording, name: number): Trace['spans'] {
     outcome: new Uint8Array(count),
     detail: new Uint32Array(count),
     source: new Uint32Array(count),
+    traceId: new Uint32Array(count),
   };
 }

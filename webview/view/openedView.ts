@@ -31,6 +31,7 @@ export const emptyView: OpenedView = {
     level: 'full',
     durationNs: 0,
     excerpt: null,
+    trigger: null,
     counts: { machines: 0, processes: 0, threads: 0, tasks: 0, slices: 0, messages: 0, events: 0, lost: 0, lostAtMost: 0 },
     isPartial: false,
     numbering: '',

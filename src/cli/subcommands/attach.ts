@@ -9,6 +9,7 @@ import type { ParsedOptions } from '../options.ts';
 import { printable } from '../printable.ts';
 import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import { hasTrace, reportRun } from '../runReport.ts';
+import { printSaves } from '../savedText.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -25,6 +26,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
   if (!/^[1-9]\d{0,8}$/.test(pid)) throw new UsageError(`expected a process id, found ${pid === '' ? 'nothing' : JSON.stringify(pid)}`);
   const result = await attachRun({
     ...readRecordingOptions(parsed),
+    saving: printSaves(false),
     pid: Number(pid),
     cwd: process.cwd(),
     environment: process.env,

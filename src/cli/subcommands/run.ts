@@ -18,6 +18,7 @@ import { printable } from '../printable.ts';
 import { showProgress } from '../progress.ts';
 import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../runReport.ts';
+import { printSaves } from '../savedText.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -64,6 +65,7 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
     node: parsed.values.get('node'),
     out: parsed.values.get('out'),
     ...readRecordingOptions(parsed),
+    saving: printSaves(parsed.flags.has('quiet')),
     preload: installation.preload,
   };
 }

@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { liveWriters } from '../../host/writers.ts';
 import { cleanText } from '../../model/cleanText.ts';
 import { isDetached, type RunManifest, unknownSignal } from '../../model/launch.ts';
+import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
@@ -82,7 +83,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     if (activeRun !== undefined) return activeRun.isPaused ? 'paused' : 'recording';
     const ended = run.manifest?.ended;
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
-    if (ended === undefined) return 'unfinished';
+    if (ended === undefined) return run.manifest?.trigger === undefined ? 'unfinished' : 'stopped';
     // In a terminal, the unknown signal is usually that of Ctrl+C.
     if (isDetached(ended) || ended.signal === unknownSignal) return 'stopped';
     return ended.signal === null && ended.code === 0 ? 'ended' : 'failed';
@@ -172,13 +173,15 @@ function describe({ manifest, records }: ListedRun, state: RunState): string {
   const at = new Date(manifest.startedAt);
   const today = at.toDateString() === new Date().toDateString();
   const when = today ? at.toLocaleTimeString(vscode.env.language) : at.toLocaleString(vscode.env.language);
-  const howLong = manifest.ended === undefined ? stateText(state) : formatDuration(manifest.ended.atNs);
+  const unended = manifest.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
+  const howLong = manifest.ended === undefined ? unended : formatDuration(manifest.ended.atNs);
   return [howLong, recordsText(records), when].join(' · ');
 }
 
 function tooltipOf({ manifest, file, bytes }: ListedRun, state: RunState): string {
   const ended = manifest?.ended;
-  const how = ended === undefined ? stateText(state) : endText(ended);
+  const unended = manifest?.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
+  const how = ended === undefined ? unended : endText(ended);
   const lines = [manifest?.command.join(' '), manifest?.cwd, how, bytes > 0 ? formatBytes(bytes) : undefined, file];
   return lines.filter((line) => line !== undefined).join('\n');
 }

@@ -39,5 +39,5 @@ export async function attachRun(request: AttachRequest): Promise<PackedRun> {
   // If this fails, the tracer stops when this process has ended.
   detach.addEventListener('abort', () => valueOrNull(() => writeFileSync(join(paths.folder, detachFileName), '', { flag: 'wx' })));
   request.onStart?.(paths);
-  return adoptRun(paths, target.identity, contract.limits, detach);
+  return adoptRun(paths, target.identity, contract.limits, { ...request.saving, detached: detach });
 }

@@ -1,9 +1,10 @@
 // The script that NODE_OPTIONS loads into every Node.js process of a terminal or debug session: decides whether to record it.
 // It must be small and must not fail in any version of Node.js, so it imports no module of Node.js.
 
-import { type LaunchContract, launchVariable, runtimeGlobal } from '../../model/launch.ts';
+import { runtimeGlobal } from '../../model/launch.ts';
 import { findBootloader, withoutPreload } from '../../model/nodeOptions.ts';
 import { type AutoRecording, autoVariable, type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
+import { continueInWorker, findScript, loadPreload } from './ownProcess.ts';
 import { kindOfProcess } from './processKind.ts';
 
 try {
@@ -47,26 +48,7 @@ function start(recording: AutoRecording): void {
   const contract = startOwnRun(recording);
   if (contract === null) return;
   restoreEnvironment();
-  process.env[launchVariable] = JSON.stringify(contract);
-  require(contract.preload);
-}
-
-/** A worker of a recorded program inherits the options of its process, which have this script instead of the preload. */
-function continueInWorker(): void {
-  const launch = process.getBuiltinModule('node:worker_threads').getEnvironmentData(launchVariable) as { contract: string } | undefined;
-  if (launch !== undefined) require((JSON.parse(launch.contract) as LaunchContract).preload);
-}
-
-/** Resolves links, because the commands of packages are links into their folders. */
-function findScript(): string | null {
-  const script = process.argv[1];
-  if (script === undefined || script === '-') return null;
-  try {
-    return process.getBuiltinModule('node:fs').realpathSync.native(script);
-  } catch {
-    // The extension of the file was omitted.
-    return script;
-  }
+  loadPreload(contract);
 }
 
 function restoreEnvironment(): void {

@@ -45,6 +45,8 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   abortEnd: { opcode: 63, fields: ['time'] },
   activityStart: { opcode: 66, fields: ['time', 'unsigned', 'byte', 'text'] },
   activityEnd: { opcode: 67, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned', 'byte', 'text'] },
+  lateActivityStart: { opcode: 100, fields: ['time', 'unsigned', 'byte', 'text', 'rounded'] },
+  traceId: { opcode: 101, fields: ['unsigned', 'text'] },
   observation: { opcode: 68, fields: ['time', 'byte', 'unsigned', 'unsigned', 'unsigned', 'text'] },
   shared: { opcode: 70, fields: ['unsigned', 'text'] },
   sharedInMessage: { opcode: 71, fields: ['ids'] },

@@ -200,6 +200,10 @@ export interface Records {
    * `outcome`: code in {@link activityOutcomes}. `detail`: more about the outcome, such as the error.
    */
   activityEnd(time: Nanoseconds, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void;
+  /** As {@link activityStart}, for an activity that started `startedAgo` nanoseconds before `time`. */
+  lateActivityStart(time: Nanoseconds, id: number, kind: number, name: string, startedAgo: number): void;
+  /** The activity `id`, whose end follows, is part of this distributed trace. */
+  traceId(id: number, traceId: string): void;
   /** A fact for the rules. `kind`: code in `observationKinds`, which documents the other fields. */
   observation(time: Nanoseconds, kind: number, site: number, object: number, value: number, name: string): void;
   /** A debugger has stopped the thread. Records before {@link pauseEnd} come from code that it evaluates. */

@@ -18,7 +18,9 @@ export function createRequestBudget(note: (text: string) => void): (nowNs: Nanos
       return true;
     }
     if (!isNoted)
-      note(`Under load, the lanes of routes show only ${maxPerSecond} requests per second. Tasks and messages are not affected.`);
+      note(
+        `Under load, the lanes of routes show only ${maxPerSecond} requests per second, and slow or failed ones. Tasks and messages are not affected.`,
+      );
     isNoted = true;
     return false;
   };

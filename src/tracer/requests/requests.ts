@@ -6,6 +6,7 @@ import type { ActivityResult, Recorder } from '../recorder.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
 import { createRequestBudget } from './requestBudget.ts';
 import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
+import { traceIdOf } from './traceContext.ts';
 
 /** The message of Node's diagnostics channels. */
 interface Exchange {
@@ -18,15 +19,22 @@ interface Exchange {
 interface OpenRequest {
   readonly exchange: Exchange;
   /** As received: routers change `url`. */
-  readonly path: string;
-  readonly normalized: string;
-  end(result: ActivityResult): void;
+  readonly url: string;
+  readonly startNs: number;
+  /** Undefined if the request was over the budget. */
+  readonly end: ((result: ActivityResult) => void) | undefined;
 }
+
+/** A request over the budget is recorded at its end if it took longer than this, or has failed. */
+const slowNs = 100e6;
 
 export class Requests {
   readonly #recorder: Recorder;
   readonly #routes = new FrameworkRoutes();
   readonly #mayRecord = createRequestBudget((text) => this.#recorder.note(text));
+  readonly #mayRecordLate = createRequestBudget(() =>
+    this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'),
+  );
   /** By the handle of the connection, in the order of their responses. */
   readonly #open = new WeakMap<object, OpenRequest[]>();
   /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
@@ -48,12 +56,14 @@ export class Requests {
 
   #start(exchange: Exchange): void {
     const { request, socket } = exchange;
-    if (!socket._handle || !this.#mayRecord(this.#recorder.now())) return;
-    const path = pathOf(request.url!);
-    const normalized = normalizePath(path);
-    const end = this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalized));
+    if (!socket._handle) return;
+    const url = request.url!;
+    const startNs = this.#recorder.now();
+    const end = this.#mayRecord(startNs)
+      ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
+      : undefined;
     if (!this.#open.has(socket._handle)) this.#open.set(socket._handle, []);
-    this.#open.get(socket._handle)!.push({ exchange, path, normalized, end });
+    this.#open.get(socket._handle)!.push({ exchange, url, startNs, end });
   }
 
   #finish({ request, socket }: Exchange): void {
@@ -61,11 +71,23 @@ export class Requests {
     if (queue?.[0]?.exchange.request === request) this.#end(queue.shift()!, true);
   }
 
-  #end({ exchange: { request, response, server }, path, normalized, end }: OpenRequest, isSent: boolean): void {
-    const status = response.statusCode;
-    const route = this.#routes.find(request, path, server) ?? (status === 404 ? '(not found)' : undefined);
-    const name = route === undefined ? this.#pathName(request.method!, normalized) : this.#routeName(request.method!, route);
-    if (isSent) end({ name, outcome: status < 500 ? 'succeeded' : 'failed', detail: `HTTP ${status}` });
-    else end({ name, outcome: 'unfinished' });
+  #end({ exchange, url, startNs, end }: OpenRequest, isSent: boolean): void {
+    const recorder = this.#recorder;
+    const status = exchange.response.statusCode;
+    const endNs = recorder.now();
+    const isTrigger = recorder.triggers.isSlowRequest(endNs - startNs);
+    const isNotable = endNs - startNs > slowNs || status >= 500;
+    if (end === undefined && !isTrigger && !(isNotable && this.#mayRecordLate(endNs))) return;
+    const name = this.#nameOf(exchange, pathOf(url));
+    const finish = end ?? recorder.startActivity('request', name, startNs);
+    const traceId = traceIdOf(exchange.request);
+    if (isSent) finish({ name, outcome: status < 500 ? 'succeeded' : 'failed', detail: `HTTP ${status}`, traceId });
+    else finish({ name, outcome: 'unfinished', traceId });
+    if (isTrigger) recorder.triggers.onSlowRequest(endNs - startNs, name);
+  }
+
+  #nameOf({ request, response, server }: Exchange, path: string): string {
+    const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
+    return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
 }

@@ -50,11 +50,12 @@ export function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: 
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
-  const { lane, source } = index.trace.spans;
+  const { lane, source, traceId } = index.trace.spans;
   if (lane[span] < 0) return [];
   const location = sourcePhrases(index.trace, source[span], '');
   return [
     { name: t('outcome'), value: outcomePhrases(index, span) },
+    ...(traceId[span] === 0 ? [] : [{ name: t('trace id'), value: [{ text: index.trace.strings[traceId[span]] }] }]),
     ...(location.length > 0 ? [{ name: t('source'), value: location }] : []),
   ];
 }

@@ -6,6 +6,7 @@ import { shortLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
 import type { ActionTotal } from '../../protocol/runStory.ts';
+import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { describeEnd, hasRunFailed, uncaughtError, wasStopped } from '../overview.ts';
@@ -22,9 +23,10 @@ const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
-  const { durationNs, excerpt, ended } = trace.header;
+  const { durationNs, excerpt, ended, trigger } = trace.header;
   const failure = describeFailure(trace, findings);
   if (failure !== null) return failure;
+  if (trigger !== undefined && trigger.kind !== 'exit') return describeTrigger(trigger);
   if (ended === null && excerpt === null) return describeProgress(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   const duration = formatDuration(durationNs);

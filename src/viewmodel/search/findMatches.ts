@@ -121,12 +121,14 @@ function scanMarks({ index, query, names, lanes, sources }: Scan, found: Integer
   });
 }
 
-/** An activity also matches by the details of its outcome, such as a status code. */
+/** An activity also matches by the details of its outcome, such as a status code, and by its whole trace id. */
 function scanSpans({ index, query, names, lanes, sources }: Scan, found: IntegerColumn): void {
   const { spans, threads } = index.trace;
   for (let span = 0; span < spans.count; span++) {
     const lane = spans.lane[span] < 0 ? threads[spans.thread[span]].lane : spans.lane[span];
-    if (names[spans.name[span]] + names[spans.detail[span]] === 0 || lanes[lane] === 0 || sources[spans.source[span]] === 0) continue;
+    const hasId = query.words.length === 1 && query.words[0] === index.trace.strings[spans.traceId[span]];
+    if ((names[spans.name[span]] + names[spans.detail[span]] === 0 && !hasId) || lanes[lane] === 0 || sources[spans.source[span]] === 0)
+      continue;
     if (matchesDuration(query, endOfSpan(index, span) - spans.startNs.at(span))) found.push(span);
   }
 }

@@ -2,6 +2,7 @@
 
 import { runDuration } from '../../../src/model/excerpt.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
@@ -57,7 +58,10 @@ function iconOf({ ended, failed, stopped }: Overview): IconName {
 }
 
 function summaryOf(overview: Overview): Child[] {
-  const [firstLine] = (overview.ended ?? t('end not recorded')).split('\n', 1);
+  const [firstLine] = (overview.ended ?? (overview.trigger === null ? t('end not recorded') : t('saved while the program ran'))).split(
+    '\n',
+    1,
+  );
   const facts = [
     formatDuration(runDuration(overview)),
     ...(overview.gaps.length > 0 && !overview.isPartial ? [t('incomplete trace')] : []),
@@ -85,6 +89,7 @@ function details(overview: Overview): Child[] {
       ...fact(t('Started'), new Date(overview.startedAt).toLocaleString()),
       ...fact(t('Duration'), formatDuration(runDuration(overview))),
       ...(overview.ended === null ? [] : fact(t('Result'), overview.ended)),
+      ...(overview.trigger === null ? [] : fact(t('Trace'), describeTrigger(overview.trigger))),
       ...fact(t('Loaded'), [...mainCounts(overview), ...otherCounts(overview)].join(' · ')),
     ),
     ...missing.slice(0, maxListedGaps).map((text) => element('p', {}, text)),

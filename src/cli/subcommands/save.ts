@@ -1,0 +1,15 @@
+// `trace-concurrency save`: writes what a run has kept so far as a trace, while the program continues.
+
+import { saveRun } from '../../host/flight/saveRun.ts';
+import { saveHelp } from '../help.ts';
+import type { ParsedOptions } from '../options.ts';
+import { runArgument } from '../runArgument.ts';
+import { showPath } from '../style.ts';
+import type { Subcommand } from '../subcommand.ts';
+
+export const saveSubcommand: Subcommand = { help: saveHelp, options: { out: 'value' }, stopsAtPositional: false, run: save };
+
+function save({ positionals, values }: ParsedOptions): void {
+  const { folder, manifest } = runArgument(positionals);
+  process.stdout.write(`${showPath(saveRun(folder, manifest, values.get('out')))}\n`);
+}

@@ -1,0 +1,91 @@
+// Saves a trace when a trigger of a run is reported, and decides which trigger the last trace of the run has.
+
+import { isDetached, type RecordingLimits, type RunManifest } from '../../model/launch.ts';
+import { defaultLookNs } from '../../model/levels.ts';
+import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
+import { describeSystemError } from '../errors.ts';
+import { lookCloser } from '../lookCloser.ts';
+import { readManifest } from '../readRecordedRun.ts';
+import { runTimeNs } from '../runFolder.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { limitSavedTraces, savedTracePath } from './savedTraces.ts';
+import { saveSnapshot } from './saveSnapshot.ts';
+import { clearTrigger, isReported, markAsSaved, readTrigger, reportTrigger } from './triggerFiles.ts';
+
+const pollMs = 250;
+/** A trace also has this time after its trigger: the consequences, and the records that threads write late. */
+const maxDelayMs = 1000;
+
+export interface SaveListener {
+  onSaved?(trace: string, trigger: Trigger): void;
+  /** `text`: one line. */
+  onFailure?(text: string): void;
+}
+
+/** No method throws. Does not keep the process alive. */
+export class FlightRecorder {
+  readonly #folder: string;
+  readonly #limits: RecordingLimits;
+  readonly #listener: SaveListener;
+  readonly #kinds: readonly TriggerKind[];
+  /** For each reported kind: what to do next, and when. */
+  readonly #steps = new Map<TriggerKind, { readonly action: 'save' | 'clear'; readonly atMs: number }>();
+  readonly #timer: NodeJS.Timeout | undefined;
+
+  constructor(folder: string, limits: RecordingLimits, listener: SaveListener) {
+    this.#folder = folder;
+    this.#limits = limits;
+    this.#listener = listener;
+    this.#kinds = triggerKinds.filter((kind) => limits.saveOn?.[kind] !== undefined);
+    const pass = (): void => this.#kinds.forEach((kind) => void valueOrNull(() => this.#advance(kind)));
+    this.#timer = this.#kinds.length === 0 ? undefined : setInterval(pass, pollMs).unref();
+    process.on(recorderSignal, this.#onSignal);
+  }
+
+  /** Also starts a closer look. The program needs no handler for the signal, because this process gets it. */
+  readonly #onSignal = (): void => {
+    valueOrNull(() => lookCloser(this.#folder, defaultLookNs));
+    if (!this.#kinds.includes('signal')) return;
+    valueOrNull(() =>
+      reportTrigger(this.#folder, { kind: 'signal', atNs: runTimeNs(readManifest(this.#folder)), durationNs: 0, detail: '' }),
+    );
+  };
+
+  /** Call it when the program has ended. Returns the trigger that has not saved a trace yet, else `exit` if it applies, else null. */
+  stop(ended: NonNullable<RunManifest['ended']>): Trigger | null {
+    clearInterval(this.#timer);
+    process.off(recorderSignal, this.#onSignal);
+    const pending = this.#kinds.flatMap((kind) => readTrigger(this.#folder, kind) ?? []).at(0);
+    const savesExit = ended.code !== 0 && !isDetached(ended) && this.#kinds.includes('exit');
+    return pending ?? (savesExit ? { kind: 'exit', atNs: ended.atNs, durationNs: 0, detail: '' } : null);
+  }
+
+  #advance(kind: TriggerKind): void {
+    const step = this.#steps.get(kind);
+    const nowMs = performance.now();
+    if (step === undefined) {
+      const delayMs = Math.min(maxDelayMs, (this.#limits.keepNs ?? Infinity) / 1e6 / 4);
+      if (isReported(this.#folder, kind)) this.#steps.set(kind, { action: 'save', atMs: nowMs + delayMs });
+    } else if (nowMs >= step.atMs && step.action === 'save') {
+      this.#steps.set(kind, { action: 'clear', atMs: nowMs + triggerTraits[kind].cooldownMs });
+      const trigger = readTrigger(this.#folder, kind);
+      if (trigger !== null) this.#save(trigger);
+    } else if (nowMs >= step.atMs) {
+      this.#steps.delete(kind);
+      clearTrigger(this.#folder, kind);
+    }
+  }
+
+  #save(trigger: Trigger): void {
+    const file = savedTracePath(this.#folder, trigger.kind, new Date());
+    try {
+      const manifest = readManifest(this.#folder);
+      const trace = saveSnapshot(this.#folder, { ...manifest, trigger, savedNs: runTimeNs(manifest) }, file);
+      markAsSaved(this.#folder, trigger.kind);
+      this.#listener.onSaved?.(trace, trigger);
+      valueOrNull(() => limitSavedTraces(trace, this.#limits));
+    } catch (error) {
+      this.#listener.onFailure?.(`${file}: cannot be written: ${describeSystemError(error)}`);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+// The helper process of `trace-concurrency/register`: does the work of a launcher next to the program, and ends after it.
+
+import { writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { ProcessIdentity } from '../../model/launch.ts';
+import { adoptRun } from '../adoptRun.ts';
+import { describeSystemError } from '../errors.ts';
+import { readManifest } from '../readRecordedRun.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { isAlive } from '../writers.ts';
+import { beat, heartbeatMs, listAbandoned } from './heartbeat.ts';
+import type { HelperRequest } from './startHelper.ts';
+
+const { folder, limits } = JSON.parse(process.argv[2]!) as HelperRequest;
+const traces = dirname(folder);
+
+/** This process has no output: a reader of the program's output would otherwise wait for it. */
+function onFailure(text: string): void {
+  valueOrNull(() => writeFileSync(join(traces, 'last-error.txt'), `${new Date().toISOString()} ${text}\n`, { mode: 0o600 }));
+}
+
+async function adopt(run: string, program: ProcessIdentity): Promise<void> {
+  try {
+    const { failure } = await adoptRun({ folder: run, file: `${run}.ctrace` }, program, limits, { needsTrigger: true, onFailure });
+    if (failure !== null) onFailure(failure);
+  } catch (error) {
+    onFailure(`${run}: ${describeSystemError(error)}`);
+  }
+}
+
+function programOf(run: string): ProcessIdentity | null {
+  return valueOrNull(() => readManifest(run).adopted) ?? null;
+}
+
+/** Finishes the runs whose helper was killed with its program, as happens when a container ends. */
+function adoptAbandoned(): void {
+  for (const run of listAbandoned(traces)) {
+    const program = programOf(run);
+    // All heartbeats are old after the machine has slept.
+    if (program === null || isAlive(program)) continue;
+    // Keeps other helpers away.
+    beat(run);
+    void adopt(run, program);
+  }
+}
+
+function tick(): void {
+  valueOrNull(() => beat(folder));
+  valueOrNull(adoptAbandoned);
+}
+
+// Also keeps this process out of the untraced Node.js processes of the run.
+process.title = 'trace-concurrency';
+// A service manager sends these to all processes of a service.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+const program = programOf(folder);
+if (program !== null) void adopt(folder, program);
+tick();
+setInterval(tick, heartbeatMs).unref();

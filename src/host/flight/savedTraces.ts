@@ -1,0 +1,42 @@
+// The names of the traces that triggers save, and the limit on their number and size.
+
+import { lstatSync, readdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { RecordingLimits } from '../../model/launch.ts';
+import { type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
+import { timePrefix, traceNameOf } from '../tracesFolder.ts';
+
+const maxTraces = 20;
+/** The saved traces of a folder have at most this many times the size limit of the run. */
+const maxSizeRatio = 4;
+
+/** Traces that the user has saved by a command, or has renamed, are never deleted. */
+const automaticKinds = triggerKinds.filter((kind) => triggerTraits[kind].option !== 'never');
+const savedName = new RegExp(`${timePrefix.source}.*\\.on-(${automaticKinds.join('|')})(?:-\\d+)?\\.ctrace$`);
+
+/** Next to the folder of the run: `2026-11-21T09-15-30-server.on-stall.ctrace`. */
+export function savedTracePath(runFolder: string, kind: TriggerKind, now: Date): string {
+  return join(dirname(runFolder), `${traceNameOf(basename(runFolder).replace(timePrefix, ''), now)}.on-${kind}.ctrace`);
+}
+
+/**
+ * Deletes saved traces next to `newest`, also those of earlier runs, until they are within their limits. The oldest of the most frequent
+ * trigger go first, so that slow requests don't displace the trace of a crash. @throws the Node.js system error
+ */
+export function limitSavedTraces(newest: string, { bytes: runBytes }: RecordingLimits): void {
+  const folder = dirname(newest);
+  let traces = readdirSync(folder).flatMap((name) => {
+    const [path, kind] = [join(folder, name), savedName.exec(name)?.[1]];
+    const status = kind === undefined ? undefined : lstatSync(path, { throwIfNoEntry: false });
+    return status?.isFile() ? [{ path, kind, bytes: status.size, modifiedMs: status.mtimeMs }] : [];
+  });
+  traces.sort((a, b) => a.modifiedMs - b.modifiedMs);
+  while (traces.length > maxTraces || traces.reduce((sum, { bytes }) => sum + bytes, 0) > (runBytes ?? Infinity) * maxSizeRatio) {
+    const byKind = Map.groupBy(traces, ({ kind }) => kind);
+    const mostFrequentFirst = [...byKind.values()].sort((a, b) => b.length - a.length).flat();
+    const oldest = mostFrequentFirst.find(({ path }) => path !== newest);
+    if (oldest === undefined) return;
+    rmSync(oldest.path, { force: true });
+    traces = traces.filter((trace) => trace !== oldest);
+  }
+}

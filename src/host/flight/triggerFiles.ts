@@ -1,0 +1,36 @@
+// The files of a run's folder that report triggers. An empty one has saved its trace, and keeps threads from reporting its kind again.
+
+import { lstatSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseTrigger } from '../../model/manifest.ts';
+import { type Trigger, type TriggerKind, triggerFileName } from '../../model/triggers.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+
+const maxFileBytes = 4096;
+
+/** Has no effect if the kind has been reported already, or the folder can't be written. */
+export function reportTrigger(folder: string, trigger: Trigger): void {
+  valueOrNull(() => writeFileSync(join(folder, triggerFileName(trigger.kind)), JSON.stringify(trigger), { flag: 'wx', mode: 0o600 }));
+}
+
+export function isReported(folder: string, kind: TriggerKind): boolean {
+  return lstatSync(join(folder, triggerFileName(kind)), { throwIfNoEntry: false }) !== undefined;
+}
+
+/** Null if there is no valid report that still needs a trace. */
+export function readTrigger(folder: string, kind: TriggerKind): Trigger | null {
+  const path = join(folder, triggerFileName(kind));
+  return valueOrNull(() => {
+    const status = lstatSync(path);
+    return status.isFile() && status.size <= maxFileBytes ? parseTrigger(readFileSync(path, 'utf8')) : null;
+  });
+}
+
+/** @throws the Node.js system error, like {@link clearTrigger} */
+export function markAsSaved(folder: string, kind: TriggerKind): void {
+  truncateSync(join(folder, triggerFileName(kind)));
+}
+
+export function clearTrigger(folder: string, kind: TriggerKind): void {
+  rmSync(join(folder, triggerFileName(kind)), { force: true });
+}

@@ -1,0 +1,70 @@
+// Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
+
+import { closeSync, openSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { textLimit } from '../model/launch.ts';
+import { type SaveTriggers, type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
+import type { Clock } from './clock.ts';
+
+// Captured at startup, because the program may replace them.
+const file = { open: openSync, write: writeSync, close: closeSync };
+const { stringify } = JSON;
+
+/** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
+const minIntervalNs = 1e9;
+
+/** No method throws. */
+export class Triggers {
+  readonly #folder: string;
+  readonly #clock: Clock;
+  readonly #requestNs: number;
+  readonly #stallNs: number;
+  readonly #savesErrors: boolean;
+  readonly #nextNs = new Map<TriggerKind, number>();
+
+  constructor(folder: string, clock: Clock, enabled: SaveTriggers = {}) {
+    this.#folder = folder;
+    this.#clock = clock;
+    this.#requestNs = enabled['slow-request'] ?? Infinity;
+    this.#stallNs = enabled.stall ?? Infinity;
+    this.#savesErrors = enabled.error !== undefined;
+  }
+
+  /** Whether a request that has just ended must be passed to {@link onSlowRequest}. */
+  isSlowRequest(durationNs: number): boolean {
+    return durationNs > this.#requestNs && this.#isDue('slow-request', this.#clock.time);
+  }
+
+  onSlowRequest(durationNs: number, name: string): void {
+    this.#report({ kind: 'slow-request', atNs: this.#clock.time, durationNs, detail: name });
+  }
+
+  onStall(startNs: number, durationNs: number): void {
+    if (durationNs > this.#stallNs) this.#report({ kind: 'stall', atNs: startNs + durationNs, durationNs, detail: '' });
+  }
+
+  onError(text: string): void {
+    if (this.#savesErrors) this.#report({ kind: 'error', atNs: this.#clock.time, durationNs: 0, detail: text });
+  }
+
+  #isDue(kind: TriggerKind, atNs: number): boolean {
+    return atNs >= (this.#nextNs.get(kind) ?? 0);
+  }
+
+  #report(trigger: Trigger): void {
+    const { kind, atNs, detail } = trigger;
+    if (!this.#isDue(kind, atNs)) return;
+    this.#nextNs.set(kind, atNs + minIntervalNs);
+    try {
+      const descriptor = file.open(join(this.#folder, triggerFileName(kind)), 'wx', 0o600);
+      try {
+        // Without a prototype, to which the program may have added `toJSON`.
+        file.write(descriptor, stringify({ __proto__: null, ...trigger, detail: detail.slice(0, textLimit) }));
+      } finally {
+        file.close(descriptor);
+      }
+    } catch {
+      // The file exists, because this trigger has saved a trace a short time ago. Or the folder can't be written, nor can a trace.
+    }
+  }
+}

@@ -1,0 +1,136 @@
+// The flight recorder: triggers save traces of a server, with the launcher and with `trace-concurrency/register`.
+
+import { existsSync, readdirSync, utimesSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import { listProcesses } from '../../src/host/processes.ts';
+import type { Trace } from '../../src/model/trace.ts';
+import { allNodes } from '../support/nodes.ts';
+import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
+
+const files = {
+  'server.cjs': `
+    const { setTimeout: sleep } = require('node:timers/promises');
+    function block() {
+      for (const end = Date.now() + 400; Date.now() < end; );
+    }
+    const server = require('node:http').createServer(async ({ url }, response) => {
+      if (url === '/slow') await sleep(300);
+      if (url === '/block') block();
+      if (url === '/reject') Promise.reject(new RangeError('no stock'));
+      if (url === '/hang') await new Promise(() => {});
+      if (url === '/exit') process.exit(7);
+      response.end();
+    });
+    process.on('unhandledRejection', () => {});
+    server.listen(0, '127.0.0.1', () => console.log('port', server.address().port));`,
+  'family.cjs': `
+    console.log(Object.keys(require.cache).length, process.listenerCount('SIGURG'));
+    new (require('worker_threads').Worker)('(async function inWorker() {})()', { eval: true });
+    require('child_process').fork('child.cjs');
+    process.exitCode = Number(process.argv[2]);`,
+  'child.cjs': '(async function inChild() {})()',
+};
+const register = join(dirname(commandLine), 'register.cjs');
+const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
+
+function startRegistered(cwd: string, options: string, args = ['server.cjs'], node = process.execPath): Running {
+  return start(cwd, node, ['--require', register, ...args], { ...process.env, TRACE_CONCURRENCY_OPTIONS: options });
+}
+
+async function request(server: Running, path: string, headers = {}): Promise<unknown> {
+  const port = /port (\d+)/.exec(await server.output('port'))![1];
+  return fetch(`http://127.0.0.1:${port}${path}`, { headers }).catch(() => null);
+}
+
+const waitUntil = <T>(check: () => T): Promise<T> => vi.waitUntil(check, { timeout: 60_000, interval: 100 });
+
+async function savedOn(cwd: string, kind: string): Promise<Trace> {
+  const name = await waitUntil(() => traces(cwd).find((each) => each.endsWith(`.on-${kind}.ctrace`)));
+  return loadTrace(join(cwd, '.trace-concurrency', name!)).trace;
+}
+
+/** The helper of a program, or the program of a launcher. */
+const childOf = ({ child }: Running): number => listProcesses().find(({ parentPid }) => parentPid === child.pid)!.pid;
+
+describe('a program under register', () => {
+  it('saves a trace with its trigger for a slow request, a stall, an error and the signal, and continues', async () => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '--save-on slow-request=250ms,stall=300ms,error,signal');
+    void request(server, '/hang');
+    await request(server, '/slow', { traceparent: `00-${traceId}-00f067aa0ba902b7-01`, tracestate: 'vendor=secret' });
+    for (const path of ['/block', '/reject']) await request(server, path);
+    const [slow, stall, error] = await Promise.all(['slow-request', 'stall', 'error'].map((kind) => savedOn(cwd, kind)));
+    expect(slow.header).toMatchObject({ ended: null, gaps: [], trigger: { kind: 'slow-request', detail: 'GET /slow' } });
+    expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
+    expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
+    expect(
+      collectFindings(stall)
+        .map(({ rule, location }) => ({ rule, location }))
+        .filter(({ rule }) => rule !== 'unhandled-rejection'),
+    ).toMatchObject([{ rule: 'event-loop-blocked', location: { line: 4 } }]);
+    expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
+    server.child.kill('SIGURG');
+    await savedOn(cwd, 'signal');
+    expect(await request(server, '/')).toMatchObject({ status: 200 });
+  });
+
+  it.each(allNodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {
+    const cwd = makeFolder(files);
+    expect(await startRegistered(cwd, '', ['family.cjs', '3'], path).ended).toMatchObject({ stdout: '1 0\n', stderr: '', code: 3 });
+    const { header, strings } = await savedOn(cwd, 'exit');
+    expect(header).toMatchObject({ ended: { code: 3 }, trigger: { kind: 'exit' }, gaps: [] });
+    expect(strings).toEqual(expect.arrayContaining(['inWorker', 'inChild']));
+  });
+
+  it('leaves nothing behind if it succeeds', async () => {
+    const cwd = makeFolder(files);
+    await startRegistered(cwd, '', ['family.cjs', '0']).ended;
+    await waitUntil(() => traces(cwd).length === 0);
+  });
+
+  it('has its trace saved by the next start, or by "save", if it was killed together with its helper', async () => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '');
+    await request(server, '/first');
+    process.kill(childOf(server), 'SIGKILL');
+    server.child.kill('SIGKILL');
+    await server.ended;
+    const folder = join(cwd, '.trace-concurrency', traces(cwd)[0]);
+    utimesSync(join(folder, 'heartbeat'), 0, 0);
+    await runCli(cwd, 'save', folder, '-o', 'saved.ctrace');
+    await startRegistered(cwd, '', ['child.cjs']).ended;
+    for (const { header, strings } of [loadTrace(join(cwd, 'saved.ctrace')).trace, await savedOn(cwd, 'exit')]) {
+      expect(header.ended).toEqual({ code: null, signal: 'unknown' });
+      expect(strings).toContain('GET /first');
+    }
+    await waitUntil(() => !existsSync(folder));
+  });
+
+  it.each([
+    ['--save-on stall', '--save-on: expected stall=DURATION, found "stall"'],
+    ['--kep 3s', 'unknown option --kep; did you mean --keep?'],
+    ['--traces "child.cjs/a b"', 'child.cjs/a b: part of the path is not a folder (ENOTDIR); choose another folder with --traces'],
+  ])('runs without recording after one line about %s', async (options, text) => {
+    const cwd = makeFolder(files);
+    const { stdout, stderr } = await startRegistered(cwd, options, ['-p', 'typeof __tc$']).ended;
+    expect([stdout, stderr.split('\n'), readdirSync(cwd).length]).toEqual(['undefined\n', [expect.stringContaining(text), ''], 3]);
+  });
+});
+
+describe('a program under "run --save-on"', () => {
+  it('saves one trace for repeated triggers, one for "save PID", and the whole ring at its end', async () => {
+    const cwd = makeFolder(files);
+    const launcher = startCli(cwd, 'run', '--save-on', 'slow-request=250ms,exit', '--out', '.trace-concurrency/last.ctrace', 'server.cjs');
+    await request(launcher, '/slow');
+    await savedOn(cwd, 'slow-request');
+    await request(launcher, '/slow');
+    await runCli(cwd, 'save', String(childOf(launcher)));
+    expect((await savedOn(cwd, 'command')).header.ended).toBeNull();
+    await request(launcher, '/exit');
+    expect((await launcher.ended).stderr.match(/Saved because GET \/slow took/g)).toHaveLength(1);
+    expect(loadTrace(join(cwd, '.trace-concurrency/last.ctrace')).trace.header.trigger?.kind).toBe('exit');
+  });
+});
