@@ -14,6 +14,8 @@ function echo(message, socket) {
 async function talk(serialization) {
   const [client, accepted] = await socketPair({ pauseOnConnect: true });
   const child = fork(import.meta.filename, ['child'], { serialization });
+  // Node.js unreferences the channel after a write that had to wait. The parent could then end before it has read everything.
+  child.channel.ref();
   const step = inOrder(`${serialization} messages`, [...range(5), 'large', 'socket', 'last']);
   child.on('message', (message) => step(message.name ?? message));
   for (const index of range(5)) child.send(index);
