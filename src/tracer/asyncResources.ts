@@ -1,6 +1,6 @@
 // Records the async resources of Node.js. The only file that uses node:async_hooks.
 
-import { AsyncLocalStorage, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
+import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import type { LaunchContract } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
@@ -16,13 +16,21 @@ export type ResourceInit = (asyncId: number, type: string, resource: object, tri
 
 export type BeforeCallback = (timeNs: number) => void;
 
+export type EarlierResource = (asyncId: number, resource: object) => void;
+
 export interface AsyncResources {
+  /** While this is false, no listener is called, and {@link lastAsyncId} does not change. */
+  readonly isEnabled: boolean;
+  /** How often the hook was disabled. */
+  readonly interruptions: number;
   /** Async id of the newest resource that the tracer did not create itself. */
   readonly lastAsyncId: number;
   /** The resource whose callback is running. */
   current(): object;
   /** Calls `listener` for every new resource of these types. */
   onInit(types: readonly string[], listener: ResourceInit): void;
+  /** Calls `listener` at the first callback of each resource of Node.js that may have been in use while the hook was disabled. */
+  onEarlier(listener: EarlierResource): void;
   /** Calls `before` at the start of every callback of this resource, with the time of the `asyncBefore` record, until {@link unwatch}. */
   watch(asyncId: number, before: BeforeCallback): void;
   unwatch(asyncId: number): void;
@@ -53,8 +61,14 @@ export class RecordedResources implements AsyncResources {
   /** Async id of the running tick, if it is not recorded; otherwise 0. */
   #skippedTick = 0;
   lastAsyncId = 0;
-  /** Undoes {@link install}. */
-  uninstall: () => void = () => {};
+  isEnabled = false;
+  readonly #hook = this.#createHook();
+  interruptions = 0;
+  /** Resources with a lower async id were created before the hook was last enabled. 0 if it has missed none. */
+  #firstSeenId = 0;
+  /** The earlier resources that {@link #onEarlier} was called with since then. */
+  readonly #earlierIds = new Set<number>();
+  #onEarlier: EarlierResource = () => {};
   readonly #listeners = new Map<string, ResourceInit[]>();
   readonly #watched = new Map<number, BeforeCallback>();
   /** Async ids of resources that the tracer created while {@link Recorder.isSuppressed} was set. */
@@ -66,7 +80,7 @@ export class RecordedResources implements AsyncResources {
   /** Async id of the tracer's inspector session, if it has one. */
   #sessionId = -1;
   #depth = 0;
-  #includesPromises = false;
+  readonly #includesPromises = getSymbolProperty(this.#hook, 'kNoPromiseHook') !== true;
   /** Wrappers around the callbacks of the program's own async hooks. */
   readonly #filters = new WeakSet<object>();
 
@@ -76,8 +90,30 @@ export class RecordedResources implements AsyncResources {
     this.#isLight = level === 'watch';
   }
 
-  /** `isLate`: the program may already have hooks, such as that of `AsyncLocalStorage`, which must keep tracking promises. */
-  install(isLate: boolean): void {
+  /**
+   * Starts to record resources and their callbacks. O(1).
+   * @param hasProgramHooks - whether the program may have hooks, such as that of `AsyncLocalStorage`, which must keep tracking promises
+   */
+  enable(hasProgramHooks: boolean): void {
+    if (this.isEnabled) return;
+    this.isEnabled = true;
+    this.#firstSeenId = this.interruptions > 0 ? Number.POSITIVE_INFINITY : 0;
+    if (this.#includesPromises && !hasProgramHooks) withoutPromiseTracking(() => this.#hook.enable());
+    else this.#hook.enable();
+  }
+
+  /** Undoes {@link enable}, and ends the record of the running callback. If the program starts without the hook, call this first. */
+  disable(): void {
+    if (this.#depth > 0) this.#after(executionAsyncId());
+    this.#hook.disable();
+    this.isEnabled = false;
+    this.interruptions++;
+    this.#depth = 0;
+    this.#ticks.clear();
+    this.#earlierIds.clear();
+  }
+
+  #createHook(): AsyncHook {
     const callbacks = {
       trackPromises: false,
       // An exception in a hook, such as a stack overflow, would end the program.
@@ -97,11 +133,7 @@ export class RecordedResources implements AsyncResources {
         } catch {}
       },
     };
-    const hook = createHook(callbacks);
-    this.uninstall = () => void hook.disable();
-    this.#includesPromises = getSymbolProperty(hook, 'kNoPromiseHook') !== true;
-    if (this.#includesPromises && !isLate) withoutPromiseTracking(() => hook.enable());
-    else hook.enable();
+    return createHook(callbacks);
   }
 
   /** Wraps the callbacks of one of the program's async hooks, so that it doesn't see the tracer's timer and inspector session. */
@@ -129,9 +161,13 @@ export class RecordedResources implements AsyncResources {
     return executionAsyncResource();
   }
 
-  /** Must be called before {@link install}. */
+  /** Must be called before {@link enable}. */
   onInit(types: readonly string[], listener: ResourceInit): void {
     for (const type of types) this.#listeners.set(type, [...(this.#listeners.get(type) ?? []), listener]);
+  }
+
+  onEarlier(listener: EarlierResource): void {
+    this.#onEarlier = listener;
   }
 
   watch(asyncId: number, before: BeforeCallback): void {
@@ -143,6 +179,7 @@ export class RecordedResources implements AsyncResources {
   }
 
   #init(asyncId: number, type: string, trigger: number, resource: object): void {
+    if (asyncId < this.#firstSeenId) this.#firstSeenId = asyncId;
     if (type === 'PROMISE') {
       this.lastAsyncId = asyncId;
       return;
@@ -214,7 +251,15 @@ export class RecordedResources implements AsyncResources {
       if (!isKnownTick) time = clock.read();
     }
     recorder.begin().at(clock).asyncBeforeNow(asyncId);
+    if (asyncId < this.#firstSeenId && !this.#earlierIds.has(asyncId)) this.#meetEarlier(asyncId);
     if (this.#watched.size !== 0) this.#watched.get(asyncId)?.(time);
+  }
+
+  #meetEarlier(asyncId: number): void {
+    this.#earlierIds.add(asyncId);
+    const resource = executionAsyncResource();
+    // Reading a property of the program's own resource could run its code.
+    if (!(resource instanceof AsyncResource)) this.#onEarlier(asyncId, resource);
   }
 
   #after(asyncId: number): void {

@@ -18,6 +18,10 @@ export class PendingTicks {
     return true;
   }
 
+  clear(): void {
+    this.#count = 0;
+  }
+
   /** Removes `asyncId` if it is the next one to run. @returns whether it was */
   take(asyncId: number): boolean {
     if (this.#count === 0 || this.#ids[this.#first] !== asyncId) return false;

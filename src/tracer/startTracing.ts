@@ -145,7 +145,7 @@ export function startTracing(launch: Launch): void {
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
   recorder.flush();
   // Installed last: these hooks attribute everything that happens afterwards to the program.
-  attempt('callbacks', () => resources.install(contract.attached?.program === process.pid));
+  attempt('callbacks', () => resources.enable(contract.attached?.program === process.pid));
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
   attempt('pauses in the debugger', () => debugging?.installPauses());
   const promiseHooks = debugging?.extendHooks(promises?.hooks) ?? promises?.hooks;

@@ -17,6 +17,8 @@ const knownDifferences = [
   'child._handle.onexit',
   // The class of the standard streams, which are pipes in this test, has its own `write`.
   'stdout.__proto__.write',
+  // Ports inherit this method in an untraced program. Patching it where it is defined would affect every EventTarget.
+  'globalThis.MessagePort.prototype.[nodejs.internal.kHybridDispatch]',
 ];
 
 function linesOf(folder: string, thread: string): readonly string[] {

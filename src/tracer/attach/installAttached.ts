@@ -40,7 +40,7 @@ function detachWhen(isDetached: () => boolean, recorder: Recorder, resources: Re
     if (!isDetached()) return;
     clearInterval(timer);
     recorder.end(0);
-    resources.uninstall();
+    resources.disable();
     // Keeps the tracer out of new processes and workers.
     recorder.suppressRecording();
   };

@@ -9,7 +9,7 @@ import { installBroadcast } from './installBroadcast.ts';
 import { installDatagrams } from './installDatagrams.ts';
 import { installHttp2 } from './installHttp2.ts';
 import { followParentProcess, installIpc } from './installIpc.ts';
-import { installPorts } from './installPorts.ts';
+import { installContextMoves, installPorts } from './installPorts.ts';
 import { installStreams } from './installStreams.ts';
 import { followOwnStdio, followParent, installWorkers } from './installWorkers.ts';
 import type { MessageRecorder, SharedMemoryTracker } from './messageRecorder.ts';
@@ -30,22 +30,31 @@ export interface MessageDependencies {
   onConnectionEnd(handle: object, key: string): void;
 }
 
+export interface Messages {
+  /** Makes sure that `onStreamClose` is called for a handle, even if it was created while the async hook was disabled. */
+  observeClose(handle: object): void;
+}
+
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
-export function installMessages(dependencies: MessageDependencies): void {
+export function installMessages(dependencies: MessageDependencies): Messages {
   const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose, onConnectionEnd } = dependencies;
   guarded(() => {
-    const ports = new Ports(recorder, resources);
+    const ports = new Ports(recorder);
     installPorts(workerThreads, ports, recorder, registerPatch, memory);
+    installContextMoves(workerThreads, ports, resources, registerPatch);
     installBroadcast(workerThreads, ports, recorder, registerPatch, memory);
     installWorkers(workerThreads, ports, recorder, registerPatch, memory);
     followParent(workerThreads, ports, recorder);
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), workerThreads.threadId, givenStdio, recorder, registerPatch);
   });
+  let patchSocket = (_handle: object): void => {};
   guarded(() => {
     const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
+    patchSocket = followed.patch;
     installIpc(childProcess, followed.streams, registerPatch);
     followParentProcess(followed.streams, followed.patch);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));
   });
   guarded(() => installDatagrams(recorder, resources, registerPatch));
+  return { observeClose: patchSocket };
 }

@@ -1,10 +1,12 @@
 // Patches the MessagePort API to record new channels, sent and received messages, and ports that are transferred within the thread.
 
 import type * as workerThreads from 'node:worker_threads';
+import type { AsyncResources } from '../asyncResources.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
-import type { Ports } from './ports.ts';
+import { isOpen, observePorts } from './portEvents.ts';
+import { asyncIdOf, type Ports } from './ports.ts';
 import { describeThreadMessage } from './threadMessages.ts';
 import { dataProperty, transferredPorts } from './transferList.ts';
 
@@ -19,6 +21,7 @@ export function installPorts(
   registerPatch: RegisterPatch,
   memory: SharedMemoryTracker,
 ): void {
+  observePorts(ports, registerPatch);
   let channels = 0;
   patchClass<workerThreads.MessageChannel>([threads, globalThis], 'MessageChannel', registerPatch, ({ port1, port2 }) => {
     if (recorder.isSuppressed) return;
@@ -28,8 +31,8 @@ export function installPorts(
     ports.follow(port2, defineEndpoint(recorder, 'messagePort', `${key}b`));
   });
   patchPostMessage(threads, ports, recorder, registerPatch, memory);
-  patchReceiveMessageOnPort(threads, ports, recorder, registerPatch);
-  patchMoves(threads, ports, registerPatch);
+  patchReceiveMessageOnPort(threads, ports, registerPatch);
+  patchStructuredClone(ports, registerPatch);
 }
 
 /** If `postMessage` throws, for example because a value can't be cloned, nothing is sent or recorded. */
@@ -62,20 +65,20 @@ function patchPostMessage(
   }));
 }
 
-function patchReceiveMessageOnPort(threads: Threads, ports: Ports, recorder: MessageRecorder, registerPatch: RegisterPatch): void {
+function patchReceiveMessageOnPort(threads: Threads, ports: Ports, registerPatch: RegisterPatch): void {
   replaceFunction(threads, 'receiveMessageOnPort', registerPatch, () => ({
     apply(target, self, args) {
       ports.takeNewPorts();
       const taken = Reflect.apply(target, self, args);
       const endpoint = taken === undefined ? undefined : ports.endpointOf(args[0]!);
-      if (endpoint !== undefined) guarded(() => ports.received(endpoint, recorder.now()));
+      if (endpoint !== undefined) guarded(() => ports.received(endpoint, ports.takeNewPorts()));
       return taken;
     },
   }));
 }
 
-/** `structuredClone` and `moveMessagePortToContext` replace ports by new ones, which keep their endpoints. */
-function patchMoves(threads: Threads, ports: Ports, registerPatch: RegisterPatch): void {
+/** `structuredClone` replaces ports by new ones, which keep their endpoints. */
+function patchStructuredClone(ports: Ports, registerPatch: RegisterPatch): void {
   const followCopies = (before: readonly object[]): void => {
     const after = ports.takeNewPorts();
     const released = ports.release(before);
@@ -85,24 +88,35 @@ function patchMoves(threads: Threads, ports: Ports, registerPatch: RegisterPatch
       if (port !== undefined && endpoint !== 0) ports.follow(port, endpoint);
     }
   };
-  const withCopies = (moving: (args: readonly unknown[]) => readonly object[]) => () => ({
-    apply(target: (...args: never[]) => unknown, self: unknown, args: never[]): unknown {
+  replaceFunction(globalThis, 'structuredClone', registerPatch, () => ({
+    apply(target, self, args) {
       ports.takeNewPorts();
       const result = Reflect.apply(target, self, args);
-      guarded(() => followCopies(moving(args)));
+      guarded(() => followCopies(transferredPorts(args[1])));
       return result;
     },
-  });
-  replaceFunction(
-    globalThis,
-    'structuredClone',
-    registerPatch,
-    withCopies((args) => transferredPorts(args[1])),
-  );
-  replaceFunction(
-    threads,
-    'moveMessagePortToContext',
-    registerPatch,
-    withCopies((args) => [args[0] as object]),
-  );
+  }));
+}
+
+/** A port in another context has a prototype of its own, so only the async hook reports its messages. */
+export function installContextMoves(threads: Threads, ports: Ports, resources: AsyncResources, registerPatch: RegisterPatch): void {
+  const followCopy = (original: object, port: object): void => {
+    const endpoint = ports.release([original])[0]!;
+    if (endpoint === 0) return;
+    ports.follow(port, endpoint);
+    const asyncId = asyncIdOf(port);
+    const onCallback = (): void => {
+      if (isOpen(port)) return ports.receiving(port, []);
+      resources.unwatch(asyncId);
+      ports.closed(port);
+    };
+    resources.watch(asyncId, () => guarded(onCallback));
+  };
+  replaceFunction(threads, 'moveMessagePortToContext', registerPatch, () => ({
+    apply(target, self, args) {
+      const result = Reflect.apply(target, self, args);
+      guarded(() => followCopy(args[0]!, result));
+      return result;
+    },
+  }));
 }

@@ -7,7 +7,7 @@ import { isNodeInternal } from './ipcMessages.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
 import { tcpIdentity } from './socketIdentity.ts';
-import { type Identity, type StreamHandle, Streams } from './streams.ts';
+import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 
 /** For each write method, the number of bytes that a call writes. The first argument is the request. */
 const writtenBytes: Readonly<Record<string, (args: readonly unknown[]) => number>> = {
@@ -29,6 +29,11 @@ function chunksByteLength(chunks: readonly unknown[], areBuffers: boolean): numb
   }
   return bytes;
 }
+
+const kindsByClass: ReadonlyMap<string, string> = new Map([
+  ['TCP', 'TCPWRAP'],
+  ['TLSWrap', 'TLSWRAP'],
+]);
 
 export interface FollowedStreams {
   readonly streams: Streams;
@@ -55,7 +60,17 @@ export function installStreams(
     const identity = kind === 'TCPWRAP' || kind === 'TLSWRAP' ? (streams.of(handle)?.identity ?? tcpIdentity(handle, 'tcp')) : null;
     if (identity !== null) onConnectionEnd(handle, identity.key);
   };
-  const patch = createPrototypePatcher({ streams, servers, pipes, recorder, registerPatch, onClose, onEnd });
+  /** The stream of a handle. Creates it for a TCP or TLS socket that was opened while the async hook was disabled. */
+  const adopt = (handle: object): Stream | undefined => {
+    const known = streams.of(handle);
+    const kind = known === undefined ? kindsByClass.get(handle.constructor.name) : undefined;
+    if (kind === undefined || tcpIdentity(handle as StreamHandle, 'tcp') === null) return known;
+    patch(handle);
+    kinds.set(handle, kind);
+    return streams.add(handle as StreamHandle);
+  };
+  const recordedStream = (handle: object): Stream | undefined => (resources.isEnabled ? adopt(handle) : undefined);
+  const patch = createPrototypePatcher({ streams, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
@@ -63,7 +78,7 @@ export function installStreams(
   });
   resources.onInit(['TCPWRAP', 'PIPEWRAP', 'TLSWRAP'], (asyncId, type, resource, trigger) => {
     const reused = (resource as { readonly handle?: StreamHandle }).handle;
-    if (reused !== undefined && kinds.has(reused)) return streams.renew(reused, asyncId);
+    if (reused !== undefined) return adopt(reused) && streams.renew(reused, asyncId);
     patch(resource);
     kinds.set(resource, type);
     if (type === 'PIPEWRAP') pipes.created(resource, trigger);
@@ -72,7 +87,12 @@ export function installStreams(
   // The parser of an HTTP server reads the socket directly, so received bytes are detected in the parser's callbacks.
   resources.onInit(['HTTPINCOMINGMESSAGE'], (asyncId, _type, resource) => {
     const handle = (resource as { readonly socket?: { readonly _handle?: StreamHandle } }).socket?._handle;
-    if (handle && streams.of(handle) !== undefined) streams.follow(handle, asyncId);
+    if (handle && adopt(handle) !== undefined) streams.follow(handle, asyncId);
+  });
+  resources.onEarlier((asyncId, resource) => {
+    const { handle: reused, socket } = resource as { readonly handle?: object; readonly socket?: { readonly _handle?: object } };
+    const stream = adopt(socket?._handle ?? reused ?? resource);
+    if (stream !== undefined) streams.follow(stream.handle, asyncId);
   });
   http.listenToUndici(streams);
   return { streams, patch };
@@ -88,6 +108,8 @@ type Servers = WeakMap<object, number>;
 
 interface PatchDependencies {
   readonly streams: Streams;
+  /** Undefined if the writes of this handle are not recorded at the moment. */
+  recordedStream(handle: object): Stream | undefined;
   readonly servers: Servers;
   readonly pipes: PipeIdentities;
   readonly recorder: MessageRecorder;
@@ -114,14 +136,15 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
   };
 }
 
-function patchWrite(owner: object, name: string, { streams, recorder, registerPatch }: PatchDependencies): void {
+function patchWrite(owner: object, name: string, { streams, recordedStream, recorder, registerPatch }: PatchDependencies): void {
   const measure = writtenBytes[name]!;
   replaceFunction(owner, name, registerPatch, () => ({
     apply(target, handle: object, args) {
-      const stream = streams.of(handle);
-      if (stream === undefined) return Reflect.apply(target, handle, args);
-      const time = recorder.now();
-      guarded(() => streams.writing(stream, time, measure(args), stream.identity?.transport === 'ipc' && isNodeInternal(args[1])));
+      guarded(() => {
+        const stream = recordedStream(handle);
+        if (stream === undefined) return;
+        streams.writing(stream, recorder.now(), measure(args), stream.identity?.transport === 'ipc' && isNodeInternal(args[1]));
+      });
       return Reflect.apply(target, handle, args);
     },
   }));

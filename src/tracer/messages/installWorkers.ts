@@ -22,7 +22,7 @@ export function installWorkers(
     const port = getSymbolProperty(worker, 'kPort');
     const streams = requestedStdio(options);
     if (streams.length === 0 || typeof port !== 'object' || port === null) return;
-    followStdio(port, defineEndpoint(recorder, 'workerStdio', `${worker.threadId}p`), undefined, streams, ports, recorder, registerPatch);
+    followStdio(port, defineEndpoint(recorder, 'workerStdio', `${worker.threadId}p`), streams, ports, recorder, registerPatch);
   };
   patchClass<workerThreads.Worker>([threads], 'Worker', registerPatch, (worker, args) => {
     const port = getSymbolProperty(worker, 'kPublicPort');
@@ -45,18 +45,11 @@ export function followParent(threads: typeof workerThreads, ports: Ports, record
   const { parentPort, threadId, workerData } = threads;
   if (parentPort === null || asyncIdOf(parentPort) === 0) return;
   followMainThread(threadId, asyncIdOf(parentPort), ports, recorder);
-  ports.follow(parentPort, defineEndpoint(recorder, 'worker', `${threadId}c`), asyncIdOf(parentPort));
+  ports.follow(parentPort, defineEndpoint(recorder, 'worker', `${threadId}c`));
   guarded(() => {
-    const transferred = portsWithin(workerData).map((port) => ({ port, asyncId: asyncIdOf(port) }));
-    if (transferred.length === 0) return;
-    transferred.sort((a, b) => a.asyncId - b.asyncId); // The order of creation is that of the transfer list.
-    const startEndpoint = defineEndpoint(recorder, 'worker', `${threadId}sc`);
-    const moved = transferred.map(({ port, asyncId }) => {
-      const endpoint = defineEndpoint(recorder, 'messagePort', '');
-      ports.follow(port, endpoint, asyncId);
-      return endpoint;
-    });
-    recorder.begin(moved.length * 2).receive(recorder.now(), startEndpoint, 0, moved);
+    // The order of creation is that of the transfer list.
+    const transferred = portsWithin(workerData).toSorted((a, b) => asyncIdOf(a) - asyncIdOf(b));
+    if (transferred.length > 0) ports.received(defineEndpoint(recorder, 'worker', `${threadId}sc`), transferred);
   });
 }
 
@@ -69,5 +62,5 @@ export function followOwnStdio(
   recorder: MessageRecorder,
   registerPatch: RegisterPatch,
 ): void {
-  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${threadId}c`), asyncIdOf(port), streams, ports, recorder, registerPatch);
+  followStdio(port, defineEndpoint(recorder, 'workerStdio', `${threadId}c`), streams, ports, recorder, registerPatch);
 }

@@ -1,46 +1,43 @@
 // Maps the message ports of this thread to endpoints, and records received messages and transferred ports.
 
-import { MessagePort } from 'node:worker_threads';
 import { noListener } from '../../model/nodePorts.ts';
-import type { AsyncResources } from '../asyncResources.ts';
 import { processHandles } from '../bindingWithoutWarning.ts';
-import { util } from '../nodeUtil.ts';
-import { guarded } from '../patchMethod.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
+import type { PortListener } from './portEvents.ts';
 
-const { hasRef, ref, unref } = MessagePort.prototype as unknown as Record<'hasRef' | 'ref' | 'unref', (this: object) => boolean>;
-
-// Captured at startup, because the program may replace it, and the tracer does.
-const { getCallSites } = util;
-/** More than the number of the tracer's frames in an async hook. */
-const hookDepth = 12;
-
-/**
- * Only ports with an endpoint are recorded; most of Node's internal ports have none. Node creates the ports that a message
- * transfers just before the message's callback, in the order of the transfer list. So they are known without reading the message.
- */
-export class Ports {
+/** Only ports with an endpoint are recorded; most of Node's internal ports have none. */
+export class Ports implements PortListener {
   readonly #recorder: MessageRecorder;
-  readonly #resources: AsyncResources;
+  /** The ports whose sends are recorded. */
   readonly #endpoints = new WeakMap<object, number>();
-  readonly #asyncIds = new WeakMap<object, number>();
+  /** The ports whose receives are recorded. */
+  readonly #receivers = new WeakMap<object, number>();
   /** Ports created since the last call of `takeNewPorts`. */
   #newPorts: object[] = [];
-  /** Ports that were not created by JavaScript, but by the arrival of a message. */
-  readonly #createdByRuntime = new WeakSet<object>();
   /** Endpoints of Node's internal channels for `postMessageToThread`, including ports received through them. */
   readonly #threadChannels = new Set<number>();
   /** A port that the tracer can't access until it sends or receives a message. */
   #expectedPort: { readonly asyncId: number; readonly endpoint: number } | undefined;
 
-  constructor(recorder: MessageRecorder, resources: AsyncResources) {
+  constructor(recorder: MessageRecorder) {
     this.#recorder = recorder;
-    this.#resources = resources;
-    resources.onInit(['MESSAGEPORT'], (asyncId, _type, port) => {
-      this.#asyncIds.set(port, asyncId);
-      this.#newPorts.push(port);
-      if (isCreatedByRuntime()) this.#createdByRuntime.add(port);
-    });
+  }
+
+  created(port: object): void {
+    this.#newPorts.push(port);
+  }
+
+  receiving(port: object, transferred: readonly object[]): void {
+    this.takeNewPorts();
+    const endpoint = this.#receivers.get(port) ?? this.recognize(port);
+    if (endpoint !== undefined) this.received(endpoint, transferred);
+  }
+
+  closed(port: object): void {
+    const endpoint = this.#receivers.get(port) ?? this.recognize(port);
+    if (endpoint === undefined) return;
+    this.#receivers.delete(port);
+    this.#recorder.begin().endpointClosed(this.#recorder.now(), endpoint);
   }
 
   endpointOf(port: object): number | undefined {
@@ -62,33 +59,26 @@ export class Ports {
   expectThreadChannel(asyncId: number, endpoint: number): void {
     this.#expectedPort = { asyncId, endpoint };
     this.#threadChannels.add(endpoint);
-    this.#resources.watch(asyncId, (timeNs) => {
-      const port = this.#resources.current();
-      this.follow(port, endpoint, asyncId);
-      this.#onCallback(port, endpoint, asyncId, timeNs);
-    });
   }
 
-  /** To be called when an unknown port sends a message. If it is the expected one, records it and returns its endpoint. */
+  /** To be called when an unknown port is used. If it is the expected one, records it and returns its endpoint. */
   recognize(port: object): number | undefined {
     const expectedPort = this.#expectedPort;
     if (expectedPort === undefined || asyncIdOf(port) !== expectedPort.asyncId) return undefined;
     this.#expectedPort = undefined;
-    this.follow(port, expectedPort.endpoint, expectedPort.asyncId);
+    this.follow(port, expectedPort.endpoint);
     return expectedPort.endpoint;
   }
 
-  /** Records the messages of a port. `asyncId`: required if the port was created before the tracer started. */
-  follow(port: object, endpoint: number, asyncId: number | undefined = this.#asyncIds.get(port)): void {
+  /** Records the messages of a port. */
+  follow(port: object, endpoint: number): void {
     this.#endpoints.set(port, endpoint);
-    this.watchReceives(port, endpoint, asyncId);
+    this.watchReceives(port, endpoint);
   }
 
   /** Records only the messages that a port receives. */
-  watchReceives(port: object, endpoint: number, asyncId: number | undefined = this.#asyncIds.get(port)): void {
-    if (asyncId === undefined) return;
-    this.#asyncIds.set(port, asyncId);
-    this.#resources.watch(asyncId, (timeNs) => this.#onCallback(port, endpoint, asyncId, timeNs));
+  watchReceives(port: object, endpoint: number): void {
+    this.#receivers.set(port, endpoint);
   }
 
   /** Returns the ports created since the last call. */
@@ -103,51 +93,25 @@ export class Ports {
     return ports.map((port) => {
       const endpoint = this.#endpoints.get(port) ?? 0;
       this.#endpoints.delete(port);
-      const asyncId = this.#asyncIds.get(port);
-      if (endpoint !== 0 && asyncId !== undefined) this.#resources.unwatch(asyncId);
+      this.#receivers.delete(port);
       return endpoint;
     });
   }
 
-  /** Records a received message, and the new ports as those that it transferred. */
-  received(endpoint: number, timeNs: number): void {
-    const moved = this.#newPorts.length === 0 ? noPorts : this.defineArrivedPorts(this.takeNewPorts());
+  /** Records a received message, and the ports that it transferred. */
+  received(endpoint: number, transferred: readonly object[]): void {
+    const moved = transferred.length === 0 ? noPorts : this.#defineArrivedPorts(transferred);
     const isThreadChannel = this.isThreadChannel(endpoint);
     if (isThreadChannel) for (let index = 0; index < moved.length; index++) this.#threadChannels.add(moved[index]!);
-    this.#recorder.begin(moved.length * 2).receive(timeNs, endpoint, isThreadChannel ? describeReceive() : 0, moved);
+    this.#recorder.begin(moved.length * 2).receive(this.#recorder.now(), endpoint, isThreadChannel ? describeReceive() : 0, moved);
   }
 
   /** Defines endpoints for ports that arrived from another thread. */
-  defineArrivedPorts(ports: readonly object[]): readonly number[] {
+  #defineArrivedPorts(ports: readonly object[]): readonly number[] {
     return ports.map((port) => {
       const endpoint = defineEndpoint(this.#recorder, 'messagePort', '');
       this.follow(port, endpoint);
       return endpoint;
-    });
-  }
-
-  /**
-   * Discards new ports that were not transferred by the message whose callback is about to run. Those that were are the newest
-   * async resources; others are Node's internal ports.
-   */
-  #discardOldPorts(): void {
-    const ports = this.#newPorts;
-    let newest = this.#resources.lastAsyncId;
-    let first = ports.length;
-    while (first > 0 && this.#asyncIds.get(ports[first - 1]!) === newest && this.#createdByRuntime.has(ports[first - 1]!)) {
-      first--;
-      newest--;
-    }
-    if (first > 0) this.#newPorts = ports.slice(first);
-  }
-
-  /** Node calls back for each message, and again when the port has closed. */
-  #onCallback(port: object, endpoint: number, asyncId: number, timeNs: number): void {
-    guarded(() => {
-      this.#discardOldPorts();
-      if (isOpen(port)) return this.received(endpoint, timeNs);
-      this.#resources.unwatch(asyncId);
-      this.#recorder.begin().endpointClosed(timeNs, endpoint);
     });
   }
 }
@@ -161,20 +125,6 @@ export function asyncIdOf(port: object): number {
 }
 
 let readAsyncId: ((this: object) => number) | undefined;
-
-/** To be called in an `init` hook. Whether there is no JavaScript below the hook: then the port was created by an arriving message. */
-function isCreatedByRuntime(): boolean {
-  return getCallSites(hookDepth).at(-1)?.functionName === 'emitInitNative';
-}
-
-/** Detects a closed port by the fact that `ref` has no effect on it. Restores the state of an open one. */
-function isOpen(port: object): boolean {
-  if (hasRef.call(port)) return true;
-  ref.call(port);
-  if (!hasRef.call(port)) return false;
-  unref.call(port);
-  return true;
-}
 
 /** The code that a `receive` record contains instead of a size: whether this thread has a `workerMessage` listener. */
 function describeReceive(): number {

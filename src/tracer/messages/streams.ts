@@ -28,6 +28,8 @@ export interface Stream {
   identity: Identity | null;
   /** The number of bytes read, according to the records written so far. */
   read: number;
+  /** The value of `AsyncResources.interruptions` for which `read` is valid; -1 if there is none. */
+  interruptions: number;
   /** The HTTP message to which the last write belonged. */
   httpMessage: object | undefined;
   /** Whether the name of the response to `httpMessage` has been recorded. */
@@ -69,24 +71,43 @@ export class Streams {
     return this.#streams.get(handle);
   }
 
-  /** Records a handle whose callbacks run under `asyncId`. A handle can have several async ids. */
-  follow(handle: StreamHandle, asyncId: number): Stream {
-    const known = this.#streams.get(handle);
-    const stream: Stream = known ?? {
+  /** Records the writes of a handle that may have been used before. */
+  add(handle: StreamHandle): Stream {
+    const stream: Stream = {
       handle,
       endpoint: 0,
       internalEndpoint: 0,
       identity: null,
       read: 0,
+      interruptions: -1,
       httpMessage: undefined,
       isResponseNamed: false,
       responseStart: 0,
       watched: [],
     };
-    if (known === undefined) this.#streams.set(handle, stream);
+    this.#streams.set(handle, stream);
+    return stream;
+  }
+
+  /** Records a handle whose callbacks run under `asyncId`. A handle can have several async ids. */
+  follow(handle: StreamHandle, asyncId: number): Stream {
+    const known = this.#streams.get(handle);
+    const stream = known ?? this.add(handle);
+    if (known === undefined) stream.interruptions = this.#resources.interruptions;
+    else this.#skipUnobserved(stream);
+    if (stream.watched.includes(asyncId)) return stream;
     stream.watched.push(asyncId);
     this.#resources.watch(asyncId, (timeNs) => this.#onCallback(stream, timeNs));
     return stream;
+  }
+
+  /** Skips the bytes that may have been read while the async hook was disabled, because it is unknown when they arrived. */
+  #skipUnobserved(stream: Stream): void {
+    if (stream.interruptions === this.#resources.interruptions) return;
+    stream.interruptions = this.#resources.interruptions;
+    stream.read = stream.handle.bytesRead;
+    stream.responseStart = stream.read;
+    stream.isResponseNamed = true;
   }
 
   identify(stream: Stream, identity: Identity): void {
@@ -105,6 +126,7 @@ export class Streams {
    */
   writing(stream: Stream, timeNs: number, bytes: number, internal: boolean): void {
     if (!(bytes > 0) || !this.ensureIdentified(stream)) return;
+    this.#skipUnobserved(stream);
     const start = stream.handle.bytesWritten;
     this.#listener.writing(stream, start, timeNs);
     this.#recorder.begin().write(timeNs, internal ? this.#internalEndpoint(stream) : stream.endpoint, start, bytes);
@@ -120,6 +142,7 @@ export class Streams {
   closing(stream: Stream, isCounted: boolean): void {
     this.unfollow(stream);
     if (stream.endpoint === 0 && !(isCounted && this.ensureIdentified(stream))) return;
+    this.#skipUnobserved(stream);
     const time = this.#recorder.now();
     this.#listener.read(stream, time);
     this.#recorder.begin().endpointClosed(time, stream.endpoint);
@@ -128,6 +151,7 @@ export class Streams {
   /** Node calls back after each read, but also for other reasons, so `bytesRead` shows whether something was read. */
   #onCallback(stream: Stream, timeNs: number): void {
     guarded(() => {
+      this.#skipUnobserved(stream);
       const { bytesRead } = stream.handle;
       const start = stream.read;
       if (!(bytesRead > start) || !this.ensureIdentified(stream)) return;

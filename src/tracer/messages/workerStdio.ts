@@ -17,13 +17,12 @@ export function requestedStdio(options: unknown): readonly StdioStream[] {
 export function followStdio(
   port: object,
   endpoint: number,
-  asyncId: number | undefined,
   streams: readonly StdioStream[],
   ports: Ports,
   recorder: MessageRecorder,
   registerPatch: RegisterPatch,
 ): void {
-  ports.watchReceives(port, endpoint, asyncId);
+  ports.watchReceives(port, endpoint);
   const post: unknown = Reflect.get(port, 'postMessage');
   Object.defineProperty(port, 'postMessage', { configurable: true, enumerable: false, writable: true, value: post });
   replaceFunction(port, 'postMessage', registerPatch, () => ({

@@ -51,6 +51,7 @@ export function installFileMarks(
 
 /** Calls `act` when the request that was just created completes, even if it fails. The request is the newest async resource. */
 function onCompletion(resources: AsyncResources, act: () => unknown): void {
+  if (!resources.isEnabled) return;
   const id = resources.lastAsyncId;
   resources.watch(id, () => {
     resources.unwatch(id);

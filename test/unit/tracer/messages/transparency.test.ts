@@ -56,6 +56,18 @@ describe.each(nodes)('the patches for messages, under Node $version', ({ path })
   `);
   });
 
+  it('preserve the stack of a port listener', async () => {
+    await expectSame(`
+    const { port1, port2 } = new MessageChannel();
+    const printStack = () => console.log(new Error('here').stack.replaceAll(/\\(.*?\\)/g, ''));
+    port1.on('close', printStack).on('message', () => {
+      printStack();
+      port1.close();
+    });
+    port2.postMessage('hello');
+  `);
+  });
+
   it('do not open standard streams that the program does not use', async () => {
     await expectSame(`
     const { getActiveResourcesInfo } = process;
