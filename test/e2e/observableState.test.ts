@@ -19,6 +19,7 @@ const knownDifferences = [
   'stdout.__proto__.write',
   // Ports inherit this method in an untraced program. Patching it where it is defined would affect every EventTarget.
   'globalThis.MessagePort.prototype.[nodejs.internal.kHybridDispatch]',
+  'stdout.[kPort].__proto__.[nodejs.internal.kHybridDispatch]', // the same, in a worker
 ];
 
 function linesOf(folder: string, thread: string): readonly string[] {
