@@ -23,10 +23,10 @@ const noPorts: readonly object[] = [];
 
 export function observePorts(listener: PortListener, registerPatch: RegisterPatch): void {
   const { prototype } = MessagePort;
-  replaceFunction(prototype, 'unref', registerPatch, () => ({
+  replaceFunction(Object.getPrototypeOf(prototype) as object, 'on', registerPatch, () => ({
     apply(target, port: object, args: unknown[]) {
-      // The constructor calls this method once, before it adds that property.
-      guarded(() => !hasOwn(port, receivingPorts) && listener.created(port));
+      // The constructor adds this listener before it adds that property.
+      if (args[0] === 'newListener') guarded(() => port instanceof MessagePort && !hasOwn(port, receivingPorts) && listener.created(port));
       return apply(target, port, args);
     },
   }));
