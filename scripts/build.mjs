@@ -10,6 +10,7 @@ import { packTemplates } from './packTemplates.mjs';
 const bundles = {
   cli: 'src/cli/main.ts',
   preload: 'src/tracer/preload.ts',
+  scheduler: 'src/scheduler/preload.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
   enter: 'src/host/auto/enter.ts',

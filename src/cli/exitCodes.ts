@@ -4,7 +4,16 @@ import { type HostCode, HostError } from '../host/errors.ts';
 import { TraceFormatError } from '../model/errors.ts';
 import { UsageError } from './usageError.ts';
 
-export const exitCodes = { foundError: 1, diverged: 1, notFound: 1, wrongUsage: 2, invalidTrace: 3, cannotStart: 125 } as const;
+export const exitCodes = {
+  foundError: 1,
+  diverged: 1,
+  commandFailed: 1,
+  notFound: 1,
+  wrongUsage: 2,
+  invalidTrace: 3,
+  cannotStart: 125,
+  canceled: 130,
+} as const;
 
 const hostExitCodes: Readonly<Record<HostCode, number>> = {
   INPUT_MISSING: exitCodes.wrongUsage,

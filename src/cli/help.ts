@@ -23,6 +23,8 @@ Commands
   check      Report problems, and where the time went
   explain    Explain a kind of finding
   diff       Compare two runs, such as a passing and a failing one
+  explore    Make a flaky test fail, and explain why
+  replay     Repeat a failure that "explore" has found
   export     Convert a trace to another format
   pause      Pause the recording of a running program
   resume     Resume the recording of a running program
@@ -39,7 +41,8 @@ Options
   --help      Print this help. For a command: trace-concurrency <command> --help
 
 Exit codes
-  1     "check" found an error, or "diff" found that the runs diverged
+  1     "check" found an error, "diff" found that the runs diverged, or the
+        command failed in "explore" or "replay"
   2     Invalid usage, missing input or unwritable output
   3     The trace is invalid, or was written by a newer version
   125   The tracer could not start
@@ -163,6 +166,57 @@ A and B are .ctrace files or folders of runs. Pass the good or older run as A.
 
 Exits with code 1 if the runs diverged, and with 0 if they differ at most in
 durations and in findings that are not errors.
+`;
+
+export const exploreHelp = `Usage: trace-concurrency explore [options] program [args…]
+       trace-concurrency explore [options] -- command [args…]
+
+Runs a test or program many times, each time with its timers and I/O callbacks
+in another order that Node.js could produce. Stops at a failure, names the two
+events whose order decides, and saves the schedule for "replay".
+
+Each run has its own copy of the current folder. Select as few tests as you can:
+
+  trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
+
+Options (must come before the program)
+  --runs N       Try at most N schedules. Default: 100, or no limit with --for
+  --for 30s      Start no further schedule after this time
+  --seed S       Start with this seed, to try other schedules. Default: 0
+  --jobs N       Run N schedules at a time. Use 1 if the runs share a port or a
+                 database. Default: the number of processors, at most 8
+  --timeout 20s  A run that takes longer has failed. Default: ten times the
+                 duration of the first run, and at least 10 s
+  --in-place     Run in the current folder itself, one schedule at a time
+  --out FILE     Save the schedule in FILE. Default:
+                 .trace-concurrency/<time>-<program>.schedule.json
+  --no-timeline  Do not record the failing and the passing run
+  --json         Print one JSON object
+  --markdown     Print Markdown, for CI or a coding agent
+  --progress     Print the progress to stderr, even if that is not a terminal
+  --node PATH    Use this Node.js, as for "run"
+
+Ctrl+C stops the search and prints what is known so far.
+Exits with code 1 if the command failed, 0 if it didn't, and 130 if canceled.
+`;
+
+export const replayHelp = `Usage: trace-concurrency replay FILE [options] [-- command [args…]]
+
+Runs a command in the order that "explore" has saved in FILE. If the code has
+changed, it says at which step the run differs, and continues from there.
+
+Without a command, runs the one that you explored, in its folder. For a file from
+another machine, pass the command, which then runs in the current folder.
+
+  --times N      Repeat it N times, and print only the results
+  --debug        Wait for a debugger on port 9229, and run in the folder itself.
+                 Breakpoints change neither the order nor any timeout
+  --trace FILE   Also record the run, and write its trace to FILE
+  --in-place     Run in the folder itself, instead of a copy
+  --timeout 20s  A run that takes longer has failed. Default: as in "explore"
+  --node PATH    Use this Node.js, as for "run"
+
+Exits with code 1 if the command failed, and with 0 if it passed.
 `;
 
 export const pauseHelp: string = `Usage: trace-concurrency pause RUN

@@ -7,6 +7,8 @@ export interface Installation {
   readonly commandLine: string;
   /** The preload script that loads the tracer. */
   readonly preload: string;
+  /** The preload script that decides the order of the event loop. */
+  readonly scheduler: string;
   /** The template of the HTML export. */
   readonly timelinePage: string;
   readonly version: () => string;
@@ -19,6 +21,7 @@ export function installationIn(folder: string): Installation {
   return {
     commandLine: join(folder, 'cli.cjs'),
     preload: join(folder, 'preload.cjs'),
+    scheduler: join(folder, 'scheduler.cjs'),
     timelinePage: join(folder, 'timeline.html'),
     templates: join(folder, 'templates.json'),
     version: () => (JSON.parse(readFileSync(join(folder, '..', 'package.json'), 'utf8')) as { version: string }).version,

@@ -11,12 +11,14 @@ import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
 import { diffSubcommand } from './subcommands/diff.ts';
 import { explainSubcommand } from './subcommands/explain.ts';
+import { exploreSubcommand } from './subcommands/explore.ts';
 import { exportSubcommand } from './subcommands/export.ts';
 import { findSubcommand } from './subcommands/find.ts';
 import { infoSubcommand } from './subcommands/info.ts';
 import { lookSubcommand } from './subcommands/look.ts';
 import { newSubcommand, templatesSubcommand } from './subcommands/new.ts';
 import { pauseSubcommand, resumeSubcommand } from './subcommands/pauseAndResume.ts';
+import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
 import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
@@ -30,6 +32,8 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['check', checkSubcommand],
   ['explain', explainSubcommand],
   ['diff', diffSubcommand],
+  ['explore', exploreSubcommand],
+  ['replay', replaySubcommand],
   ['export', exportSubcommand],
   ['pause', pauseSubcommand],
   ['resume', resumeSubcommand],

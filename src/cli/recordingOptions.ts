@@ -29,13 +29,7 @@ export function readRecordingOptions({
 }: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
   const level = values.get('level') ?? defaultLevel;
   if (!isLevelOption(level)) throw new UsageError(`unknown level "${level}", expected one of ${levelOptions.join(', ')}`);
-  const quantity = (option: 'keep' | 'limit' | 'rate', parse: (text: string) => number | null, expected: string): number | null => {
-    const text = values.get(option);
-    if (text === undefined) return null;
-    const value = parse(text);
-    if (value === null) throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
-    return value;
-  };
+  const quantity = readQuantity.bind(null, { values });
   const saveOn = values.get('save-on');
   const limits: RecordingLimits = {
     keepNs: quantity('keep', parseDuration, 'a duration such as 30s, 500ms or 2m') ?? (saveOn === undefined ? null : savedNs),
@@ -55,4 +49,18 @@ export function readRecordingOptions({
 function parseWriteMode(mode: string | undefined): WriteMode | undefined {
   if (mode === undefined || mode === 'mapped' || mode === 'buffered') return mode;
   throw new UsageError(`unknown write mode "${mode}", expected mapped or buffered`);
+}
+
+/** Returns null if the option is not given. @throws UsageError if `parse` returns null */
+export function readQuantity(
+  { values }: Pick<ParsedOptions, 'values'>,
+  option: string,
+  parse: (text: string) => number | null,
+  expected: string,
+): number | null {
+  const text = values.get(option);
+  if (text === undefined) return null;
+  const value = parse(text);
+  if (value === null) throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
+  return value;
 }

@@ -54,3 +54,30 @@ export async function takeLifeline(environment: NodeJS.ProcessEnv): Promise<Life
     release: () => pipe.destroy(),
   };
 }
+
+/** Returns a lifeline that is also cut after `timeoutMs`. */
+export function withTimeLimit(caller: Lifeline | null, timeoutMs: number): Lifeline & { isTimedOut(): boolean } {
+  let isTimedOut = false;
+  let timer: NodeJS.Timeout;
+  return {
+    cut: new Promise((cut) => {
+      void caller?.cut.then(cut);
+      timer = setTimeout(() => {
+        isTimedOut = true;
+        cut();
+      }, timeoutMs).unref();
+    }),
+    async isCut(graceMs) {
+      // The program has ended. The time for writing its trace does not count.
+      clearTimeout(timer);
+      return isTimedOut || (caller?.isCut(graceMs) ?? false);
+    },
+    release: () => caller?.release(),
+    isTimedOut: () => isTimedOut,
+  };
+}
+
+/** Returns a lifeline that is cut when the signal aborts. */
+export function lifelineOf(signal: AbortSignal): Lifeline {
+  return { cut: new Promise((cut) => signal.addEventListener('abort', () => cut())), isCut: async () => signal.aborted, release() {} };
+}

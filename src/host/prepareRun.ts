@@ -21,6 +21,8 @@ export interface RecordingOptions extends Pick<RunManifest, 'command' | 'cwd' | 
   readonly startPaused?: boolean | undefined;
   /** Whether to record console, stdout and stderr lines. Default: true. */
   readonly recordsOutput?: boolean | undefined;
+  /** Set if `cwd` is a copy of a folder. The trace then refers to the original. */
+  readonly original?: Pick<RunManifest, 'command' | 'cwd'>;
   /** Absolute path of the built preload. */
   readonly preload: string;
 }
@@ -34,7 +36,7 @@ export function prepareRun(
   options: RecordingOptions,
   nodeOptions?: string,
 ): { manifest: RunManifest; contract: LaunchContract } {
-  const manifest = describeRun(options);
+  const manifest = describeRun({ ...options, ...options.original });
   writeManifest(folder, manifest);
   if (options.startPaused === true) pauseRecording(folder);
   const contract: LaunchContract = {
@@ -49,6 +51,7 @@ export function prepareRun(
     recordsOutput: options.recordsOutput ?? true,
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
+    ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
   };
   rememberRun(contract.cache, manifest);
@@ -70,7 +73,7 @@ function describeRun({ command, cwd, level, adopted }: RecordingOptions): RunMan
 }
 
 /** A unique id. Does not use `node:crypto`, because loading it takes a tenth of the launcher's startup time. */
-function makeRunId(): string {
+export function makeRunId(): string {
   const random = Array.from({ length: 2 }, () => Math.floor(Math.random() * 2 ** 52).toString(36));
   return [Date.now().toString(36), process.pid.toString(36), ...random].join('-');
 }

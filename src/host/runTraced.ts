@@ -132,9 +132,15 @@ function spawnProgram(
   });
 }
 
-type CommandLine = readonly [file: string, args: readonly string[], environment: NodeJS.ProcessEnv];
+export type CommandLine = readonly [file: string, args: readonly string[], environment: NodeJS.ProcessEnv];
 
-function commandLine({ kind, command, node, environment }: RunRequest): CommandLine {
+/** @throws HostError NODE_NOT_USABLE */
+export function commandLine({
+  kind,
+  command,
+  node,
+  environment,
+}: Pick<RunRequest, 'kind' | 'command' | 'node' | 'environment'>): CommandLine {
   if (kind === 'program') return [chooseNode(node).path, command, environment];
   const [file, ...args] = command;
   if (node === undefined) return [file, args, environment];

@@ -30,6 +30,8 @@ export interface LaunchContract {
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;
+  /** Set if the program runs in a copy of a folder. Source files are recorded with their paths in the original. */
+  readonly copy?: { readonly folder: string; readonly original: string };
   /** Whether the program runs under a debugger. */
   readonly isDebugged?: boolean;
   /**

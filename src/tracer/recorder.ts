@@ -1,6 +1,6 @@
 // Records the events of one thread into its segment files.
 
-import type { RecordingLimits } from '../model/launch.ts';
+import type { LaunchContract, RecordingLimits } from '../model/launch.ts';
 import { maskUrls } from '../model/secrets.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
@@ -32,6 +32,7 @@ export class Recorder extends TaskRecorder {
    * `--abort-on-uncaught-exception`.
    */
   onEnded: () => void = () => {};
+  copy: LaunchContract['copy'];
   readonly triggers: Triggers;
 
   readonly #segments: SegmentWriter;
@@ -107,7 +108,7 @@ export class Recorder extends TaskRecorder {
 
   /** @returns the id of the file's first site; the other sites have the ids after it */
   sourceFile(path: string, sites: readonly Site[]): number {
-    const name = maskUrls(path);
+    const name = maskUrls(this.copy === undefined ? path : path.replace(this.copy.folder, () => this.copy!.original));
     let units = name.length;
     // The other fields of a site take at most 24 bytes: 8 units of 3 bytes.
     for (let index = 0; index < sites.length; index++) units += sites[index]!.name.length + 8;

@@ -59,6 +59,7 @@ export function startTracing(launch: Launch): void {
   const mapping = contract.writeMode === 'mapped' ? loadMapping(contract.preload) : undefined;
   const shared = launch.segment === undefined ? undefined : new WorkerSegment(launch.segment);
   const recorder = new Recorder(location, clock, contract.limits, mapping, shared);
+  recorder.copy = contract.copy;
   recorder.start(JSON.stringify(describeThread(launch, recorder)));
   const note = (text: string): void => recorder.note(text);
   /** Installs one part of the tracer. If that fails, adds a note to the trace, and the other parts still work. */
@@ -175,6 +176,7 @@ function load(recorder: Recorder, resourceSites: ResourceSites, contract: Launch
   return installLoading({
     transformer: join(bundles, 'transform.cjs'),
     resolver: join(bundles, 'resolve.cjs'),
+    scheduler: join(bundles, 'scheduler.cjs'),
     cache: contract.cache,
     isDebugged: contract.isDebugged === true,
     defineSourceFile: (path, sites) => {

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { HostError } from '../../host/errors.ts';
-import { type Lifeline, takeLifeline } from '../../host/lifeline.ts';
+import { takeLifeline, withTimeLimit } from '../../host/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/runTraced.ts';
 import { maskUrls } from '../../model/secrets.ts';
 import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
@@ -48,27 +48,6 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   });
   if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
   return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, output: outputBlock(output) };
-}
-
-function withTimeLimit(caller: Lifeline | null, timeoutMs: number): Lifeline & { isTimedOut(): boolean } {
-  let isTimedOut = false;
-  let timer: NodeJS.Timeout;
-  return {
-    cut: new Promise((cut) => {
-      void caller?.cut.then(cut);
-      timer = setTimeout(() => {
-        isTimedOut = true;
-        cut();
-      }, timeoutMs).unref();
-    }),
-    async isCut(graceMs) {
-      // The program has ended. The time for writing its trace does not count.
-      clearTimeout(timer);
-      return isTimedOut || (caller?.isCut(graceMs) ?? false);
-    },
-    release: () => caller?.release(),
-    isTimedOut: () => isTimedOut,
-  };
 }
 
 /** Indented instead of fenced, so that no output can end the block. */

@@ -44,6 +44,8 @@ export interface LoadingDependencies {
   readonly transformer: string;
   /** Absolute path of the resolver's bundle. It is loaded when Node fails to resolve a specifier, or a tsconfig.json is needed. */
   readonly resolver: string;
+  /** Path of the scheduler, which runs beside the tracer in a replay. */
+  readonly scheduler?: string;
   /** Absolute path of the folder that caches edit lists. */
   readonly cache: string;
   readonly isDebugged?: boolean;
@@ -106,7 +108,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const cachedTransform = cacheTransform((request) => transformer().transform({ ...request, isDebugged }), cache, version);
   const transform = skipInstrumentation(cachedTransform, watchCoverage(triggers, registerPatch), note);
   const compile = createCompile(transformer, resolver, note);
-  const tracerBundles: ReadonlySet<string> = new Set([dependencies.transformer, dependencies.resolver]);
+  const tracerBundles: ReadonlySet<string | undefined> = new Set([dependencies.transformer, dependencies.resolver, dependencies.scheduler]);
   let isInstrumenting = false;
   const tryInstrument = (request: InstrumentRequest): Instrumented | undefined => {
     // The load hook is also called for the tracer's bundles, and for modules that a compiler loads during instrumentation.

@@ -1,0 +1,130 @@
+// Explores a command, and saves the failure that it finds with its timelines.
+
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
+import type { Runner } from '../../explore/run.ts';
+import { HostError } from '../../host/errors.ts';
+import { prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { ExplorationOutcome, ExplorationProgress, ExplorationReport, FailureStory, StoryEvent } from '../../model/schedule/report.ts';
+import { translateText } from '../../text/translate.ts';
+import type { Installation } from '../installation.ts';
+import { recordTimelines } from './timelines.ts';
+
+export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
+  readonly seed: number;
+  readonly maxRuns: number | null;
+  readonly searchMs: number | null;
+  /** These three have defaults. */
+  readonly jobs: number | null;
+  readonly limitMs: number | null;
+  readonly out: string | undefined;
+  readonly recordsTimelines: boolean;
+  readonly onProgress: (progress: ExplorationProgress) => void;
+}
+
+export const defaultRuns = 100;
+const firstLimitMs = 120_000;
+const minLimitMs = 10_000;
+const maxDefaultJobs = 8;
+const keptOutput = 8000;
+
+/** If it is canceled, returns what is known by then. @throws HostError */
+export async function exploreCommand(request: ExploreRequest, installation: Installation): Promise<ExplorationReport> {
+  const startMs = performance.now();
+  const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
+  const command = new ScheduledCommand({ ...request, preload: installation.preload, scheduler: installation.scheduler });
+  try {
+    const exploration = new Exploration(createRunner(command, request), {
+      ...request,
+      jobs: request.isInPlace ? 1 : (request.jobs ?? Math.min(availableParallelism(), maxDefaultJobs)),
+      isTimeUp: () => performance.now() - startMs > (request.searchMs ?? Number.POSITIVE_INFINITY),
+    });
+    await unlessCanceled(exploration.explore(), request.signal);
+    const { failure, runs, orders } = exploration;
+    const outcome =
+      failure === undefined
+        ? await describeWithoutFailure(exploration, command, request.signal)
+        : await keepFailure(failure, exploration.usualErrors, { command, path, request, installation });
+    return { version: 1, ...outcome, runs, orders, durationMs: performance.now() - startMs, isCanceled: request.signal.aborted };
+  } finally {
+    await command.dispose();
+  }
+}
+
+/** The first run sets the time limit of the others, and shows whether there is anything to schedule. */
+function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreRequest): Runner {
+  let isFirst = true;
+  command.limitMs = limitMs ?? firstLimitMs;
+  return {
+    replay: (schedule) => command.replay(schedule),
+    async run(plan) {
+      if (!isFirst) return command.run(plan);
+      isFirst = false;
+      const startMs = performance.now();
+      const run = await command.run(plan);
+      command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
+      if (run.schedule.threads.length > 0) return run;
+      const lastLine = run.output.trim().split('\n').at(-1)!.slice(0, 200);
+      const problem = `expected the command to run JavaScript or TypeScript from ${cwd}, but it ended (${run.ended}) without doing so`;
+      throw new HostError('INPUT_MISSING', lastLine === '' ? problem : `${problem}: ${lastLine}`);
+    },
+  };
+}
+
+async function unlessCanceled<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result | null> {
+  try {
+    return await work;
+  } catch (error) {
+    if (error === signal.reason) return null;
+    throw error;
+  }
+}
+
+async function describeWithoutFailure(
+  { calm, unconfirmed }: Exploration,
+  command: ScheduledCommand,
+  signal: AbortSignal,
+): Promise<ExplorationOutcome> {
+  if (!calm?.failure) return { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0]?.failure?.error ?? null };
+  const unscheduled = await unlessCanceled(command.runUnscheduled(), signal);
+  return {
+    kind: 'alwaysFails',
+    error: calm.failure.error,
+    output: calm.output.slice(-keptOutput),
+    passesUnscheduled: unscheduled?.ended === 0,
+  };
+}
+
+interface Session {
+  readonly command: ScheduledCommand;
+  /** Of the schedule's file. */
+  readonly path: string;
+  readonly request: ExploreRequest;
+  readonly installation: Installation;
+}
+
+async function keepFailure(found: ExplainedFailure, usualErrors: readonly string[], session: Session): Promise<ExplorationOutcome> {
+  const { command, path, request, installation } = session;
+  const { seed, story, failing } = found;
+  const { cwd } = request;
+  const failure = failing.failure!;
+  const thread = (story.order?.[0] ?? story.delays[0])?.thread ?? failing.schedule.threads[0]?.name ?? '';
+  const repeated = { cwd, command: request.command, isProgram: request.kind === 'program', limitMs: Math.ceil(command.limitMs!) };
+  saveFailure(path, { summary: translateText(story.sentence), failure, usualErrors, thread, ...repeated, ...failing.schedule });
+  if (request.recordsTimelines) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
+  const timelines = request.recordsTimelines
+    ? await unlessCanceled(recordTimelines(command, found, path, installation), request.signal)
+    : null;
+  const output = failing.output.slice(-keptOutput);
+  return { kind: 'failure', failure: { error: failure.error, seed, story: withAbsolutePlaces(story, cwd), output, file: path, timelines } };
+}
+
+function withAbsolutePlaces({ sentence, order, delays }: FailureStory, cwd: string): FailureStory {
+  const locate = (event: StoryEvent): StoryEvent => ({
+    ...event,
+    place: event.place && { ...event.place, file: resolve(cwd, event.place.file) },
+  });
+  return { sentence, order: order && [locate(order[0]), locate(order[1])], delays: delays.map(locate) };
+}

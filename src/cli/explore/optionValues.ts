@@ -1,0 +1,18 @@
+// Reads the options that `explore` and `replay` have in common.
+
+import { parseCount, parseDuration } from '../../model/quantities.ts';
+import type { ParsedOptions } from '../options.ts';
+import { readQuantity } from '../recordingOptions.ts';
+
+/** Timers can't wait longer. */
+export const maxMs: number = 2 ** 31 - 1;
+
+/** Both return null if the option is not given. @throws UsageError */
+export function readMs(parsed: ParsedOptions, option: string): number | null {
+  const ns = readQuantity(parsed, option, parseDuration, 'a duration such as 30s, 500ms or 2m');
+  return ns === null ? null : Math.min(ns / 1e6, maxMs);
+}
+
+export function readCount(parsed: ParsedOptions, option: string): number | null {
+  return readQuantity(parsed, option, parseCount, 'a number greater than 0');
+}

@@ -1,0 +1,45 @@
+// Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
+
+import { rmSync } from 'node:fs';
+import type { ExplainedFailure } from '../../explore/exploration.ts';
+import type { Run } from '../../explore/run.ts';
+import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { readRecordedRun } from '../../host/readRecordedRun.ts';
+import type { FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
+import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { translateText } from '../../text/translate.ts';
+import { timelinePage } from '../htmlExport.ts';
+import type { Installation } from '../installation.ts';
+import { writeOutput } from '../output.ts';
+
+/** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
+export async function recordTimelines(
+  command: ScheduledCommand,
+  { failing, passing, story }: ExplainedFailure,
+  path: string,
+  installation: Installation,
+): Promise<FoundFailure['timelines']> {
+  const stem = path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path;
+  const failingTrace = await record(command, failing, story.order ?? [], `${stem}-failing.ctrace`);
+  if (failingTrace === null) return null;
+  const html = `${stem}-failing.html`;
+  await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(failingTrace)), 0o600);
+  return {
+    failing: failingTrace,
+    passing: await record(command, passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`),
+    html,
+  };
+}
+
+/** A trace with another outcome would show what did not happen, so it is deleted. */
+async function record(command: ScheduledCommand, run: Run, order: readonly StoryEvent[], trace: string): Promise<string | null> {
+  const marks = order.map(({ thread, step, text }, index) => ({
+    thread,
+    step,
+    text: `${index === 0 ? 'First' : 'Second'}: ${translateText(text)}`,
+  }));
+  const { ended } = await command.replay(run.schedule, { trace, marks });
+  if (ended === run.ended) return trace;
+  rmSync(trace, { force: true });
+  return null;
+}

@@ -1,0 +1,93 @@
+// `trace-concurrency explore`: runs a command under many schedules until it fails, and explains the failure.
+
+import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
+import { formatCount, formatQuantity } from '../../text/format.ts';
+import { exitCodes } from '../exitCodes.ts';
+import { watchCancelation } from '../explore/cancelation.ts';
+import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
+import { defaultRuns, type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
+import { readCount, readMs } from '../explore/optionValues.ts';
+import { exploreHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { ParsedOptions } from '../options.ts';
+import { printableJson } from '../printable.ts';
+import { readQuantity } from '../recordingOptions.ts';
+import { styleFor } from '../style.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { UsageError } from '../usageError.ts';
+
+export const exploreSubcommand: Subcommand = {
+  help: exploreHelp,
+  options: {
+    runs: 'value',
+    for: 'value',
+    seed: 'value',
+    jobs: 'value',
+    timeout: 'value',
+    'in-place': 'flag',
+    out: 'value',
+    'no-timeline': 'flag',
+    json: 'flag',
+    markdown: 'flag',
+    progress: 'flag',
+    node: 'value',
+  },
+  stopsAtPositional: true,
+  run: explore,
+};
+
+const clearLine = '\r\u001b[K';
+
+async function explore(parsed: ParsedOptions, installation: Installation): Promise<void> {
+  const { flags } = parsed;
+  if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
+  const request = { ...readRequest(parsed), onProgress: (progress: ExplorationProgress) => printProgress(progress, flags) };
+  const report = await exploreCommand({ ...request, signal: await watchCancelation() }, installation).finally(() => {
+    if (process.stderr.isTTY) process.stderr.write(clearLine);
+  });
+  process.stdout.write(`${format(report, flags)}\n`);
+  if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
+  else if (report.isCanceled) process.exitCode = exitCodes.canceled;
+}
+
+function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'onProgress'> {
+  const [first, ...rest] = parsed.positionals;
+  if (first === undefined) throw new UsageError(`expected a ${parsed.hasSeparator ? 'command' : 'program'} to run, found nothing`);
+  const searchMs = readMs(parsed, 'for');
+  return {
+    kind: parsed.hasSeparator ? 'command' : 'program',
+    command: [first, ...rest],
+    cwd: process.cwd(),
+    environment: process.env,
+    node: parsed.values.get('node'),
+    isInPlace: parsed.flags.has('in-place'),
+    seed: readQuantity(parsed, 'seed', (text) => (/^\d{1,12}$/.test(text) ? Number(text) : null), 'a whole number') ?? 0,
+    maxRuns: readCount(parsed, 'runs') ?? (searchMs === null ? defaultRuns : null),
+    searchMs,
+    jobs: readCount(parsed, 'jobs'),
+    limitMs: readMs(parsed, 'timeout'),
+    out: parsed.values.get('out'),
+    recordsTimelines: !parsed.flags.has('no-timeline'),
+  };
+}
+
+function format(report: ExplorationReport, flags: ParsedOptions['flags']): string {
+  if (flags.has('json')) return printableJson(report);
+  return flags.has('markdown') ? explorationMarkdown(report) : explorationText(report, styleFor(process.stdout));
+}
+
+function printProgress(progress: ExplorationProgress, flags: ParsedOptions['flags']): void {
+  if (process.stderr.isTTY) process.stderr.write(clearLine + progressText(progress));
+  else if (flags.has('progress')) process.stderr.write(`${flags.has('json') ? JSON.stringify(progress) : progressText(progress)}\n`);
+}
+
+function progressText({ phase, runs, maxRuns }: ExplorationProgress): string {
+  switch (phase) {
+    case 'exploring':
+      return `Tried ${maxRuns === null ? formatQuantity(runs, 'schedule') : `${formatCount(runs)} of ${formatQuantity(maxRuns, 'schedule')}`}…`;
+    case 'shrinking':
+      return `Found a failure. Looking for its cause (${formatQuantity(runs, 'run')})…`;
+    case 'recording':
+      return 'Recording the timelines…';
+  }
+}

@@ -1,0 +1,90 @@
+// `trace-concurrency replay`: runs a command in the order of a saved failure.
+
+import { resolve } from 'node:path';
+import { type Divergence, findDivergence } from '../../explore/divergence.ts';
+import { judge, type Run } from '../../explore/run.ts';
+import { findExploredCommand, readFailure } from '../../host/explore/savedFailure.ts';
+import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
+import { formatCount } from '../../text/format.ts';
+import { translateText } from '../../text/translate.ts';
+import { exitCodes } from '../exitCodes.ts';
+import { watchCancelation } from '../explore/cancelation.ts';
+import { maxMs, readCount, readMs } from '../explore/optionValues.ts';
+import { replayHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { ParsedOptions } from '../options.ts';
+import { printable } from '../printable.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { UsageError } from '../usageError.ts';
+
+export const replaySubcommand: Subcommand = {
+  help: replayHelp,
+  options: { times: 'value', debug: 'flag', trace: 'value', 'in-place': 'flag', timeout: 'value', node: 'value' },
+  stopsAtPositional: false,
+  run: replay,
+};
+
+async function replay(parsed: ParsedOptions, { preload, scheduler }: Installation): Promise<void> {
+  const { positionals, flags, values } = parsed;
+  if (positionals[0] === undefined) throw new UsageError('expected the file of a failure, found nothing');
+  const [times, limitMs, trace] = [readCount(parsed, 'times'), readMs(parsed, 'timeout'), values.get('trace')];
+  const file = readFailure(positionals[0]);
+  const isDebugged = flags.has('debug');
+  const request = { ...chooseCommand(parsed, file), environment: process.env, node: values.get('node'), preload, scheduler };
+  const signal = await watchCancelation();
+  const command = new ScheduledCommand({ ...request, isInPlace: isDebugged || flags.has('in-place'), signal });
+  command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs, maxMs));
+  const options = {
+    onOutput: times === null ? (text: string) => process.stdout.write(text) : undefined,
+    debuggedThread: isDebugged ? file.thread : null,
+    trace: trace === undefined ? undefined : resolve(trace),
+  };
+  const results = new Map<string, number>();
+  try {
+    for (let count = 0; count < (times ?? 1); count++) {
+      const run = judge(await command.replay(file, options), file.usualErrors);
+      const text = describeResult(file, run);
+      results.set(text, (results.get(text) ?? 0) + 1);
+      if (run.failure !== null) process.exitCode = exitCodes.commandFailed;
+    }
+  } catch (error) {
+    if (error !== signal.reason) throw error;
+    process.exitCode ??= exitCodes.canceled;
+  } finally {
+    await command.dispose();
+  }
+  for (const [text, count] of results) process.stderr.write(`${times === null ? '\n' : `${count} of ${times}: `}${text}\n`);
+}
+
+function chooseCommand({ positionals, hasSeparator }: ParsedOptions, file: ScheduleFile): Pick<CommandRequest, 'kind' | 'command' | 'cwd'> {
+  const [, given, ...rest] = positionals;
+  if (given !== undefined && !hasSeparator) throw new UsageError(`expected "--" before the command, found ${JSON.stringify(given)}`);
+  if (given !== undefined) return { kind: 'command', command: [given, ...rest], cwd: process.cwd() };
+  const [own, ...args] = findExploredCommand(file) ?? [];
+  if (own !== undefined) return { kind: file.isProgram ? 'program' : 'command', command: [own, ...args], cwd: file.cwd };
+  const command = [...(file.isProgram ? ['node'] : []), ...file.command].join(' ').slice(0, 300);
+  throw new UsageError(
+    `this file was not written on this machine, so its command does not run unseen. If you trust it, add: -- ${command}`,
+  );
+}
+
+function describeResult(file: ScheduleFile, { failure, schedule }: Run): string {
+  const divergence = findDivergence(file, schedule);
+  const isSame = failure?.signature === file.failure.signature;
+  // A process that is ended by another one may get less far.
+  if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
+  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : 'Another'} failure: ${failure.error}`;
+  const lines = [outcome, ...(divergence === null ? ['All recorded steps ran in their order.'] : describeDivergence(divergence))];
+  if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
+  return lines.map(printable).join('\n');
+}
+
+function describeDivergence({ step, steps, expected, found, otherData }: Divergence): readonly string[] {
+  return [
+    `The run differs from the recording at step ${formatCount(step)} of ${formatCount(steps)}.`,
+    `  Recorded: ${translateText(expected.text)}`,
+    `  Now: ${found === null ? 'the thread ends' : translateText(found.text)}`,
+    ...(otherData === null ? [] : [`  Before that, the bytes are different when ${translateText(otherData.text)}.`]),
+  ];
+}

@@ -1,0 +1,63 @@
+// Finds the two steps whose order decides between passing and failing.
+
+import { isBackground, type Step, type StepId, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import type { Run } from './run.ts';
+
+export interface DecidingPair {
+  /** Comes first in the failing run. */
+  readonly first: Step;
+  /** Comes first in the passing run. The failing run may have ended before it. */
+  readonly second: Step;
+  readonly failing: ThreadSchedule;
+  readonly passing: ThreadSchedule;
+}
+
+const maxCandidates = 10_000;
+
+/**
+ * Returns the earliest pair that the two runs have in different orders, and whose order agrees with the outcome of all `samples`. Other
+ * processes can swap more pairs by chance. Null if there is none.
+ */
+export function findDecidingPair(failingRun: Run, passingRun: Run, samples: readonly Run[]): DecidingPair | null {
+  // Of the background steps, only the timeout of a test can be the reason.
+  const includesTimeouts = /timed? ?out/i.test(failingRun.failure!.error);
+  const threads = failingRun.schedule.threads.toSorted((a, b) => Object.keys(b.delays).length - Object.keys(a.delays).length);
+  for (const failing of threads) {
+    const threadOf = (run: Run): ThreadSchedule | undefined => run.schedule.threads.find(({ name }) => name === failing.name);
+    const passing = threadOf(passingRun);
+    if (passing === undefined) continue;
+    const relevant = (thread: ThreadSchedule): readonly Step[] =>
+      thread.steps.filter((step) => !isBackground(thread, step) || (includesTimeouts && step.kind === 'timer'));
+    const orders = samples.map((run) => ({ hasFailed: run.failure !== null, positions: positionsOf(threadOf(run)?.steps ?? []) }));
+    let count = 0;
+    for (const [first, second] of swappedPairs(relevant(failing), relevant(passing))) {
+      if (++count > maxCandidates) break;
+      if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.id, second.id) !== !hasFailed))
+        return { first, second, failing, passing };
+    }
+  }
+  return null;
+}
+
+function positionsOf(steps: readonly Step[]): ReadonlyMap<StepId, number> {
+  return new Map(steps.map(({ id }, index) => [id, index]));
+}
+
+/** A step that never ran counts as the later one. Undefined if neither ran. */
+function isBefore(positions: ReadonlyMap<StepId, number>, a: StepId, b: StepId): boolean | undefined {
+  const [first, second] = [a, b].map((id) => positions.get(id) ?? Number.POSITIVE_INFINITY);
+  return first === second ? undefined : first! < second!;
+}
+
+/** Pairs of a step that has only run in `a` so far, and one that has only run in `b`. */
+function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
+  const [onlyInA, onlyInB] = [new Map<StepId, Step>(), new Map<StepId, Step>()];
+  for (let index = 0; index < Math.max(a.length, b.length); index++) {
+    const [ofA, ofB] = [a[index], b[index]];
+    if (ofA?.id === ofB?.id) continue;
+    if (ofA !== undefined && !onlyInB.delete(ofA.id)) onlyInA.set(ofA.id, ofA);
+    if (ofB !== undefined && !onlyInA.delete(ofB.id)) onlyInB.set(ofB.id, ofB);
+    if (ofA !== undefined && onlyInA.has(ofA.id)) for (const other of onlyInB.values()) yield [ofA, other];
+    if (ofB !== undefined && onlyInB.has(ofB.id)) for (const other of onlyInA.values()) if (other !== ofA) yield [other, ofB];
+  }
+}

@@ -1,0 +1,45 @@
+// Describes steps in words, with their source lines.
+
+import type { StoryEvent } from '../model/schedule/report.ts';
+import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { stepTraits } from '../model/schedule/stepKinds.ts';
+import { shortLocation } from '../model/sourceLocation.ts';
+import { type TranslatableText, translatableText } from '../model/translatableText.ts';
+
+/** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
+export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): StoryEvent {
+  const operation = describeOperation(thread, step.id, isNumbered);
+  const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
+  return eventOf(thread, step.id, stepTraits[step.kind].clause(subject));
+}
+
+export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): StoryEvent {
+  const site = siteOf(thread, step);
+  return { thread: thread.name, step, text, place: site?.userCode ?? site?.call ?? null };
+}
+
+/** `appendFile (persistence.js:200, called from db.test.js:12)` */
+export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
+  const site = siteOf(thread, id);
+  if (site === undefined || site.call === null) return translatableText('an operation of Node.js');
+  if (site.isBackground) return translatableText('{0} of the test runner', site.api);
+  const name = isNumbered
+    ? translatableText('call {0} of {1}', { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) }, site.api)
+    : site.api;
+  const call = shortLocation(site.call);
+  if (site.userCode === null || site.userCode.file === site.call.file) return translatableText('{0} ({1})', name, call);
+  return translatableText('{0} ({1}, called from {2})', name, call, shortLocation(site.userCode));
+}
+
+export function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined): boolean {
+  return JSON.stringify([a?.api, a?.call, a?.userCode]) === JSON.stringify([b?.api, b?.call, b?.userCode]);
+}
+
+/** One call of `readFile` consists of several operations, each with its own completion. */
+function isContinued(thread: ThreadSchedule, { id, kind }: Step): boolean {
+  if (kind !== 'completion') return false;
+  const key = (step: StepId): string => step.slice(0, step.indexOf('.'));
+  return thread.steps.some(
+    (next) => next.cause === id && key(next.id) !== key(id) && isSameCall(siteOf(thread, next.id), siteOf(thread, id)),
+  );
+}

@@ -1,0 +1,37 @@
+// Finds the first step at which a replay differs from its recording.
+
+import type { StoryEvent } from '../model/schedule/report.ts';
+import { maxSteps, ownSteps, type Schedule } from '../model/schedule/schedule.ts';
+import { describeStep } from './describeStep.ts';
+
+export interface Divergence {
+  /** Counts the steps of its thread from 1. */
+  readonly step: number;
+  readonly steps: number;
+  readonly expected: StoryEvent;
+  /** Null if the thread has ended before, or never started. */
+  readonly found: StoryEvent | null;
+  /** An earlier step at which other bytes arrived than were recorded, which may be the reason. */
+  readonly otherData: StoryEvent | null;
+}
+
+/** Returns null if all recorded steps ran in their order. A thread in which another step ran comes before one that only ended early. */
+export function findDivergence(recording: Schedule, replay: Schedule): Divergence | null {
+  const divergences = recording.threads.flatMap((recorded): Divergence[] => {
+    const replayed = replay.threads.find(({ name }) => name === recorded.name) ?? { ...recorded, steps: [] };
+    const [expected, found] = [ownSteps(recorded), ownSteps(replayed)];
+    const index = expected.findIndex(({ id }, at) => id !== found[at]?.id);
+    if (index < 0 || (found[index] === undefined && replayed.steps.length >= maxSteps)) return [];
+    const changed = expected.slice(0, index).find(({ data }, at) => String(data) !== String(found[at]!.data));
+    return [
+      {
+        step: index + 1,
+        steps: expected.length,
+        expected: describeStep(recorded, expected[index]!),
+        found: found[index] === undefined ? null : describeStep(replayed, found[index]),
+        otherData: changed === undefined ? null : describeStep(recorded, changed),
+      },
+    ];
+  });
+  return divergences.find(({ found }) => found !== null) ?? divergences[0] ?? null;
+}

@@ -1,0 +1,72 @@
+// One run of a command under the scheduler, and how it failed.
+
+import { cleanText } from '../model/cleanText.ts';
+import type { Plan } from '../model/schedule/contract.ts';
+import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
+
+export interface Failure {
+  /** One line for the user. */
+  readonly error: string;
+  /** Equal for runs that fail in the same way. */
+  readonly signature: string;
+}
+
+export interface Run extends ScheduledRun {
+  /** Null if it has passed. */
+  readonly failure: Failure | null;
+}
+
+/** Runs the command. Several calls may be pending. */
+export interface Runner {
+  /** The promise is rejected if the exploration is canceled. */
+  run(plan: Plan): Promise<ScheduledRun>;
+  replay(schedule: Schedule): Promise<ScheduledRun>;
+}
+
+/** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */
+const errorLine = /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^expect\(.*\)\.|^thrown: |^error: [^|]|^'test timed out/;
+/** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
+const failedTestLine = /^(✖|not ok|FAIL|×|●|\d+\)) /;
+const maxErrorLength = 200;
+
+/** The errors that a run prints although it passes, without their details. */
+export function findUsualErrors(output: string): readonly string[] {
+  const lines = linesOf(output).filter((line) => errorLine.test(line) || failedTestLine.test(line));
+  return [...new Set(lines.map(withoutDetails))];
+}
+
+export function judge(run: ScheduledRun, usualErrors: readonly string[]): Run {
+  if (run.ended === 0) return { ...run, failure: null };
+  const usual = new Set(usualErrors);
+  const lines = linesOf(run.output);
+  const find = (pattern: RegExp): number => lines.findIndex((line) => pattern.test(line) && !usual.has(withoutDetails(line)));
+  const [errorAt, testAt] = [find(errorLine), find(failedTestLine)];
+  const ending = describeEnd(run.ended);
+  // "Expected values to be strictly equal:" continues in the next line.
+  const error = lines[errorAt]?.endsWith(':') ? `${lines[errorAt]} ${lines[errorAt + 1] ?? ''}` : lines[errorAt];
+  const text = run.ended === 'timeLimit' ? ending : (error ?? lines[testAt] ?? ending);
+  const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
+  return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };
+}
+
+export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {
+  return a.failure?.signature === b.failure?.signature;
+}
+
+function describeEnd(ended: ScheduledRun['ended']): string {
+  if (ended === 'timeLimit') return 'It did not end within the time limit';
+  return typeof ended === 'number' ? `Exit code ${ended}` : `Killed by ${ended}`;
+}
+
+function linesOf(output: string): readonly string[] {
+  return cleanText(output)
+    .split(/[\r\n]+/)
+    .map((line) => line.trim().slice(0, 10 * maxErrorLength))
+    .filter((line) => line !== '');
+}
+
+/** Removes numbers, paths and quoted values, which vary between runs. */
+function withoutDetails(line: string): string {
+  const words = line.replaceAll(/'[^']*'|"[^"]*"/g, '#').split(' ');
+  return words.map((word) => (/[\d/\\]/.test(word) ? '#' : word)).join(' ');
+}

@@ -1,0 +1,50 @@
+// Explains a failure in one sentence, and says what has to be slow for it.
+
+import type { FailureStory, StoryEvent } from '../model/schedule/report.ts';
+import { beforeStart, type Schedule, siteOf } from '../model/schedule/schedule.ts';
+import { translatableText } from '../model/translatableText.ts';
+import { findDecidingPair } from './decidingPair.ts';
+import { describeOperation, describeStep, eventOf, isSameCall } from './describeStep.ts';
+import type { Run } from './run.ts';
+import { type Delay, delaysOf, isPause } from './shrink.ts';
+
+const maxListedDelays = 5;
+
+/** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
+export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureStory {
+  // If the run without delays is the failing one, it is the passing run that needs them.
+  const needed = delaysOf(failing.schedule);
+  const isDelayed = sumOf(needed) > sumOf(delaysOf(passing.schedule));
+  const delays = isDelayed && needed.length <= maxListedDelays ? needed.map((delay) => describeDelay(failing.schedule, delay)) : [];
+  const pair = samples.length === 0 ? null : findDecidingPair(failing, passing, samples);
+  if (pair === null) return { ...unknownOrder, delays };
+  const isNumbered = isSameCall(siteOf(pair.failing, pair.first.id), siteOf(pair.passing, pair.second.id));
+  const order = [describeStep(pair.failing, pair.first, isNumbered), describeStep(pair.passing, pair.second, isNumbered)] as const;
+  return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order, delays };
+}
+
+export const unknownOrder: FailureStory = {
+  sentence: translatableText('It fails in this schedule. Which two events decide is unknown.'),
+  order: null,
+  delays: [],
+};
+
+export const dependsOnRandom: FailureStory = {
+  sentence: translatableText('It fails without any delay, depending on the numbers that Math.random returns.'),
+  order: null,
+  delays: [],
+};
+
+function sumOf(delays: readonly Delay[]): number {
+  return delays.reduce((sum, { ms }) => sum + ms, 0);
+}
+
+function describeDelay(schedule: Schedule, delay: Delay): StoryEvent {
+  const thread = schedule.threads.find(({ name }) => name === delay.thread)!;
+  const id = delay.id.replace(beforeStart, '');
+  const [operation, duration] = [describeOperation(thread, id), { ns: delay.ms * 1e6 }];
+  if (id !== delay.id) return eventOf(thread, id, translatableText('The thread pauses for {1} before it calls {0}.', operation, duration));
+  if (isPause(schedule, delay))
+    return eventOf(thread, id, translatableText('The thread pauses for {1} when {0} is due.', operation, duration));
+  return eventOf(thread, id, translatableText('{0} takes {1} longer.', operation, duration));
+}

@@ -1,0 +1,49 @@
+// The folder of a scheduled run: writes what the scheduler needs, and reads what it has logged.
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import {
+  contractFileName,
+  type LogLine,
+  logExtension,
+  replayFileName,
+  type SchedulerContract,
+  unsupportedFileName,
+} from '../../model/schedule/contract.ts';
+import type { OperationSite, Step, ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { HostError } from '../errors.ts';
+
+/** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
+export function prepareLogs(folder: string, contract: SchedulerContract, recorded: readonly ThreadSchedule[]): void {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, contractFileName), JSON.stringify(contract));
+  for (const thread of recorded) writeFileSync(join(folder, replayFileName(thread.name)), JSON.stringify(thread));
+}
+
+/** Sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
+export function readLogs(folder: string): readonly ThreadSchedule[] {
+  const unsupported = join(folder, unsupportedFileName);
+  if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
+  const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
+  return logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8')));
+}
+
+function parseLog(name: string, text: string): ThreadSchedule {
+  const thread = {
+    name,
+    epochMs: 0,
+    sites: {} as Record<string, OperationSite>,
+    steps: [] as Step[],
+    delays: {} as Record<string, number>,
+  };
+  // Without the last line, which is empty or incomplete.
+  for (const json of text.split('\n').slice(0, -1)) {
+    const line = JSON.parse(json) as LogLine;
+    if (line[0] === 'start') thread.epochMs = line[1];
+    else if (line[0] === 'site') thread.sites[line[1]] = line[2];
+    else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
+    else thread.steps.push(line[1]);
+  }
+  return thread;
+}

@@ -1,0 +1,69 @@
+// Writes and reads the schedule of a failure, and finds the command that belongs to it.
+
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { tracesFolderName } from '../../model/launch.ts';
+import { parseScheduleFile, type ScheduleFile, scheduleExtension, scheduleFileVersion } from '../../model/schedule/scheduleFile.ts';
+import { maskCommand } from '../../model/secrets.ts';
+import { writePrivateFile } from '../atomicFile.ts';
+import { cacheFolder, openPrivateFolder } from '../cacheFolder.ts';
+import { describeSystemError, HostError } from '../errors.ts';
+import { makeRunId } from '../prepareRun.ts';
+import { findOwnCommand, rememberRun } from '../runHistory.ts';
+import { makeTracesFolder, traceNameOf } from '../tracesFolder.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+
+const maxFileBytes = 200e6;
+
+/** Creates the folder of the file, so that a wrong path does not cost a whole exploration. @throws HostError OUTPUT_UNWRITABLE */
+export function prepareSchedulePath(cwd: string, out: string | undefined, program: string): string {
+  const stem = join(cwd, tracesFolderName, traceNameOf(program, new Date()));
+  let path = out === undefined ? stem + scheduleExtension : resolve(cwd, out);
+  for (let number = 2; out === undefined && existsSync(path); number++) path = `${stem}-${number}${scheduleExtension}`;
+  return reportAsUnwritable(path, () => {
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
+    if (out === undefined) makeTracesFolder(dirname(path));
+    else mkdirSync(dirname(path), { recursive: true });
+    return path;
+  });
+}
+
+/** `failure.command` is not masked yet. @throws HostError OUTPUT_UNWRITABLE */
+export function saveFailure(path: string, failure: Omit<ScheduleFile, 'version' | 'runId'>): void {
+  const file: ScheduleFile = { version: scheduleFileVersion, runId: makeRunId(), ...failure, command: maskCommand(failure.command) };
+  reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
+  const history = historyFolder();
+  if (history !== null) rememberRun(history, file);
+}
+
+/** @throws HostError INPUT_MISSING, TraceFormatError */
+export function readFailure(path: string): ScheduleFile {
+  let json: string;
+  try {
+    const stats = statSync(path);
+    if (!stats.isFile() || stats.size > maxFileBytes) throw new Error('expected a file of at most 200 MB');
+    json = readFileSync(path, 'utf8');
+  } catch (error) {
+    throw new HostError('INPUT_MISSING', `${path}: cannot be read: ${describeSystemError(error)}`, { cause: error });
+  }
+  return parseScheduleFile(json, path);
+}
+
+/** Returns null unless this user has explored this command on this machine: a file from elsewhere must not choose what runs. */
+export function findExploredCommand(file: ScheduleFile): readonly string[] | null {
+  const history = historyFolder();
+  return history === null ? null : findOwnCommand(history, file);
+}
+
+function historyFolder(): string | null {
+  return valueOrNull(() => openPrivateFolder(cacheFolder(process.env, process.platform)));
+}
+
+function reportAsUnwritable<Result>(path: string, write: () => Result): Result {
+  try {
+    return write();
+  } catch (error) {
+    if (error instanceof HostError) throw error;
+    throw new HostError('OUTPUT_UNWRITABLE', `${path}: cannot be written: ${describeSystemError(error)}`, { cause: error });
+  }
+}

@@ -1,0 +1,47 @@
+// The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
+
+import type { Delays, OperationSite, Step, StepId } from './schedule.ts';
+
+/** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
+export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
+
+export const contractFileName = 'contract.json';
+
+/** Decides the delays of a run. */
+export interface Plan {
+  /** The seed of `Math.random` and of random delays. */
+  readonly seed: number;
+  /** By the name of the thread. */
+  readonly delays: Readonly<Record<string, Delays>>;
+  /** Delays this share of all other steps, by a duration between the two limits. All orders of magnitude are equally likely. */
+  readonly random?: { readonly share: number; readonly minMs: number; readonly maxMs: number };
+}
+
+export interface SchedulerContract {
+  /** The folder of the project. Its files are user code, except for those in `node_modules`. */
+  readonly root: string;
+  readonly plan: Plan;
+  /** Whether waiting takes real time, so that a timeline shows it. */
+  readonly isPaced: boolean;
+  /** Under a debugger, a replay waits for other threads without a limit. This thread waits for the debugger, unless one is attached. */
+  readonly debuggedThread: string | null;
+  /** Steps that call `performance.mark`, for the timeline. */
+  readonly marks: readonly { readonly thread: string; readonly step: StepId; readonly text: string }[];
+}
+
+/** A thread replays the `ThreadSchedule` in this file, if it exists. */
+export function replayFileName(thread: string): string {
+  return `${thread}.json`;
+}
+
+/** Contains the reason, if a version of Node.js lacks what the scheduler needs. */
+export const unsupportedFileName = 'unsupported.txt';
+
+export const logExtension = '.log';
+
+/** A line of a thread's log, as JSON. Each is written before its step runs, so that a killed process loses none. */
+export type LogLine =
+  | readonly ['start', epochMs: number]
+  | readonly ['site', key: string, site: OperationSite]
+  | readonly ['delay', id: string, ms: number]
+  | readonly ['step', step: Step];

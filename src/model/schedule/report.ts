@@ -1,0 +1,60 @@
+// The result of an exploration, as `explore --json` prints it.
+
+import type { SourceLocation } from '../sourceLocation.ts';
+import type { TranslatableText } from '../translatableText.ts';
+import type { StepId } from './schedule.ts';
+
+export interface StoryEvent {
+  readonly thread: string;
+  readonly step: StepId;
+  /** A clause such as "readFile (bank.js:6) completes". */
+  readonly text: TranslatableText;
+  /** In user code if possible; null if unknown. */
+  readonly place: SourceLocation | null;
+}
+
+/** Why a run fails. */
+export interface FailureStory {
+  /** One sentence that names the two events whose order decides, or says that there are none. */
+  readonly sentence: TranslatableText;
+  /** The two events in the order of the failing run; null if unknown. */
+  readonly order: readonly [first: StoryEvent, second: StoryEvent] | null;
+  /** What has to be slow for that order, each as a sentence. */
+  readonly delays: readonly StoryEvent[];
+}
+
+export interface FoundFailure {
+  /** The line of the output that names the error, or how the command ended. */
+  readonly error: string;
+  readonly seed: number;
+  readonly story: FailureStory;
+  /** The end of the output. */
+  readonly output: string;
+  /** Absolute path of the file for `replay`. */
+  readonly file: string;
+  /** Absolute paths of the traces of the failing run and of the most similar passing one, and of the HTML timeline of the first. */
+  readonly timelines: { readonly failing: string; readonly passing: string | null; readonly html: string } | null;
+}
+
+export type ExplorationOutcome =
+  | { readonly kind: 'failure'; readonly failure: FoundFailure }
+  /** `unconfirmed`: runs that failed, but not again with the same delays. */
+  | { readonly kind: 'noFailure'; readonly unconfirmed: number; readonly error: string | null }
+  | { readonly kind: 'alwaysFails'; readonly error: string; readonly output: string; readonly passesUnscheduled: boolean };
+
+export type ExplorationReport = ExplorationOutcome & {
+  readonly version: 1;
+  /** The number of schedules that were tried, without those for shrinking. */
+  readonly runs: number;
+  /** How many of them had different orders. */
+  readonly orders: number;
+  readonly durationMs: number;
+  readonly isCanceled: boolean;
+};
+
+/** With `--json --progress`, each is printed to stderr as one line. `maxRuns` is null if only the time is limited. */
+export interface ExplorationProgress {
+  readonly phase: 'exploring' | 'shrinking' | 'recording';
+  readonly runs: number;
+  readonly maxRuns: number | null;
+}

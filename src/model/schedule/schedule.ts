@@ -1,0 +1,84 @@
+// Schedules: the order in which the timers, immediates and I/O callbacks of each thread ran. docs/format.md describes their files.
+
+import type { SourceLocation } from '../sourceLocation.ts';
+import type { StepKind } from './stepKinds.ts';
+
+/**
+ * `<site>.<n>#<k>`: the k-th step of the n-th operation that was started at a site. It does not depend on time, so it still means the
+ * same step when others are delayed.
+ */
+export type StepId = string;
+
+/** A place in the code that starts operations. */
+export interface OperationSite {
+  /** The function of Node.js that was called, such as `readFile`. */
+  readonly api: string;
+  /** The call of that function, which may be in a package. */
+  readonly call: SourceLocation | null;
+  /** The innermost user code that led to it. */
+  readonly userCode: SourceLocation | null;
+  /**
+   * Whether it belongs to a test runner or to Node.js itself. Its steps are never delayed, and a replay doesn't wait for them, because
+   * they vary with caches and with the speed of other processes.
+   */
+  readonly isBackground: boolean;
+}
+
+/** One callback of the event loop, with the microtasks that follow it. */
+export interface Step {
+  readonly id: StepId;
+  readonly kind: StepKind;
+  /** Virtual milliseconds since the thread's user code started. */
+  readonly atMs: number;
+  /** The previous step of the same operation, or else the step that started the operation. */
+  readonly cause?: StepId;
+  /** The number of bytes that arrived, and their checksum. */
+  readonly data?: readonly [length: number, checksum: number];
+}
+
+/** Additional milliseconds by step. The key of a step followed by {@link beforeStart} is a pause before its operation starts. */
+export type Delays = Readonly<Record<string, number>>;
+
+export const beforeStart = '<';
+
+export interface ThreadSchedule {
+  /** Identifies the thread in all runs of a command. */
+  readonly name: string;
+  /** `Date.now()` at the start. */
+  readonly epochMs: number;
+  readonly sites: Readonly<Record<string, OperationSite>>;
+  readonly steps: readonly Step[];
+  readonly delays: Delays;
+}
+
+export interface Schedule {
+  /** The seed of `Math.random`. */
+  readonly seed: number;
+  readonly threads: readonly ThreadSchedule[];
+}
+
+/** Later steps of a thread are not logged. In a replay, only their delays apply. */
+export const maxSteps = 100_000;
+
+/** @param id - of a step or a delay */
+export function siteOf({ sites }: Pick<ThreadSchedule, 'sites'>, id: string): OperationSite | undefined {
+  const key = id.slice(0, id.indexOf('.'));
+  return Object.hasOwn(sites, key) ? sites[key] : undefined;
+}
+
+export function isBackground(thread: Pick<ThreadSchedule, 'sites'>, { id }: Step): boolean {
+  return siteOf(thread, id)?.isBackground !== false;
+}
+
+export interface ScheduledRun {
+  readonly schedule: Schedule;
+  /** The exit code or the signal. */
+  readonly ended: number | `SIG${string}` | 'timeLimit';
+  /** Standard output and error; only their end if they are long. */
+  readonly output: string;
+}
+
+/** The steps that don't belong to a test runner or to Node.js itself. */
+export function ownSteps(thread: ThreadSchedule): readonly Step[] {
+  return thread.steps.filter((step) => !isBackground(thread, step));
+}

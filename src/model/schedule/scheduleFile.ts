@@ -1,0 +1,128 @@
+// The file of a failure, which `replay` reads. Like a trace, it may come from anywhere.
+
+import { parseCleanJson } from '../cleanText.ts';
+import { TraceFormatError } from '../errors.ts';
+import type { Schedule } from './schedule.ts';
+import { stepTraits } from './stepKinds.ts';
+
+export const scheduleFileVersion = 1;
+export const scheduleExtension = '.schedule.json';
+
+export interface ScheduleFile extends Schedule {
+  readonly version: number;
+  /** With `cwd` and `command`, identifies the entry in the history of the user who has run the command. */
+  readonly runId: string;
+  readonly cwd: string;
+  /** With secrets masked. */
+  readonly command: readonly string[];
+  /** Whether `command` is a script for Node.js, instead of any command. */
+  readonly isProgram: boolean;
+  /** The story in English, for those who read the file. */
+  readonly summary: string;
+  readonly failure: { readonly error: string; readonly signature: string };
+  /** What the command prints even if it passes. */
+  readonly usualErrors: readonly string[];
+  /** The time limit of a run. */
+  readonly limitMs: number;
+  /** The name of the thread in which the order decides. */
+  readonly thread: string;
+}
+
+/** Returns what was expected and where, or null if the value is valid. */
+type Check = (value: unknown, path: string) => string | null;
+
+const is =
+  (expected: string, test: (value: unknown) => boolean): Check =>
+  (value, path) =>
+    test(value) ? null : `${path || 'the file'}: expected ${expected}, found ${JSON.stringify(value)?.slice(0, 40) ?? 'nothing'}`;
+
+const text = is('a string', (value) => typeof value === 'string');
+const number = is('a number that is not negative', (value) => typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER);
+const boolean = is('a boolean', (value) => typeof value === 'boolean');
+const object = is('an object', (value) => typeof value === 'object' && value !== null && !Array.isArray(value));
+const optional =
+  (check: Check, absent?: null): Check =>
+  (value, path) =>
+    value === absent ? null : check(value, path);
+
+function firstProblem(entries: Iterable<readonly [string | number, unknown, Check]>, path: string): string | null {
+  for (const [name, value, check] of entries) {
+    const problem = check(value, path === '' ? String(name) : `${path}.${name}`);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+const each =
+  (container: Check, item: Check): Check =>
+  (value, path) =>
+    container(value, path) ??
+    firstProblem(
+      Object.entries(value as object).map(([name, one]) => [name, one, item]),
+      path,
+    );
+const list = (item: Check): Check => each(is('an array', Array.isArray), item);
+const fields =
+  (checks: Readonly<Record<string, Check>>): Check =>
+  (value, path) =>
+    object(value, path) ??
+    firstProblem(
+      Object.entries(checks).map(([name, check]) => [name, Reflect.get(value as object, name), check]),
+      path,
+    );
+
+const location = optional(fields({ file: text, line: number, column: number }), null);
+const step = fields({
+  id: text,
+  kind: is('a kind of step', (value) => typeof value === 'string' && Object.hasOwn(stepTraits, value)),
+  atMs: number,
+  cause: optional(text),
+  data: optional(
+    each(
+      is('a length and a checksum', (value) => Array.isArray(value) && value.length === 2),
+      number,
+    ),
+  ),
+});
+const thread = fields({
+  // It becomes the name of a file.
+  name: is('the name of a thread', (value) => typeof value === 'string' && /^[a-z\d]{1,10}-\d{1,6}$/.test(value)),
+  epochMs: number,
+  sites: each(object, fields({ api: text, call: location, userCode: location, isBackground: boolean })),
+  steps: list(step),
+  delays: each(object, number),
+});
+const file = fields({
+  version: number,
+  runId: text,
+  cwd: text,
+  command: list(text),
+  isProgram: boolean,
+  failure: fields({ error: text, signature: text }),
+  usualErrors: list(text),
+  limitMs: number,
+  thread: text,
+  seed: number,
+  threads: list(thread),
+});
+
+/** @param name - of the file, for errors. @throws TraceFormatError */
+export function parseScheduleFile(json: string, name: string): ScheduleFile {
+  const value = parseJson(json, name) as Partial<ScheduleFile> | null;
+  if (typeof value?.version === 'number' && value.version > scheduleFileVersion) {
+    throw new TraceFormatError('TRACE_VERSION_NEWER', `${name}: expected version ${scheduleFileVersion}, found ${value.version}`);
+  }
+  const problem = file(value, '');
+  if (problem !== null) throw new TraceFormatError('TRACE_DAMAGED', `${name}: ${problem}; run "explore" again`);
+  return value as ScheduleFile;
+}
+
+function parseJson(json: string, name: string): unknown {
+  try {
+    return parseCleanJson(json);
+  } catch (error) {
+    throw new TraceFormatError('TRACE_NOT_A_TRACE', `${name}: expected a ${scheduleExtension} file from "explore", found no valid JSON`, {
+      cause: error,
+    });
+  }
+}

@@ -1,0 +1,70 @@
+// Replaces the program's clocks and `Math.random`, in the main context and in those of `node:vm`, where Jest runs tests.
+
+import { performance } from 'node:perf_hooks';
+import type { Random } from '../model/schedule/random.ts';
+import type { Internals } from './internals.ts';
+import type { VirtualTime } from './virtualTime.ts';
+import { wrapMethod } from './wrapMethod.ts';
+
+const realDateNow = Date.now;
+
+/** Installed before a test runner can keep the originals, but unchanged until {@link start}. */
+export class Clocks {
+  #started: { readonly time: VirtualTime; readonly random: Random; readonly epochMs: number; readonly uptimeMs: number } | undefined;
+  readonly #realUptimeMs = performance.now.bind(performance);
+
+  constructor({ module }: Internals) {
+    this.#replaceGlobals(globalThis);
+    this.#replaceMonotonicClocks();
+    const vm = process.getBuiltinModule('node:vm');
+    const seen = new WeakSet<object>();
+    wrapMethod(vm, 'createContext', (createContext, self, args) => {
+      const context = Reflect.apply(createContext, self, args) as object;
+      if (!seen.has(context)) this.#replaceGlobals(vm.runInContext('globalThis', context));
+      seen.add(context);
+      return context;
+    });
+    // The original starts a timer whose duration depends on the real clock.
+    const RealDate = Date;
+    module('internal/http').utcDate = (): string => new RealDate(this.now()).toUTCString();
+  }
+
+  start(time: VirtualTime, epochMs: number, random: Random): void {
+    this.#started = { time, random, epochMs, uptimeMs: Math.ceil(this.#realUptimeMs()) };
+  }
+
+  /** `Date.now` */
+  now(): number {
+    return this.#started === undefined ? realDateNow() : Math.floor(this.#started.epochMs + this.#started.time.read());
+  }
+
+  #uptimeMs(): number {
+    return this.#started === undefined ? this.#realUptimeMs() : this.#started.uptimeMs + this.#started.time.read();
+  }
+
+  #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
+    const RealDate = globals.Date;
+    wrapMethod(RealDate, 'now', () => this.now());
+    globals.Date = new Proxy(RealDate, {
+      construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.now()], newTarget),
+      apply: () => new RealDate(this.now()).toString(),
+    });
+    RealDate.prototype.constructor = globals.Date;
+    wrapMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());
+  }
+
+  #replaceMonotonicClocks(): void {
+    const originNs = process.hrtime.bigint() - BigInt(Math.round(this.#realUptimeMs() * 1e6));
+    const nowNs = (): bigint => originNs + BigInt(Math.round(this.#uptimeMs() * 1e6));
+    wrapMethod(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
+    wrapMethod(process, 'uptime', () => this.#uptimeMs() / 1000);
+    wrapMethod(process.hrtime, 'bigint', nowNs);
+    wrapMethod(process, 'hrtime', (hrtime, _self, [since]) => {
+      // For its errors.
+      hrtime(since);
+      const [seconds, nanoseconds] = (since ?? [0, 0]) as [number, number];
+      const elapsedNs = nowNs() - BigInt(seconds) * 1_000_000_000n - BigInt(nanoseconds);
+      return [Number(elapsedNs / 1_000_000_000n), Number(elapsedNs % 1_000_000_000n)];
+    });
+  }
+}

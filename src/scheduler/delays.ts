@@ -1,0 +1,48 @@
+// Decides how late each step is, from the plan and the step's id alone.
+
+import type { Plan } from '../model/schedule/contract.ts';
+import { createRandom, hashText, logUniform } from '../model/schedule/random.ts';
+import type { Delays } from '../model/schedule/schedule.ts';
+import { maxPauseMs, type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
+import type { Site } from './sites.ts';
+import type { ThreadLog } from './threadLog.ts';
+
+const usualLatencyMs = 0.1;
+
+export class DelayPlan {
+  readonly #plan: Plan;
+  readonly #given: Delays;
+  readonly #log: ThreadLog;
+
+  constructor(plan: Plan, log: ThreadLog) {
+    this.#plan = plan;
+    this.#given = plan.delays[log.name] ?? {};
+    this.#log = log;
+  }
+
+  /** The time until the step can run, in virtual milliseconds. */
+  latencyOf(id: string, kind: StepKind, site: Site): number {
+    if (stepTraits[kind].delay !== 'latency') return 0;
+    // No two are equal, so that a growing delay swaps one pair of steps at a time.
+    return usualLatencyMs * (0.5 + hashText(id) / 2 ** 32) + this.#delayOf(id, site, Number.POSITIVE_INFINITY);
+  }
+
+  /** How long the thread pauses before the step. */
+  pauseBefore(id: string, site: Site): number {
+    return this.#delayOf(id, site, maxPauseMs);
+  }
+
+  #delayOf(id: string, site: Site, maxMs: number): number {
+    if (site.isBackground) return 0;
+    const delayMs = this.#given[id] ?? Math.min(this.#randomDelay(id), maxMs);
+    if (delayMs > 0) this.#log.write(['delay', id, delayMs]);
+    return delayMs;
+  }
+
+  #randomDelay(id: string): number {
+    const { seed, random: limits } = this.#plan;
+    if (limits === undefined) return 0;
+    const random = createRandom(`${seed} ${this.#log.name} ${id}`);
+    return random() < limits.share ? logUniform(random, limits.minMs, limits.maxMs) : 0;
+  }
+}

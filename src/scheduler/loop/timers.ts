@@ -1,0 +1,102 @@
+// Timers and immediates. Node.js still keeps and runs them, but in virtual time and when the scheduler says so.
+
+import { beforeStart, type StepId } from '../../model/schedule/schedule.ts';
+import type { DelayPlan } from '../delays.ts';
+import type { Internals } from '../internals.ts';
+import { nextStepId, type Operation } from '../operations.ts';
+import type { Steps } from '../steps.ts';
+import type { VirtualTime } from '../virtualTime.ts';
+
+interface Timeout {
+  readonly _destroyed: boolean;
+  readonly _idleStart?: number;
+  readonly _idleTimeout?: number;
+}
+
+export class Timers {
+  readonly runImmediates: () => void;
+  readonly #internals: Internals;
+  readonly #time: VirtualTime;
+  readonly #delays: DelayPlan;
+  readonly #steps: Steps;
+  readonly #onCreate: () => void;
+  readonly #processTimers: (now: number) => number;
+  /** The time of Node's timers at virtual time 0. */
+  readonly #originMs: number;
+  readonly #operations = new WeakMap<object, Operation>();
+  /** By the id of the operation. Only kept for a replay. */
+  #pending: Map<string, Timeout> | undefined;
+
+  constructor(internals: Internals, time: VirtualTime, delays: DelayPlan, steps: Steps, onCreate: () => void) {
+    this.#onCreate = onCreate;
+    this.#internals = internals;
+    this.#time = time;
+    this.#delays = delays;
+    this.#steps = steps;
+    const { processImmediate, processTimers } = internals.timers.getTimerCallbacks(internals.runTicks);
+    this.runImmediates = processImmediate;
+    this.#processTimers = processTimers;
+    this.#originMs = internals.timersBinding.getLibuvNow();
+    internals.timersBinding.getLibuvNow = () => this.#originMs + Math.floor(time.nowMs);
+  }
+
+  onCreate(type: string, resource: object): void {
+    const operation = this.#steps.startOperation(type);
+    this.#operations.set(resource, operation);
+    this.#pending?.set(operation.id, resource as Timeout);
+    this.#time.nowMs += this.#delays.pauseBefore(nextStepId(operation) + beforeStart, operation.site);
+    this.#onCreate();
+  }
+
+  /** Called before each callback of any resource. */
+  onCallback(resource: object): void {
+    const operation = this.#operations.get(resource);
+    if (operation !== undefined) this.#steps.begin(operation, '_idleTimeout' in resource ? 'timer' : 'immediate');
+  }
+
+  get hasImmediates(): boolean {
+    return this.#internals.timers.immediateQueue.head !== null;
+  }
+
+  /** Immediates that keep the poll from blocking. */
+  get hasReferencedImmediates(): boolean {
+    return this.#internals.timersBinding.immediateInfo[this.#internals.timers.immediateInfoFields.kRefCount]! > 0;
+  }
+
+  get hasReferencedTimers(): boolean {
+    return this.#internals.timersBinding.timeoutInfo[0]! > 0;
+  }
+
+  /** When the next timer is due, in whole virtual milliseconds; infinite if there is none. */
+  get nextDueMs(): number {
+    return (this.#internals.timers.timerListQueue.peek()?.expiry ?? Number.POSITIVE_INFINITY) - this.#originMs;
+  }
+
+  /** The operation of the next timer; undefined if it was started before user code. */
+  get nextTimer(): Operation | undefined {
+    const list = this.#internals.timers.timerListQueue.peek();
+    return list && this.#operations.get(list._idlePrev);
+  }
+
+  get nextImmediate(): Operation | undefined {
+    const { head } = this.#internals.timers.immediateQueue;
+    return head === null ? undefined : this.#operations.get(head);
+  }
+
+  /** Runs all timers that are due at `timeMs`. */
+  runTimers(timeMs: number): void {
+    this.#processTimers(this.#originMs + Math.floor(timeMs));
+  }
+
+  /** Makes {@link dueMsOf} available. */
+  keepPending(): void {
+    this.#pending = new Map();
+  }
+
+  /** When this step of a timer or immediate can run; undefined if it isn't pending. */
+  dueMsOf(step: StepId): number | undefined {
+    const timeout = this.#pending?.get(step.slice(0, step.indexOf('#')));
+    if (timeout === undefined || timeout._destroyed || nextStepId(this.#operations.get(timeout)!) !== step) return undefined;
+    return timeout._idleStart === undefined ? 0 : timeout._idleStart + Math.trunc(timeout._idleTimeout!) - this.#originMs;
+  }
+}

@@ -1,0 +1,155 @@
+// Operations, such as a read, a socket or a timer, and their callbacks that are held back until their turn.
+
+import type { StepId } from '../model/schedule/schedule.ts';
+import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
+import type { DelayPlan } from './delays.ts';
+import type { Site } from './sites.ts';
+import { realMs, type VirtualTime } from './virtualTime.ts';
+
+export interface Operation {
+  readonly id: string;
+  readonly site: Site;
+  /** The cause of its next step. */
+  cause: StepId | undefined;
+  stepCount: number;
+  /** In the order of arrival, which never changes. */
+  readonly held: Callback[];
+  /** The libuv handle, if it has one. A stream doesn't deliver data while it is not reading. */
+  handle?: { readonly reading?: boolean };
+  isClosed?: boolean;
+  /** Of a write: the stream that it belongs to. */
+  stream?: Operation | undefined;
+  /** Of a worker: its ports, whose messages come before its exit. */
+  ports?: Operation[];
+  /** Set if another process or thread causes its callbacks: both clocks at its last one. */
+  lastContact?: { readonly atMs: number; readonly atRealMs: number };
+}
+
+export interface Arrival {
+  readonly kind: StepKind;
+  /** The arguments of the callback, unless it has bytes. */
+  readonly args?: readonly unknown[];
+  /** Bytes of a stream, which may be joined with those that follow, or split. */
+  readonly bytes?: Uint8Array | undefined;
+  readonly run: (bytes: Uint8Array | undefined) => void;
+  /** Called instead of `run` if its handle is closed before its turn. */
+  readonly discard?: () => void;
+}
+
+export interface Callback extends Arrival {
+  readonly dueMs: number;
+}
+
+export function nextStepId({ id, stepCount }: Operation): StepId {
+  return `${id}#${stepCount}`;
+}
+
+export class Operations {
+  readonly #time: VirtualTime;
+  readonly #delays: DelayPlan;
+  readonly #onArrival: () => void;
+  readonly #waiting = new Map<string, Operation>();
+  /** Operations that are running in the thread pool. No step runs before they have arrived, so that their speed has no effect. */
+  readonly inPool: Set<Operation> = new Set();
+
+  constructor(time: VirtualTime, delays: DelayPlan, onArrival: () => void) {
+    this.#time = time;
+    this.#delays = delays;
+    this.#onArrival = onArrival;
+  }
+
+  create(site: Site, cause: StepId | undefined): Operation {
+    return { id: `${site.key}.${++site.count}`, site, cause, stepCount: 0, held: [] };
+  }
+
+  /** Another process or thread causes the callbacks of this operation, in real time. */
+  markExternal(operation: Operation): void {
+    operation.lastContact ??= { atMs: this.#time.nowMs, atRealMs: realMs() };
+    this.#time.stopSkipping();
+  }
+
+  hold(operation: Operation, arrival: Arrival): void {
+    const { id, site, held, stepCount } = operation;
+    const latencyMs = this.#delays.latencyOf(`${id}#${stepCount + held.length}`, arrival.kind, site);
+    held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#arrivalMs(operation) + latencyMs) });
+    this.inPool.delete(operation);
+    this.#waiting.set(id, operation);
+    this.#onArrival();
+  }
+
+  /** Returns the next callback, unless its stream is paused or messages must come first. */
+  peek({ held, handle, ports }: Operation): Callback | undefined {
+    if (ports?.some((port) => port.held.length > 0)) return undefined;
+    return held[0]?.kind === 'data' && handle?.reading === false ? undefined : held[0];
+  }
+
+  /** The operations for which {@link peek} has a callback. */
+  ready(): readonly Operation[] {
+    return [...this.#waiting.values()].filter((operation) => this.peek(operation) !== undefined);
+  }
+
+  find(id: string): Operation | undefined {
+    return this.#waiting.get(id);
+  }
+
+  /** Removes the next callback. With `length`, it has that many bytes, which must have arrived. */
+  take(operation: Operation, length?: number): Callback {
+    const { held } = operation;
+    const callback = length === undefined ? held.shift()! : takeBytes(held, length);
+    if (held.length === 0) this.#waiting.delete(operation.id);
+    return callback;
+  }
+
+  /** As libuv does for a closed handle: drops its input, and completes its requests in the phase of close callbacks. */
+  close(operation: Operation): void {
+    operation.isClosed = true;
+    const { held } = operation;
+    for (const callback of held.splice(0)) {
+      if (stepTraits[callback.kind].isInput) callback.discard?.();
+      else held.push({ ...callback, dueMs: 0 });
+    }
+    if (held.length === 0) this.#waiting.delete(operation.id);
+    for (const request of this.#waiting.values()) {
+      if (request.stream === operation) request.held[0] = { ...request.held[0]!, kind: 'close' };
+    }
+  }
+
+  /** What another process does takes at least as long in virtual time as it really did. */
+  #arrivalMs(operation: Operation): number {
+    const { lastContact } = operation;
+    if (lastContact === undefined) return this.#time.nowMs;
+    const atRealMs = realMs();
+    const atMs = Math.max(this.#time.arrivalMs, lastContact.atMs + atRealMs - lastContact.atRealMs);
+    operation.lastContact = { atMs, atRealMs };
+    return atMs;
+  }
+}
+
+/** The chunks at the start of `held`, up to the first callback without bytes. */
+export function leadingChunks(held: readonly Callback[]): readonly Callback[] {
+  const end = held.findIndex(({ bytes }) => bytes === undefined);
+  return end < 0 ? held : held.slice(0, end);
+}
+
+/** The first `length` bytes of these chunks. */
+export function joinBytes(chunks: readonly Callback[], length: number): Uint8Array {
+  const joined = new Uint8Array(length);
+  let offset = 0;
+  for (const { bytes } of chunks) {
+    if (offset >= length) break;
+    joined.set(bytes!.subarray(0, length - offset), offset);
+    offset += bytes!.length;
+  }
+  return joined;
+}
+
+function takeBytes(held: Callback[], length: number): Callback {
+  if (held[0]!.bytes!.length === length) return held.shift()!;
+  const taken = { ...held[0]!, bytes: joinBytes(held, length) };
+  for (let missing = length; missing > 0; ) {
+    const chunk = held.shift()!;
+    if (chunk.bytes!.length > missing) held.unshift({ ...chunk, bytes: chunk.bytes!.slice(missing) });
+    missing -= chunk.bytes!.length;
+  }
+  return taken;
+}

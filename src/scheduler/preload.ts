@@ -1,0 +1,61 @@
+// The scheduler's preload: takes over the event loop of a thread when its user code starts.
+
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
+import { contractFileName, type SchedulerContract, schedulerVariable, unsupportedFileName } from '../model/schedule/contract.ts';
+import { Clocks } from './clocks.ts';
+import { type Internals, loadInternals } from './internals.ts';
+import { isEntryToUserCode, isPackage, Project } from './project.ts';
+import { Scripts } from './scripts.ts';
+import { takeParent } from './sources/otherThreads.ts';
+import { startScheduling, type Thread } from './startScheduling.ts';
+import { openThreadLog } from './threadLog.ts';
+
+const folder = process.env[schedulerVariable];
+// A process can outlive its run.
+if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) prepare(folder);
+
+function prepare(folder: string): void {
+  const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
+  const internals = loadInternalsOrExit(folder);
+  const project = new Project(contract.root);
+  const parent = takeParent();
+  const isInTool = isTool(project, parent !== undefined);
+  let isStarted = false;
+  const start = (entry: string): void => {
+    isStarted = true;
+    const identity = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
+    startScheduling(thread, openThreadLog(internals, folder, identity), isInTool);
+  };
+  const onScript = (path: string): void => {
+    if (!isStarted && isEntryToUserCode(path)) start(path);
+  };
+  const thread: Thread = {
+    folder,
+    contract,
+    internals,
+    project,
+    parent,
+    clocks: new Clocks(internals),
+    scripts: new Scripts(project, onScript),
+  };
+  if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
+}
+
+function loadInternalsOrExit(folder: string): Internals {
+  try {
+    return loadInternals();
+  } catch (error) {
+    writeFileSync(join(folder, unsupportedFileName), `Node.js ${process.versions.node} can't be scheduled: ${(error as Error).message}`);
+    process.exit(1);
+  }
+}
+
+/** A tool, such as npm or a test runner, is not scheduled until it loads user code. Many of its processes never do. */
+function isTool(project: Project, hasScheduledParent: boolean): boolean {
+  if (!isMainThread) return !hasScheduledParent;
+  if (process.execArgv.includes('--test')) return true;
+  const entry = process.argv[1];
+  return entry !== undefined && existsSync(entry) && isPackage(project.pathOf(realpathSync(entry)));
+}

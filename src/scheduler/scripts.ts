@@ -1,0 +1,65 @@
+// Watches the scripts that V8 compiles, whichever loader or test runner passes them on, and keeps their source maps.
+
+import { readFileSync } from 'node:fs';
+import type { Debugger } from 'node:inspector';
+import { SourceMap } from 'node:module';
+import { dirname, isAbsolute, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { SourceLocation } from '../model/sourceLocation.ts';
+import { openSession, request } from './inspect.ts';
+import { isPackage, type Project } from './project.ts';
+
+interface MappedScript {
+  readonly url: string;
+  readonly mapUrl: string;
+  /** Stack frames are shifted by this, but the map is not. */
+  readonly startLine: number;
+  map?: SourceMap;
+}
+
+export class Scripts {
+  readonly #project: Project;
+  readonly #session = openSession();
+  readonly #mapped = new Map<string, MappedScript>();
+
+  /** @param onScript - called with the project path of each script, before it runs */
+  constructor(project: Project, onScript: (path: string) => void) {
+    this.#project = project;
+    this.#session.on('Debugger.scriptParsed', ({ params }) => this.#add(params, onScript));
+    request(this.#session, 'Debugger.enable');
+    request(this.#session, 'Debugger.setSkipAllPauses', { skip: true });
+  }
+
+  /** Returns `location` if it has no source map. */
+  findOriginal(location: SourceLocation): SourceLocation {
+    const script = this.#mapped.get(location.file);
+    if (script === undefined) return location;
+    try {
+      const folder = dirname(toPath(script.url));
+      script.map ??= new SourceMap(JSON.parse(readMap(script.mapUrl, folder)));
+      const entry = script.map.findEntry(location.line - 1 - script.startLine, location.column - 1);
+      if (!('originalSource' in entry)) return location;
+      const file = this.#project.pathOf(resolve(folder, toPath(entry.originalSource)));
+      return { file, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+    } catch {
+      // The map is missing or invalid.
+      return location;
+    }
+  }
+
+  #add({ url, sourceMapURL = '', startLine }: Debugger.ScriptParsedEventDataType, onScript: (path: string) => void): void {
+    if (!url.startsWith('file:///') && !isAbsolute(url)) return;
+    const path = this.#project.pathOf(url);
+    if (sourceMapURL !== '' && !isPackage(path)) this.#mapped.set(path, { url, mapUrl: sourceMapURL, startLine });
+    onScript(path);
+  }
+}
+
+function toPath(url: string): string {
+  return url.startsWith('file:') ? fileURLToPath(url) : url;
+}
+
+function readMap(url: string, folder: string): string {
+  if (url.startsWith('data:')) return Buffer.from(url.slice(url.indexOf(',') + 1), 'base64').toString();
+  return readFileSync(resolve(folder, toPath(url)), 'utf8');
+}

@@ -1,0 +1,150 @@
+// Finds the site of an operation in the current stack, and logs each new site.
+
+import { dirname } from 'node:path';
+import { hashText } from '../model/schedule/random.ts';
+import type { OperationSite } from '../model/schedule/schedule.ts';
+import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Internals } from './internals.ts';
+import { isPackage, isTestRunner, type Project } from './project.ts';
+import type { Scripts } from './scripts.ts';
+import type { ThreadLog } from './threadLog.ts';
+
+export interface Site extends OperationSite {
+  readonly key: string;
+  /** The key of the site whose code has called Node.js. It differs from `key` for the operations that Node.js continues with. */
+  readonly origin: string;
+  /** The number of operations so far. */
+  count: number;
+}
+
+type ScriptKind = 'ignored' | 'node' | 'moduleLoader' | 'runner' | 'package' | 'user';
+
+interface Caller {
+  /** The outermost function of Node.js. */
+  api?: NodeJS.CallSite;
+  call?: NodeJS.CallSite;
+  userCode?: NodeJS.CallSite;
+  isBackground: boolean;
+}
+
+const maxFrames = 40;
+/** The folder of the scheduler and the tracer, whose frames don't count. */
+const ownFolder = dirname(__filename);
+/** Neither do those that only run callbacks. */
+const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
+const { captureStackTrace } = Error;
+const unknownSite: OperationSite = { api: '', call: null, userCode: null, isBackground: true };
+
+export class Sites {
+  readonly #internals: Internals;
+  readonly #project: Project;
+  readonly #log: ThreadLog;
+  readonly #sourceMaps: Scripts;
+  readonly #sites = new Map<string, Site>();
+  readonly #scripts = new Map<string, { readonly path: string; readonly kind: ScriptKind }>();
+
+  constructor(internals: Internals, project: Project, log: ThreadLog, sourceMaps: Scripts) {
+    this.#internals = internals;
+    this.#project = project;
+    this.#log = log;
+    this.#sourceMaps = sourceMaps;
+  }
+
+  /** @param running - the site of the running step, which applies if the stack has only frames of Node.js */
+  current(type: string, running: Site | undefined): Site {
+    const { api, call, userCode, isBackground } = this.#findCaller();
+    if (call === undefined) return this.derive(type, isBackground ? undefined : running);
+    const name = `${type} ${this.#lineOf(call)} ${userCode === undefined ? '' : this.#lineOf(userCode)}`;
+    const known = this.#sites.get(name);
+    if (known !== undefined) return known;
+    const location = this.#locate(call)!;
+    // After its first `await`, a function of Node.js may continue in an internal one.
+    const isContinued = call.isAsync() && running?.call?.file === location.file && running.call.line === location.line;
+    const apiName = isContinued ? running.api : (nameOf(api) ?? type);
+    return this.#add(name, undefined, { api: apiName, call: location, userCode: this.#locate(userCode), isBackground });
+  }
+
+  /** A site for what Node.js starts on behalf of `parent`. */
+  derive(type: string, parent: Site | undefined, isBackground: boolean = parent?.isBackground ?? true): Site {
+    const name = `${type} ${parent?.origin ?? ''}`;
+    const { api, call, userCode } = parent ?? unknownSite;
+    return this.#sites.get(name) ?? this.#add(name, parent?.origin, { api: api || type, call, userCode, isBackground });
+  }
+
+  #add(name: string, origin: string | undefined, description: OperationSite): Site {
+    const key = hashText(name).toString(36);
+    const site = { ...description, key, origin: origin ?? key, count: 0 };
+    this.#sites.set(name, site);
+    this.#log.write(['site', key, description]);
+    return site;
+  }
+
+  #findCaller(): Caller {
+    const caller: Caller = { isBackground: false };
+    for (const frame of this.#captureFrames()) {
+      const kind = this.#scriptOf(frame)?.kind ?? 'ignored';
+      if (kind === 'ignored') continue;
+      if (caller.call === undefined) {
+        if (kind === 'moduleLoader') return { isBackground: true };
+        caller[kind === 'node' ? 'api' : 'call'] = frame;
+        caller.isBackground = kind === 'runner';
+      }
+      if (kind !== 'user') continue;
+      caller.userCode = frame;
+      break;
+    }
+    return caller;
+  }
+
+  #captureFrames(): readonly NodeJS.CallSite[] {
+    const holder: { stack?: unknown } = {};
+    const limit = Error.stackTraceLimit;
+    this.#internals.errors.overrideStackTrace.set(holder, (_holder, frames) => frames);
+    Reflect.set(Error, 'stackTraceLimit', maxFrames);
+    captureStackTrace(holder);
+    const frames = holder.stack;
+    Reflect.set(Error, 'stackTraceLimit', limit);
+    return Array.isArray(frames) ? frames : [];
+  }
+
+  /** Returns undefined for native functions and `eval`. */
+  #scriptOf(frame: NodeJS.CallSite): { readonly path: string; readonly kind: ScriptKind } | undefined {
+    const name = frame.getFileName();
+    if (!name) return undefined;
+    let script = this.#scripts.get(name);
+    if (script === undefined) {
+      const path = this.#project.pathOf(name);
+      script = { path, kind: dirname(name) === ownFolder ? 'ignored' : kindOf(path) };
+      this.#scripts.set(name, script);
+    }
+    return script;
+  }
+
+  /** Without the column, which differs in a traced run. */
+  #lineOf(frame: NodeJS.CallSite): string {
+    return `${this.#scriptOf(frame)!.path}:${frame.getLineNumber()}`;
+  }
+
+  #locate(frame: NodeJS.CallSite | undefined): SourceLocation | null {
+    if (frame === undefined) return null;
+    return this.#sourceMaps.findOriginal({
+      file: this.#scriptOf(frame)!.path,
+      line: frame.getLineNumber() ?? 1,
+      column: frame.getColumnNumber() ?? 1,
+    });
+  }
+}
+
+function kindOf(path: string): ScriptKind {
+  if (runsCallbacks.test(path)) return 'ignored';
+  if (isTestRunner(path)) return 'runner';
+  if (path === 'node:internal/modules/esm/load') return 'moduleLoader';
+  if (path.startsWith('node:')) return 'node';
+  return isPackage(path) ? 'package' : 'user';
+}
+
+/** `Object.readFile` is `readFile`. */
+function nameOf(frame: NodeJS.CallSite | undefined): string | undefined {
+  const name = frame?.getFunctionName() ?? frame?.getMethodName();
+  return name?.slice(name.lastIndexOf('.') + 1);
+}

@@ -1,0 +1,76 @@
+// Message ports: which are connected within this thread, and which belong to a worker.
+
+import { isMainThread, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import type { Operation, Operations } from '../operations.ts';
+import { wrapMethod } from '../wrapMethod.ts';
+import type { Resources } from './resources.ts';
+
+/** A worker creates its internal port and the channel of `parentPort`. */
+const portsPerWorker = 3;
+
+export class Ports {
+  readonly #operations: Operations;
+  readonly #resources: Resources;
+  /** The other port of each channel. It is removed when it is closed or transferred. */
+  readonly #peers = new WeakMap<object, object>();
+  #hasOtherThreads = !isMainThread;
+  #lastWorker: Operation | undefined;
+  #lastPort: { readonly port: object; readonly asyncId: number } | undefined;
+
+  constructor(operations: Operations, resources: Resources) {
+    this.#operations = operations;
+    this.#resources = resources;
+    resources.onCreate((resource, { type, operation }, asyncId) => {
+      if (type === 'MESSAGEPORT') this.#addPort(resource, operation, asyncId);
+      if (type !== 'WORKER') return;
+      this.#hasOtherThreads = true;
+      this.#lastWorker = Object.assign(operation, { ports: [] });
+    });
+    wrapMethod(process.getBuiltinModule('node:worker_threads'), 'receiveMessageOnPort', (receive, self, args) => {
+      return this.#takeHeld(args[0]) ?? Reflect.apply(receive, self, args);
+    });
+    wrapMethod(MessagePort.prototype, 'postMessage', (post, self, args) => {
+      const transferred = Array.isArray(args[1]) ? args[1] : (args[1] as { readonly transfer?: unknown } | undefined)?.transfer;
+      if (Array.isArray(transferred)) for (const port of transferred) this.#giveBack(port);
+      return Reflect.apply(post, self, args);
+    });
+  }
+
+  /** Within one thread, a message always arrives in the next poll. */
+  classify(port: object, isClose: boolean): StepKind {
+    const peer = this.#peers.get(port);
+    if (isClose && peer !== undefined) this.#peers.delete(peer);
+    if (isClose || peer !== undefined || !this.#hasOtherThreads) return 'notification';
+    return 'message';
+  }
+
+  #addPort(port: object, operation: Operation, asyncId: number): void {
+    const last = this.#lastPort;
+    const workerPorts = this.#lastWorker?.ports;
+    this.#lastPort = undefined;
+    if (workerPorts !== undefined && workerPorts.length < portsPerWorker) {
+      workerPorts.push(operation);
+      this.#operations.markExternal(operation);
+    } else if (last?.asyncId === asyncId - 1) this.#peers.set(port, last.port).set(last.port, port);
+    else this.#lastPort = { port, asyncId };
+  }
+
+  /** A transferred port takes its unread messages along, so they must be in its native queue again. */
+  #giveBack(port: MessagePort): void {
+    const peer = this.#peers.get(port) as MessagePort | undefined;
+    if (peer === undefined || !this.#resources.get(port)?.operation.held.length) return;
+    const next = (): { readonly message: unknown } | undefined => this.#takeHeld(port) ?? receiveMessageOnPort(port);
+    const unread: unknown[] = [];
+    for (let entry = next(); entry !== undefined; entry = next()) unread.push(entry.message);
+    for (const message of unread) peer.postMessage(message);
+  }
+
+  /** A held message has left the native queue, but the program has not received it yet. */
+  #takeHeld(port: unknown): { readonly message: unknown } | undefined {
+    const operation = typeof port === 'object' && port !== null ? this.#resources.get(port)?.operation : undefined;
+    // The close callback has no arguments.
+    if (operation === undefined || !operation.held[0]?.args?.length) return undefined;
+    return { message: this.#operations.take(operation).args![0] };
+  }
+}

@@ -1,0 +1,80 @@
+// Gives each async resource of Node.js an operation when it is created.
+
+import { createHook, executionAsyncResource } from 'node:async_hooks';
+import type { LoopParts } from '../loop/phases.ts';
+import type { Operation } from '../operations.ts';
+import type { Sites } from '../sites.ts';
+import { findResourceType, needsRealTime, type ResourceType } from './resourceTypes.ts';
+
+export interface Resource {
+  readonly type: string;
+  readonly traits: ResourceType;
+  readonly operation: Operation;
+}
+
+type Listener = (resource: object, known: Resource, asyncId: number) => void;
+
+export class Resources {
+  readonly #parts: LoopParts;
+  readonly #sites: Sites;
+  readonly #known = new WeakMap<object, Resource>();
+  /** Servers by async id, because their connections are created in native code. */
+  readonly #servers = new Map<number, Operation>();
+  readonly #listeners: Listener[] = [];
+
+  constructor(parts: LoopParts, sites: Sites) {
+    this.#parts = parts;
+    this.#sites = sites;
+  }
+
+  get(resource: object): Resource | undefined {
+    return this.#known.get(resource);
+  }
+
+  onCreate(listener: Listener): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Schedules the callbacks of a channel to the parent, which was opened before the scheduler started. */
+  adopt(resource: object, type: string): void {
+    const { operations } = this.#parts;
+    const operation = operations.create(this.#sites.derive('the parent', undefined, false), undefined);
+    operations.markExternal(operation);
+    this.#known.set(resource, { type, traits: findResourceType(type)!, operation });
+  }
+
+  /** While a hook with `before` is enabled, Node.js makes all callbacks through its trampoline. */
+  enable(): void {
+    const hook = {
+      trackPromises: false,
+      init: (asyncId: number, type: string, triggerId: number, resource: object): void => this.#add(asyncId, type, triggerId, resource),
+      before: (): void => this.#parts.timers.onCallback(executionAsyncResource()),
+    };
+    createHook(hook).enable();
+  }
+
+  #add(asyncId: number, type: string, triggerId: number, resource: object): void {
+    if (type === 'TickObject' || type === 'PROMISE') return;
+    const { time, timers, operations } = this.#parts;
+    if (type === 'Timeout' || type === 'Immediate') return timers.onCreate(type, resource);
+    if (needsRealTime(type)) time.stopSkipping();
+    const traits = findResourceType(type);
+    // Node.js gives a reused socket a new async id, with another object as its resource.
+    if (traits === undefined || resource.constructor?.name === 'ReusedHandle') return;
+    const known = { type, traits, operation: this.#createOperation(type, traits, triggerId) };
+    this.#known.set(resource, known);
+    if (traits.kind === 'connection') this.#servers.set(asyncId, known.operation);
+    if (traits.kind === 'data') known.operation.handle = resource;
+    if (traits.source === 'external') operations.markExternal(known.operation);
+    for (const listener of this.#listeners) listener(resource, known, asyncId);
+  }
+
+  #createOperation(type: string, { source }: ResourceType, triggerId: number): Operation {
+    const { steps, operations } = this.#parts;
+    // Whether a write completes at once depends on the buffers of the system, so a replay can't expect its callback.
+    // A connection is reported as a step of its socket.
+    if (source === 'write' || source === 'connect') return operations.create(this.#sites.derive(type, undefined), steps.running?.id);
+    const server = steps.running === undefined ? this.#servers.get(triggerId) : undefined;
+    return server === undefined ? steps.startOperation(type) : operations.create(this.#sites.derive(type, server.site), server.cause);
+  }
+}

@@ -1,0 +1,139 @@
+// Work in the thread pool: files, compression, cryptography, name lookups and the compilation of WebAssembly.
+//
+// A file operation is a step of its own, during which nothing else runs. Otherwise the threads of the pool would decide its effect.
+
+import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import type { Internals, Methods } from '../internals.ts';
+import type { LoopParts } from '../loop/phases.ts';
+import type { Operation } from '../operations.ts';
+import { findOwner, wrapMethod } from '../wrapMethod.ts';
+import type { Resource, Resources } from './resources.ts';
+
+// Captured at startup, because the program may replace them.
+const NativePromise = Promise;
+const { then } = Promise.prototype;
+
+const takesDescriptor = /^(close|read(Buffers)?|write(Buffers?|String)|f[a-z]+)$/;
+
+export class ThreadPool {
+  readonly #internals: Internals;
+  readonly #parts: LoopParts;
+  readonly #resources: Resources;
+  readonly #wrapped = new WeakSet<object>();
+
+  constructor(internals: Internals, parts: LoopParts, resources: Resources) {
+    this.#internals = internals;
+    this.#parts = parts;
+    this.#resources = resources;
+  }
+
+  install(): void {
+    const [files, folders, names] = ['fs', 'fs_dir', 'cares_wrap'].map((name) => this.#internals.binding(name)) as [
+      Methods,
+      Methods,
+      Methods,
+    ];
+    const prototypeOf = (type: unknown): Methods => (type as Methods).prototype as Methods;
+    for (const owner of [files, folders, prototypeOf(folders.DirHandle)]) {
+      const methods = Object.getOwnPropertyNames(owner).filter((name) => /^[a-z]/.test(name) && name !== 'constructor');
+      for (const name of methods) {
+        const needsDescriptor = owner === files && takesDescriptor.test(name);
+        const effect = owner === files ? name : `${name} of a folder`;
+        wrapMethod(owner, name, (call, self, args) => {
+          const start = (): unknown => Reflect.apply(call, self, args);
+          // Native code checks descriptors, and its error must reach the caller.
+          if (needsDescriptor && !isDescriptor(args[0])) return start();
+          return args.includes(files.kUsePromises) ? this.#promiseEffect(effect, start) : this.#callWithRequest(effect, args.at(-1), start);
+        });
+      }
+    }
+    wrapMethod(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
+    for (const name of ['getaddrinfo', 'getnameinfo']) {
+      wrapMethod(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
+    }
+    for (const name of ['compile', 'instantiate']) {
+      wrapMethod(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
+        this.#holdResult(this.#parts.steps.startOperation('WebAssembly'), Reflect.apply(compile, self, args)),
+      );
+    }
+    this.#resources.onCreate((resource, known) => this.#wrapJob(resource, known));
+  }
+
+  /** The last argument of a call with a callback is its request. Any other call is synchronous. */
+  #callWithRequest(name: string, last: unknown, start: () => unknown): unknown {
+    const request = typeof last === 'object' && last !== null ? this.#resources.get(last) : undefined;
+    return request === undefined ? start() : this.#holdEffect(request.operation, name, start);
+  }
+
+  #holdEffect(operation: Operation, name: string, start: () => unknown): undefined {
+    const { context } = this.#internals;
+    const { operations } = this.#parts;
+    const saved = context.current();
+    const run = (): void => {
+      const outer = context.exchange(saved);
+      operations.inPool.add(operation);
+      start();
+      context.exchange(outer);
+    };
+    operations.hold(operation, { kind: kindOfEffect(name), run });
+  }
+
+  #promiseEffect(name: string, start: () => unknown): Promise<unknown> {
+    const operation = this.#parts.steps.startOperation(name);
+    return new NativePromise((resolve, reject) => {
+      this.#holdEffect(operation, name, () => this.#settleLater(operation, start, resolve, reject));
+    });
+  }
+
+  #holdResult(operation: Operation, result: unknown): Promise<unknown> {
+    this.#parts.operations.inPool.add(operation);
+    return new NativePromise((resolve, reject) => this.#settleLater(operation, () => result, resolve, reject));
+  }
+
+  /** Native code settles these promises itself, so the program gets another one. */
+  #settleLater(operation: Operation, start: () => unknown, resolve: (value: unknown) => void, reject: (error: unknown) => void): void {
+    const hold = (settle: (result: unknown) => void) => (result: unknown) =>
+      this.#parts.operations.hold(operation, { kind: 'completion', run: () => settle(result) });
+    try {
+      Reflect.apply(then, start(), [hold(resolve), hold(reject)]);
+    } catch (error) {
+      hold(reject)(error);
+    }
+  }
+
+  /** `result`: of the call that has started it. */
+  #startWork(resource: object, result: unknown): unknown {
+    const operation = this.#resources.get(resource)?.operation;
+    if (operation === undefined) return result;
+    if (result instanceof NativePromise) return this.#holdResult(operation, result);
+    // Anything else is an error code, or the result of a synchronous job.
+    if (!result) this.#parts.operations.inPool.add(operation);
+    return result;
+  }
+
+  /** Each class of jobs is wrapped when its first instance is created, because loading their bindings takes time. */
+  #wrapJob(resource: object, { type, traits }: Resource): void {
+    const name = type === 'ZLIB' ? 'write' : 'run';
+    const owner = traits.source === 'pool' ? findOwner(resource, name) : null;
+    if (owner === null || this.#wrapped.has(owner)) return;
+    this.#wrapped.add(owner);
+    wrapMethod(owner, name, (run, job, args) => {
+      const start = (): unknown => Reflect.apply(run, job, args);
+      const known = this.#resources.get(job);
+      return known?.type === 'FSREQCALLBACK'
+        ? this.#holdEffect(known.operation, job.constructor.name, start)
+        : this.#startWork(job, start());
+    });
+  }
+}
+
+/** `name`: of a native function, or of a class such as `ReadFileJob`. */
+function kindOfEffect(name: string): StepKind {
+  if (/^open(FileHandle)?$/.test(name)) return 'open';
+  if (/^read(Buffers|FileJob)?$/i.test(name)) return 'read';
+  return /^write/i.test(name) ? 'write' : 'effect';
+}
+
+function isDescriptor(value: unknown): boolean {
+  return typeof value === 'number' && value >= 0 && (value | 0) === value;
+}

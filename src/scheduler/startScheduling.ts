@@ -1,0 +1,124 @@
+// Puts the parts of the scheduler together, and takes over the event loop of this thread.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { isMainThread, parentPort } from 'node:worker_threads';
+import { replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
+import { createRandom } from '../model/schedule/random.ts';
+import type { ThreadSchedule } from '../model/schedule/schedule.ts';
+import type { Clocks } from './clocks.ts';
+import { DelayPlan } from './delays.ts';
+import { waitForDebugger } from './inspect.ts';
+import type { Internals } from './internals.ts';
+import { NativeLoop } from './loop/nativeLoop.ts';
+import { type LoopParts, Phases } from './loop/phases.ts';
+import { PoolWait } from './loop/poolWait.ts';
+import { Replay } from './loop/replay.ts';
+import { Timers } from './loop/timers.ts';
+import { Operations } from './operations.ts';
+import type { Project } from './project.ts';
+import type { Scripts } from './scripts.ts';
+import { Sites } from './sites.ts';
+import { Callbacks } from './sources/callbacks.ts';
+import { countSynchronousWaits, informChildren, type Parent } from './sources/otherThreads.ts';
+import { Ports } from './sources/ports.ts';
+import { Resources } from './sources/resources.ts';
+import { Sockets } from './sources/sockets.ts';
+import { ThreadPool } from './sources/threadPool.ts';
+import { Steps } from './steps.ts';
+import type { ThreadLog } from './threadLog.ts';
+import { VirtualTime } from './virtualTime.ts';
+import { wrapMethod } from './wrapMethod.ts';
+
+export interface Thread {
+  readonly folder: string;
+  readonly contract: SchedulerContract;
+  readonly internals: Internals;
+  readonly project: Project;
+  readonly clocks: Clocks;
+  readonly parent: Parent | undefined;
+  readonly scripts: Scripts;
+}
+
+const realDateNow = Date.now;
+
+/** @param isInTool - whether a tool such as a test runner has loaded the user code */
+export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolean): void {
+  const { contract, internals, clocks, parent } = thread;
+  if (contract.debuggedThread === log.name) waitForDebugger();
+  const recorded = readRecorded(thread.folder, log.name);
+  const epochMs = recorded?.epochMs ?? realDateNow() + Math.max(0, parent?.aheadMs ?? 0);
+  log.write(['start', epochMs]);
+  const loop = new NativeLoop(internals);
+  const sites = new Sites(internals, thread.project, log, thread.scripts);
+  const parts = createParts(thread, log, sites, () => loop.notify());
+  const { time, operations, steps, timers } = parts;
+  clocks.start(time, epochMs, createRandom(`${contract.plan.seed} ${log.name}`));
+  if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
+  const phases = new Phases(parts);
+  const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
+
+  const resources = new Resources(parts, sites);
+  const sockets = new Sockets(internals, operations, resources);
+  const ports = new Ports(operations, resources);
+  new ThreadPool(internals, parts, resources).install();
+  informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: clocks.now() - realDateNow() }));
+  countSynchronousWaits(internals, parts, () => replay?.returnMs);
+  // The channel of a test runner is not scheduled: what it says varies from run to run.
+  if (!isInTool) adoptParent(internals, resources);
+  resources.enable();
+  const onOtherCallback = (): void => {
+    phases.onOtherCallback();
+    loop.notify();
+  };
+  new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback }).install();
+  watchNativeWork(time);
+  syncBuiltinESMExports();
+
+  const poolWait = new PoolWait(operations);
+  loop.start({
+    decide(hasWaited) {
+      sockets.findExternal();
+      return poolWait.decide() ?? (replay ?? phases).decide(hasWaited);
+    },
+    resumeImmediates: timers.runImmediates,
+    afterStep() {
+      steps.running = undefined;
+    },
+  });
+}
+
+function createParts({ contract, internals }: Thread, log: ThreadLog, sites: Sites, notify: () => void): LoopParts {
+  const time = new VirtualTime();
+  const delays = new DelayPlan(contract.plan, log);
+  const operations = new Operations(time, delays, notify);
+  const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ step, text }) => [step, text]));
+  const steps = new Steps({ time, log, sites, operations, marks });
+  return { time, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
+}
+
+function readRecorded(folder: string, thread: string): ThreadSchedule | undefined {
+  const file = join(folder, replayFileName(thread));
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as ThreadSchedule) : undefined;
+}
+
+function adoptParent({ module }: Internals, resources: Resources): void {
+  if (parentPort !== null) resources.adopt(parentPort, 'MESSAGEPORT');
+  else if (process.channel !== undefined) {
+    resources.adopt(Reflect.get(process, module('internal/child_process').kChannelHandle as symbol), 'PIPEWRAP');
+  }
+}
+
+/** Addons and `Atomics.waitAsync` settle promises without a callback that the scheduler could see. */
+function watchNativeWork(time: VirtualTime): void {
+  for (const [owner, name] of [
+    [process, 'dlopen'],
+    [Atomics, 'waitAsync'],
+  ] as const) {
+    wrapMethod(owner, name, (call, self, args) => {
+      time.stopSkipping();
+      return Reflect.apply(call, self, args);
+    });
+  }
+}

@@ -1,0 +1,68 @@
+// Virtual time: it passes only between steps, and skips waiting as long as nothing outside the thread depends on real time.
+
+const { uptime } = process;
+
+export function realMs(): number {
+  return uptime() * 1000;
+}
+
+/** A step that reads the clock this often is waiting for it. */
+const busyReadings = 100;
+const busyReadingMs = 0.002;
+const readingMs = 0.000002;
+/** Virtual time may be this much ahead of real time, because the event loop can't wait for less. */
+const toleranceMs = 1;
+
+export class VirtualTime {
+  /** Milliseconds since user code started. */
+  nowMs = 0;
+  #readings = 0;
+  #isReal = false;
+  /** The virtual time up to which real time has passed too, and the real time at which that was known. */
+  #waited = { untilMs: 0, atRealMs: 0, targetMs: 0 };
+
+  /** The time for the program's clocks. Each reading is later than the previous one. */
+  read(): number {
+    if (this.#readings < busyReadings) this.#readings++;
+    else this.nowMs += busyReadingMs;
+    return this.nowMs + this.#readings * readingMs;
+  }
+
+  /** Never goes back, and always advances a little. */
+  advanceTo(timeMs: number): void {
+    this.nowMs = Math.max(this.nowMs + 2 * busyReadings * readingMs, timeMs);
+    this.#readings = 0;
+  }
+
+  /** From now on, waiting takes real time. Otherwise a timeout would expire before another process could answer. */
+  stopSkipping(): void {
+    if (this.#isReal) return;
+    this.#isReal = true;
+    this.#waited = { untilMs: this.nowMs, atRealMs: realMs(), targetMs: this.nowMs };
+  }
+
+  get isSkipping(): boolean {
+    return !this.#isReal;
+  }
+
+  /** The virtual time that corresponds to this moment of a wait. */
+  get arrivalMs(): number {
+    return this.#isReal ? Math.max(this.nowMs, this.#countWaiting()) : this.nowMs;
+  }
+
+  /** Returns how many real milliseconds must pass before virtual time may advance to `targetMs`. */
+  waitFor(targetMs: number): number {
+    if (!this.#isReal) return 0;
+    const missingMs = targetMs - this.#countWaiting();
+    this.#waited.targetMs = targetMs;
+    return missingMs < toleranceMs ? 0 : missingMs;
+  }
+
+  #countWaiting(): number {
+    const waited = this.#waited;
+    const atRealMs = realMs();
+    waited.untilMs = Math.min(waited.untilMs + atRealMs - waited.atRealMs, Math.max(this.nowMs, waited.targetMs));
+    waited.atRealMs = atRealMs;
+    return waited.untilMs;
+  }
+}
