@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
 const platform = `${process.platform}-${process.arch}`;
-const sources = ['mapping.c', 'stacks.c', 'watchdog.c'].map((name) => join(root, 'src/native', name));
+const sources = ['mapping.c', 'stacks.c', 'turns.c', 'watchdog.c'].map((name) => join(root, 'src/native', name));
 const header = join(root, 'src/native/addon.h');
 const folder = join(root, 'build/native');
 

@@ -20,6 +20,7 @@ export function collectFindings(trace: Trace): readonly Finding[] {
 export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
   const found: Finding[] = [];
   for (const rule of rules) {
+    if (rule.needsFullDetail && trace.header.level !== 'full') continue;
     for (const each of rule.find(trace)) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';

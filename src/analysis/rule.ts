@@ -15,6 +15,8 @@ export interface Rule {
   readonly severity: Severity;
   /** What to try next, in one sentence. Null if that depends on the program. */
   readonly suggestion: TranslatableText | null;
+  /** Set if the rule concludes from what a trace lacks, or from counts. It is then applied only if no thread was at level `watch`. */
+  readonly needsFullDetail?: true;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

@@ -15,6 +15,7 @@ export type TraceLevel = Exclude<LevelOption, 'auto'> | 'mixed';
 
 /** Why a thread takes a closer look. The position is the code in files, so only append. */
 export const lookReasons = ['on demand', 'stall', 'error', 'slow request'] as const;
+export type LookReason = (typeof lookReasons)[number];
 
 /** All threads take a closer look until the modification time of the file with this name in the run's folder. It has no contents. */
 export const lookFileName = 'look';

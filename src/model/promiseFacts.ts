@@ -6,7 +6,7 @@ import { siteKinds } from './vocabulary.ts';
 
 /** Only of threads without gaps, at level `full`. */
 export interface PromiseFacts {
-  /** By thread. Unlike for `Thread.complete`, a thread that still runs or was killed has none. */
+  /** By thread. Level `watch` counts as a gap. Unlike for `Thread.complete`, a thread that still runs or was killed has none. */
   readonly hasGaps: readonly boolean[];
   readonly ignored: readonly IgnoredPromise[];
   readonly backlogs: readonly Backlog[];

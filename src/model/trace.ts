@@ -164,7 +164,7 @@ export interface TaskTable {
   readonly settledNs: Times<TaskIndex>;
   /** Code in outcomes. */
   readonly outcome: Column<TaskIndex>;
-  /** 1 if its promise was awaited, returned, combined or given a handler. Unknown at level `light`, in gaps, and for `for await` over an array. */
+  /** 1 if its promise was awaited, returned, combined or given a handler. Unknown at level `watch`, in gaps, and for `for await` over an array. */
   readonly isObserved: Column<TaskIndex>;
   readonly createEvent: Column<TaskIndex, EventIndex>;
   readonly settleEvent: Column<TaskIndex, EventIndex>;

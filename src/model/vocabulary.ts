@@ -12,8 +12,11 @@ export type LaneKind = (typeof laneKinds)[number];
 export type TaskKind = keyof typeof taskTraits;
 export const taskKinds: readonly TaskKind[] = namesOf(taskTraits);
 
-export const outcomes = ['pending', 'fulfilled', 'rejected', 'finished', 'cancelled'] as const;
-/** `finished` is for tasks without a promise to settle: callbacks and root tasks. */
+export const outcomes = ['pending', 'fulfilled', 'rejected', 'finished', 'cancelled', 'unknown'] as const;
+/**
+ * `finished` is for tasks without a promise to settle: callbacks and root tasks. `unknown`: the task was pending when its thread changed to
+ * level `watch`, which does not record its end. Its time ends there.
+ */
 export type Outcome = (typeof outcomes)[number];
 
 export const eventKinds = [

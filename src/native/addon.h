@@ -31,6 +31,7 @@ void request_interrupt(void *isolate, void (*callback)(void *isolate, void *data
 /** In an interrupt: writes the fields that describe the current stack (see model/stackSamples.ts), and returns their length. */
 size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, char *text, size_t size);
 
+napi_value count_turns(napi_env env, napi_callback_info info);
 napi_value start_watchdog(napi_env env, napi_callback_info info);
 napi_value wake_watchdog(napi_env env, napi_callback_info info);
 napi_value take_samples(napi_env env, napi_callback_info info);

@@ -179,10 +179,7 @@ function describeRun(
     bytes: threads.reduce((sum, { replay }) => sum + replay.bytes, 0),
     command: manifest.command,
     cwd: manifest.cwd,
-    level: combineLevels(
-      manifest.level,
-      threads.map(({ replay }) => replay.levels),
-    ),
+    level: combineLevels(threads.map(({ replay }) => replay.levels)),
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),

@@ -22,14 +22,21 @@ export function assemblePendingPromises(parts: readonly ThreadPart[], tables: Ro
   }
   return parts.flatMap(({ replay }, thread) => {
     const own = waitingByThread.get(thread) ?? [];
-    return own.length + ofLocks[thread].length === 0 ? [] : listPending(replay.state, thread, own, ofLocks[thread]);
+    return own.length + ofLocks[thread].length === 0 ? [] : listPending(replay, thread, own, ofLocks[thread]);
   });
 }
 
-function listPending(state: ThreadTasks, thread: number, waiting: readonly number[], ofLocks: readonly number[]): PendingPromise[] {
+function listPending(
+  { state, levels }: ThreadPart['replay'],
+  thread: number,
+  waiting: readonly number[],
+  ofLocks: readonly number[],
+): PendingPromise[] {
   const { promises, tasks, aggregates } = state;
-  const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0;
   const awaitedBy = Map.groupBy(waiting, (task) => tasks.awaited[task]);
+  // At level `watch`, any other promise may have settled without a record.
+  const isKnown = (id: number): boolean => levels.level === 'full' || awaitedBy.has(id) || tasks.settleEvent[promises.owner[id]] < 0;
+  const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0 && isKnown(id);
   const followed = findFollowed(state);
   const losers = new Set(aggregates.losers(isPending));
   const reached = new Set([...awaitedBy.keys(), ...losers].concat(ofLocks).filter(isPending));

@@ -8,8 +8,8 @@ const maxAlternatives = 16;
 
 /** O(promises). */
 export function assemblePromises(parts: readonly ThreadPart[]): PromiseFacts {
-  // In a gap, any promise may have been awaited or settled.
-  const hasGaps = parts.map(({ replay }) => replay.gaps.hasAny);
+  // In a gap and at level `watch`, any promise may have been awaited or settled.
+  const hasGaps = parts.map(({ replay }) => replay.gaps.hasAny || replay.levels.level !== 'full');
   const whole = parts.filter((_, thread) => !hasGaps[thread]);
   return { hasGaps, ignored: whole.flatMap(ignoredPromises), backlogs: whole.flatMap(findBacklogs) };
 }

@@ -1,7 +1,7 @@
 // Replays the records of coroutines, that is of instrumented async functions and generators.
 
 import { unknownAwaited } from '../model/wire/records.ts';
-import { asyncGeneratorSite, outcomeCode, reasonCode, taskCode, yieldSite } from './codes.ts';
+import { asyncGeneratorSite, forAwaitSite, outcomeCode, reasonCode, taskCode, yieldSite } from './codes.ts';
 import { IdToRow } from './idToRow.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
 import { taskFlags } from './rows/taskRows.ts';
@@ -30,6 +30,13 @@ export class Coroutines {
   /** The task that awaits a thenable; −1 if there is none. V8 wraps the thenable in a promise, which is the next one to be created. */
   #thenableAwaiter = -1;
 
+  /** Coroutines up to this id have lived at level `watch`, so no record says when their promises settle. */
+  #lastWatchedId = 0;
+  /** The rows of {@link #ids} before this one were entered before the last change to level `watch`. */
+  #firstFullRow = 1;
+  /** At level `watch`: when the last turn of the event loop ended. */
+  turnEndNs = -1;
+
   constructor(thread: ThreadTasks, settling: Settling) {
     this.#thread = thread;
     this.#settling = settling;
@@ -52,6 +59,24 @@ export class Coroutines {
     this.#ids.skipTo(tasks);
   }
 
+  skip(count: number): void {
+    this.#ids.skipTo(this.#ids.lastId + count, true);
+  }
+
+  /** The thread changes to level `watch`. Ends the tasks that only follow a returned promise. O(coroutines since the last change). */
+  startWatch(): void {
+    const thread = this.#thread;
+    for (const task of this.#taskOf.slice(this.#firstFullRow))
+      if (thread.hasFlag(task, taskFlags.exited)) thread.finish(task, outcomeCode.unknown);
+    this.#lastWatchedId = Number.POSITIVE_INFINITY;
+  }
+
+  endWatch(): void {
+    this.#lastWatchedId = this.#ids.lastId;
+    this.#firstFullRow = this.#taskOf.length;
+    this.turnEndNs = -1;
+  }
+
   replaceRows({ task, promise }: RowReplacer): void {
     this.lastPromise = promise(this.lastPromise);
     this.#thenableAwaiter = task(this.#thenableAwaiter);
@@ -69,6 +94,7 @@ export class Coroutines {
       taskOf.push(task);
     }
     this.#taskOf = taskOf;
+    this.#firstFullRow = 1;
     this.#ids.keepRows(Uint32Array.from(rows), removed);
   }
 
@@ -145,12 +171,14 @@ export class Coroutines {
     if (task < 0) return;
     thread.pop();
     this.#identifyFunction(task, site);
-    const isYield = thread.texts.sites[site]?.kind === yieldSite;
+    const siteKind = thread.texts.sites[site]?.kind;
+    const isYield = siteKind === yieldSite;
     thread.observe(awaited, task);
     const isThenable = awaited === foreignThenable;
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
-    const event = thread.block(task, isYield ? reasonCode.yield : reasonCode.await, site, promise);
+    const reason = isYield ? reasonCode.yield : siteKind === forAwaitSite ? reasonCode['for await'] : reasonCode.await;
+    const event = thread.block(task, reason, site, promise);
     if (awaited === 0 && !isYield) thread.readyBy(thread.tasks.openWait[task], event);
   }
 
@@ -166,6 +194,8 @@ export class Coroutines {
       return;
     }
     thread.beginOnEmptyStack(time, false);
+    // A call that ended in an earlier turn has returned a thenable, which the task has waited for since.
+    if (thread.promises.settledNs[thread.tasks.awaited[task]] <= this.turnEndNs) thread.tasks.awaited[task] = 0;
     this.#settling.reaction = 0;
     this.#settling.forget();
     thread.wake(task);
@@ -224,6 +254,14 @@ export class Coroutines {
     const promise = tasks.promise[task];
     if (id === rootId) thread.finish(task, outcomeCode.finished);
     else if (promise === 0 || tasks.kind[task] === taskCode['async generator']) thread.finish(task, thread.outcomeOf(task));
+    else if (id <= this.#lastWatchedId) this.#settleWatched(task, promise);
     else if (promises.follows[promise] > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]);
+  }
+
+  #settleWatched(task: number, promise: number): void {
+    const thread = this.#thread;
+    if (thread.promises.follows[promise] > 0) thread.setFlag(task, taskFlags.followsUnknown);
+    if (thread.outcomeOf(task) === outcomeCode.finished) thread.finish(task, outcomeCode.finished);
+    else this.#settling.settle(promise);
   }
 }

@@ -7,6 +7,8 @@ interface Gap {
   readonly from: number;
   readonly to: number;
   readonly skipped: number;
+  /** Whether no record refers to these ids. */
+  readonly isUnused: boolean;
 }
 
 /** Shared by all instances, because a run can have tens of thousands of threads. */
@@ -32,11 +34,11 @@ export class IdToRow {
     return ++this.#last - this.#skipped;
   }
 
-  /** After a gap: marks all ids up to `id` as assigned. The new ones have no rows. */
-  skipTo(id: number): void {
+  /** After a gap: marks all ids up to `id` as assigned. The new ones have no rows. `isUnused`: no record will refer to them. */
+  skipTo(id: number, isUnused = false): void {
     if (id <= this.#last) return;
     this.#skipped += id - this.#last;
-    this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped });
+    this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped, isUnused });
     this.#last = id;
     this.#lastGapEnds = id;
   }
@@ -60,7 +62,13 @@ export class IdToRow {
   keepRows(rows: Uint32Array, removed: number): void {
     const ofRow = this.#idsOf(rows);
     this.#skipped = this.#last + 1 - rows.length;
-    this.#older = { last: this.#last, skipped: this.#skipped, ofRow, gaps: [...this.#older.gaps, ...this.#gaps], removed };
+    this.#older = {
+      last: this.#last,
+      skipped: this.#skipped,
+      ofRow,
+      gaps: [...this.#older.gaps, ...this.#gaps.filter(({ isUnused }) => !isUnused)],
+      removed,
+    };
     this.#gaps = [];
     this.#lastGapEnds = this.#last;
   }

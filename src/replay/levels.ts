@@ -23,12 +23,12 @@ export class Levels {
   }
 
   get level(): TraceLevel {
-    if (this.#spans.length === 0) return this.#startsAtFull ? 'full' : 'watch';
+    if (this.#spans.length === 0) return 'full';
     return this.#startsAtFull || this.#spans.length > 1 || this.#spans[0].kind === lookKind ? 'mixed' : 'watch';
   }
 
   get isWatching(): boolean {
-    return this.#spans.length === 0 ? !this.#startsAtFull : this.#spans.at(-1)!.kind === watchKind;
+    return this.#spans.at(-1)?.kind === watchKind;
   }
 
   /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
@@ -58,7 +58,7 @@ export class Levels {
 }
 
 /** The level of a trace whose threads have these. */
-export function combineLevels(option: LevelOption, threads: readonly Levels[]): TraceLevel {
-  const first = threads[0]?.level ?? (option === 'watch' ? 'watch' : 'full');
+export function combineLevels(threads: readonly Levels[]): TraceLevel {
+  const first = threads[0]?.level ?? 'full';
   return threads.every(({ level }) => level === first) ? first : 'mixed';
 }

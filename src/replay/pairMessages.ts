@@ -26,6 +26,7 @@ export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessa
       process: metadata.parts[thread].process,
       threadId: header.threadId,
       complete: metadata.parts[thread].complete,
+      hasWatched: replay.levels.level !== 'full',
       clockErrorNs: header.clockErrorNs,
       endedNs: replay.state.nowNs,
     }),

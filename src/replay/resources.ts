@@ -15,6 +15,8 @@ export interface ResourceStore {
   store(asyncId: number, resource: Resource): boolean;
   /** Removes a resource from the store, and gives it a new task with the same content. Undefined if it is not stored. O(log stored). */
   take(asyncId: number): Resource | undefined;
+  /** The async ids of all stored resources. */
+  list(): readonly number[];
 }
 
 const unknownType = resourceType('');
@@ -50,6 +52,15 @@ export class Resources {
       if (isSettled && !isNeeded && !repeating.has(asyncId)) this.#resources.delete(asyncId);
       else if (task >= 0 && createdNs < beforeNs && store.store(asyncId, resource)) this.#resources.delete(asyncId);
     }
+  }
+
+  /** The thread changes to level `watch`, which records no callbacks: it is unknown how the pending ones end. O(resources). */
+  startWatch(): void {
+    const thread = this.#thread;
+    for (const asyncId of this.#store?.list() ?? []) this.#find(asyncId);
+    // In the order of their ids, which does not depend on what was stored.
+    for (const [, { task }] of [...this.#resources].sort(([a], [b]) => a - b)) if (task >= 0) thread.finish(task, outcomeCode.unknown);
+    this.#resources.clear();
   }
 
   #find(asyncId: number): Resource | undefined {

@@ -116,7 +116,7 @@ export class ThreadReplay implements Records {
 
   constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
-    const state = new ThreadTasks(rows, level !== 'watch');
+    const state = new ThreadTasks(rows);
     this.levels = new Levels(level, rows.texts);
     this.#ids = new ThreadTexts(rows.texts);
     this.#observations = rows.observations;
@@ -540,13 +540,28 @@ export class ThreadReplay implements Records {
   }
 
   watchStart(time: number): void {
+    const { isWatching } = this.levels;
+    if (!isWatching) this.state.suspendIterations();
     this.state.nowNs = time;
     this.levels.startWatch(time, this.records);
+    if (isWatching) return;
+    this.#coroutines.startWatch();
+    this.#resources.startWatch();
   }
 
   lookStart(time: number, reason: number): void {
     this.state.nowNs = time;
+    if (this.levels.isWatching || this.levels.level === 'full') this.#coroutines.endWatch();
     this.levels.startLook(time, reason, this.records);
+  }
+
+  skipTasks(count: number): void {
+    this.#coroutines.skip(count);
+  }
+
+  turnEnd(time: number): void {
+    this.state.beginOnEmptyStack(time, false);
+    this.#coroutines.turnEndNs = time;
   }
 
   sampler(headerJson: string): void {

@@ -43,12 +43,10 @@ export class ThreadTasks {
   #sleepingTask = -1;
   /** Depth of the stack at which a debugger has paused the thread; otherwise −1. */
   #pausedDepth = -1;
-  /** Whether the wakers and ready times of waits are recorded. At the light level, only those of `Atomics.wait` are. */
-  readonly hasWakers: boolean;
   /** The task of the top-level code; −1 before the thread's header. */
   root = -1;
 
-  constructor(rows: RunRows, hasWakers: boolean) {
+  constructor(rows: RunRows) {
     this.texts = rows.texts;
     this.groups = new TaskGroups(rows.groups, rows.texts);
     this.events = rows.events;
@@ -56,7 +54,6 @@ export class ThreadTasks {
     this.slices = rows.slices;
     this.waits = rows.waits;
     this.stack = new TaskStack(rows.tasks);
-    this.hasWakers = hasWakers;
   }
 
   /** Replaces the rows outside of the tables. */
@@ -141,7 +138,7 @@ export class ThreadTasks {
     if (!this.promises.has(promise)) return;
     this.waits.awaited[wait] = this.promises.owner[promise];
     const event = this.promises.settleEvent[promise];
-    if (event < 0 || !this.hasWakers) return;
+    if (event < 0) return;
     this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait], this.promises.settledNs[promise]);
     // For a combinator such as `Promise.all`, the waker is the deciding member.
     const decider = this.aggregates.has(promise) ? this.events.causeOf(event) : -1;
@@ -186,7 +183,6 @@ export class ThreadTasks {
 
   /** Marks a wait as ready, by default from its start. `event`: its waker. */
   readyBy(wait: number, event: number, readyNs: number = this.waits.startNs[wait]): void {
-    if (!this.hasWakers) return;
     this.waits.readyNs[wait] = readyNs;
     this.waits.wokenBy[wait] = event;
   }
@@ -271,7 +267,7 @@ export class ThreadTasks {
     this.#sleepingTask = stack.task;
   }
 
-  /** Adds a task for running code whose start was not recorded, such as a reaction at the light level. */
+  /** Adds a task for running code whose start was not recorded, such as a reaction at level `watch`. */
   #beginUnknownReaction(source: number): void {
     this.wake(this.createLate(taskCode.promise, this.groups.groupOf(taskCode.promise, 'unknown reaction', source), -1, this.nowNs));
   }

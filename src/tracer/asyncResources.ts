@@ -1,10 +1,9 @@
 // Records the async resources of Node.js. The only file that uses node:async_hooks.
 
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
-import type { LaunchContract } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
-import { getSymbolProperty } from './patchMethod.ts';
+import { getSymbolProperty, guarded } from './patchMethod.ts';
 import { PendingTicks } from './pendingTicks.ts';
 import type { Recorder } from './recorder.ts';
 import type { StallDetector } from './stallDetector.ts';
@@ -53,13 +52,8 @@ export class RecordedResources implements AsyncResources {
   #nameUnits = 0;
   /** The type with the {@link commonName}, once it is needed. */
   #commonType: ResourceType | undefined;
-  /** Pending ticks: at the full level those whose creation was recorded, at the light level those that are not recorded at all. */
+  /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
-  readonly #isLight: boolean;
-  /** Whether to skip ticks that no call in user code created. Only at the light level, because each HTTP request creates seven of them. */
-  #skipsTicks = false;
-  /** Async id of the running tick, if it is not recorded; otherwise 0. */
-  #skippedTick = 0;
   lastAsyncId = 0;
   isEnabled = false;
   readonly #hook = this.#createHook();
@@ -84,10 +78,9 @@ export class RecordedResources implements AsyncResources {
   /** Wrappers around the callbacks of the program's own async hooks. */
   readonly #filters = new WeakSet<object>();
 
-  constructor(recorder: Recorder, stallDetector: StallDetector, level: LaunchContract['level']) {
+  constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
     this.#stallDetector = stallDetector;
-    this.#isLight = level === 'watch';
   }
 
   /**
@@ -195,13 +188,11 @@ export class RecordedResources implements AsyncResources {
       return;
     }
     this.lastAsyncId = asyncId;
-    const isTick = type === 'TickObject';
-    if (isTick && this.#skipsTicks && recorder.creationSite === 0 && this.#ticks.add(asyncId)) return;
     const { nameId, listeners } = this.#types.get(type) ?? this.#addType(type);
     const { clock, creationSite } = recorder;
     clock.read();
     recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
-    if (isTick && !this.#isLight) this.#ticks.add(asyncId);
+    if (type === 'TickObject') this.#ticks.add(asyncId);
     // No `for…of`, because the program may have replaced the array iterator.
     for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
   }
@@ -233,16 +224,9 @@ export class RecordedResources implements AsyncResources {
     const clock = recorder.clock;
     const lastActive = clock.time;
     const isKnownTick = this.#ticks.take(asyncId);
-    if (isKnownTick && this.#isLight) {
-      this.#skippedTick = asyncId;
-      clock.ran = ranSinceReading.program;
-      return;
-    }
     // A known tick was queued before the last callback ended, so the event loop has not waited in between.
     let time = isKnownTick ? clock.now(ranSinceReading.microtasks) : clock.read();
     clock.ran = ranSinceReading.program;
-    // Not set earlier: the first callback may be a tick, and its record marks the end of the top-level code.
-    this.#skipsTicks = this.#isLight;
     if (this.#depth++ === 0) {
       this.#stallDetector.startTurn(lastActive, time);
       recorder.startTurn(time);
@@ -264,10 +248,6 @@ export class RecordedResources implements AsyncResources {
 
   #after(asyncId: number): void {
     if (this.#isHidden(asyncId)) return;
-    if (asyncId === this.#skippedTick) {
-      this.#skippedTick = 0;
-      return;
-    }
     const clock = this.#recorder.clock;
     clock.read();
     this.#recorder.begin().at(clock).asyncAfterNow(asyncId);
@@ -282,7 +262,6 @@ export class RecordedResources implements AsyncResources {
  * track promises.
  */
 function withoutPromiseTracking(enable: () => void): void {
-  // Loaded only here, because the light level doesn't need the module otherwise.
   const { promiseHooks } = process.getBuiltinModule('node:v8');
   const { createHook: original } = promiseHooks;
   promiseHooks.createHook = () => () => {};
@@ -291,6 +270,26 @@ function withoutPromiseTracking(enable: () => void): void {
   } finally {
     promiseHooks.createHook = original;
   }
+}
+
+/**
+ * A hook that calls `listener` before each callback that Node.js starts on an empty stack.
+ * @returns the function that enables or disables it. `hasProgramHooks`: see {@link RecordedResources.enable}
+ */
+export function createCallbackHook(listener: () => void): (isEnabled: boolean, hasProgramHooks: boolean) => void {
+  let depth = 0;
+  const callbacks = {
+    trackPromises: false,
+    before: () => void (depth++ === 0 && guarded(listener)),
+    after: () => void (depth > 0 && depth--),
+  };
+  const hook = createHook(callbacks);
+  return (isEnabled, hasProgramHooks) => {
+    depth = 0;
+    if (!isEnabled) hook.disable();
+    else if (hasProgramHooks) hook.enable();
+    else withoutPromiseTracking(() => hook.enable());
+  };
 }
 
 // Captured at startup, because the program may replace them.

@@ -74,6 +74,11 @@ export class Clock {
     return this.time;
   }
 
+  /** Converts a time of `performance.now`. */
+  timeOf(elapsedMs: number): number {
+    return elapsedMs * 1e6 + this.#offset;
+  }
+
   /** Returns the current time. Reuses the last reading if only `harmless` code has run since. */
   now(harmless: RanSinceReading): number {
     if (this.ran !== harmless || ++this.#reuses > maxReuses) this.read();

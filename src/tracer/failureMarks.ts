@@ -42,6 +42,7 @@ export function installFailureMarks(
     const text = describe(error);
     recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
     recorder.triggers.onError(text);
+    recorder.lookCloser('error');
     if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe(errorFrame, stack[depth]!, 0, depth);
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {

@@ -1,4 +1,4 @@
-// The probes that instrumented source calls: their interface, and those that work the same at both recording levels.
+// The probes that instrumented source calls: their interface, and those that need no promises.
 
 import { runtimeGlobal } from '../model/launch.ts';
 import { ranSinceReading } from './clock.ts';
@@ -57,20 +57,17 @@ export function createSharedProbes(
   topLevelSuspended: (site: number) => void,
 ): Pick<Probes, keyof StateProbes | 'e' | 'b' | 'y' | 'f' | 'l' | 'm'> {
   const clock = recorder.clock;
-  let tasks: number = rootTask;
   return {
     ...createStateProbes(recorder),
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;
-      recorder.enter(site);
-      return ++tasks;
+      return recorder.enter(site);
     },
     b(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.instant;
-      recorder.enter(site);
-      return ++tasks;
+      return recorder.enter(site);
     },
     y<T>(task: number, value: T): T {
       recorder.begin().resumeYield(clock.read(), task);

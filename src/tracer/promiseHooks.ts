@@ -1,6 +1,11 @@
-// Installs V8's promise hooks for the duration of the recording.
+// Installs V8's promise hooks, until the recording ends or changes to level `watch`.
 
+import { promiseHooks } from 'node:v8';
 import type { Recorder } from './recorder.ts';
+
+// Captured at startup, because the program may replace them.
+// Not `createHook`: the function that it returns uses the array iterator, which the program may have replaced.
+const { onInit, onBefore, onAfter, onSettled } = promiseHooks;
 
 export interface PromiseHooks {
   init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void;
@@ -10,11 +15,9 @@ export interface PromiseHooks {
 }
 
 export function installPromiseHooks({ init, settled, before, after }: PromiseHooks, recorder: Recorder): void {
-  // Loaded only here, because the light level usually doesn't need the module.
-  // Not `createHook`: the function that it returns uses the array iterator, which the program may have replaced.
-  const { onInit, onBefore, onAfter, onSettled } = process.getBuiltinModule('node:v8').promiseHooks;
   const stops = [onInit(init), before && onBefore(before), after && onAfter(after), onSettled(settled)];
-  recorder.onEnded = () => {
+  recorder.removePromiseHooks = () => {
+    recorder.removePromiseHooks = () => {};
     for (let index = 0; index < stops.length; index++) stops[index]?.();
   };
 }

@@ -75,6 +75,16 @@ export class Promises {
     return id;
   }
 
+  /** To be called when the hooks are removed: they won't report the end of the running reaction. */
+  forget(): void {
+    const recorder = this.#recorder;
+    recorder.begin();
+    recorder.reaction = this.#awaited = undefined;
+    recorder.isContinuation = this.#skipsNextSettle = false;
+    recorder.openReaction = recorder.creationSite = 0;
+    this.#expected = expected.anything;
+  }
+
   /** @returns the id of a promise; 0 if it has none, or `value` is not a promise */
   idOf(value: unknown): number {
     return types.isPromise(value) ? PromiseStamp.of(value) : 0;

@@ -1,6 +1,7 @@
 // Records the events of one thread into its segment files.
 
 import type { LaunchContract, RecordingLimits } from '../model/launch.ts';
+import type { LookReason } from '../model/levels.ts';
 import { maskUrls } from '../model/secrets.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
@@ -27,11 +28,16 @@ export class Recorder extends TaskRecorder {
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
   requestFlush: () => void = () => {};
   /**
-   * Called after the last record, to remove the promise hooks. A promise may still settle while Node.js cleans up the thread,
+   * Also called after the last record. A promise may still settle while Node.js cleans up the thread,
    * for example that of the flush timer. If a hook is called then, V8 throws, which aborts the process under
    * `--abort-on-uncaught-exception`.
    */
-  onEnded: () => void = () => {};
+  removePromiseHooks: () => void = () => {};
+
+  /** Requests a closer look. Set by watch/installLevels.ts. */
+  lookCloser: (reason: LookReason) => void = () => {};
+  /** Whether a test has started in this thread. */
+  runsTests = false;
   copy: LaunchContract['copy'];
   readonly triggers: Triggers;
 
@@ -55,6 +61,15 @@ export class Recorder extends TaskRecorder {
   /** Maximum bytes of records that are lost if the process is killed. */
   get bufferBytes(): number {
     return this.#segments.bufferBytes;
+  }
+
+  /** Number of records so far, written or not. */
+  get records(): number {
+    return this.writer.output.total;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
   }
 
   /** Writes the thread's header, the first of its records. */
@@ -153,6 +168,7 @@ export class Recorder extends TaskRecorder {
   /** Starts a named interval, such as a test. `startNs`: if it has started earlier. @returns the function that ends it, to be called once */
   startActivity(kind: SpanKind, name: string, startNs?: number): (result: ActivityResult) => void {
     const id = ++this.#activities;
+    this.runsTests ||= kind === 'test';
     const code = codeOf(spanKinds, kind);
     const short = truncate(name);
     const writer = this.begin(short.length);
@@ -177,12 +193,14 @@ export class Recorder extends TaskRecorder {
 
   /** Called when the event loop starts a callback. Applies the recording policy and flushes old records. */
   startTurn(time: number): void {
+    this.journal?.write();
     this.#segments.applyPolicy(time);
     if (time - this.#flushedAt > maxBufferedNs && this.hasUnwritten) this.flush();
   }
 
   /** Writes the records that exist only in memory. If that fails, keeps them for the next attempt, up to a limit. */
   flush(): void {
+    this.journal?.write();
     this.#flushedAt = this.clock.time;
     this.#segments.flush();
   }
@@ -194,7 +212,7 @@ export class Recorder extends TaskRecorder {
     this.begin();
     this.#hasEnded = true;
     this.#segments.end(this.clock.time, exitCode);
-    this.onEnded();
+    this.removePromiseHooks();
   }
 
   protected override makeRoom(textBytes: number): void {

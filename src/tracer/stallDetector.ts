@@ -8,7 +8,9 @@ import type { Recorder } from './recorder.ts';
 const idleMs: () => number = Object.getOwnPropertyDescriptor(performance.nodeTiming, 'idleTime')?.get ?? (() => 0);
 
 /** Minimum duration of a stall: the time of a callback and the microtasks after it. */
-const stallNs = 50e6;
+export const stallNs = 50e6;
+/** A longer stall causes a closer look. Shorter ones are common on a busy machine. */
+const noticeableNs = 200e6;
 /** Minimum interval between two readings of the idle time, which keeps their cost negligible. */
 const idleIntervalNs = 1e6;
 const stall: number = codeOf(spanKinds, 'stall');
@@ -44,17 +46,32 @@ export class StallDetector {
   startTurn(lastActive: number, time: number, idleSinceNs: number = time - lastActive): void {
     const start = this.#start;
     this.#start = time;
-    if (time - this.#idleReadAt < idleIntervalNs) return;
     const idleBefore = this.#idleNs;
+    if (!this.readIdleTime(time) || start === 0 || lastActive - start <= stallNs) return;
+    const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
+    const blockedNs = lastActive - start - waitedNs;
+    if (blockedNs > stallNs) this.record(time, start, blockedNs);
+  }
+
+  /** Starts a turn after a time in which the turns were not reported. */
+  restart(time: number): void {
+    this.#start = 0;
+    this.startTurn(time, time);
+  }
+
+  /** Also notifies the listener. @returns false if the last reading is recent enough */
+  readIdleTime(time: number): boolean {
+    if (time - this.#idleReadAt < idleIntervalNs) return false;
     this.#idleNs = idleMs() * 1e6;
     this.#idleReadAt = time;
     this.listener?.onTurn(this.#idleNs);
-    if (start === 0 || lastActive - start <= stallNs) return;
-    const waitedNs = Math.max(0, this.#idleNs - idleBefore - idleSinceNs);
-    const blockedNs = lastActive - start - waitedNs;
-    if (blockedNs <= stallNs) return;
+    return true;
+  }
+
+  record(time: number, start: number, blockedNs: number): void {
     this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
     this.listener?.onStall(start, start + blockedNs);
     this.#recorder.triggers.onStall(start, blockedNs);
+    if (blockedNs > noticeableNs) this.#recorder.lookCloser('stall');
   }
 }

@@ -17,7 +17,6 @@ import { startFlushTimer } from './flushTimer.ts';
 import { createFullProbes } from './fullProbes.ts';
 import { installGcSpans } from './gcSpans.ts';
 import { applyIgnoredNodeOptions } from './ignoredNodeOptions.ts';
-import { createLightProbes } from './lightProbes.ts';
 import { installLoading, type Loading } from './loading/installLoading.ts';
 import { LoopCounters } from './loopCounters.ts';
 import { installMessages } from './messages/installMessages.ts';
@@ -28,7 +27,7 @@ import { Obstacles } from './obstacles/obstacles.ts';
 import { installOutputMarks } from './outputMarks.ts';
 import { guarded } from './patchMethod.ts';
 import { installPerformanceMarks } from './performanceMarks.ts';
-import { installProbes, type Probes } from './probes.ts';
+import { installProbes } from './probes.ts';
 import { createHookEnabler } from './programHooks.ts';
 import { installPromiseHooks } from './promiseHooks.ts';
 import { Promises } from './promises.ts';
@@ -36,13 +35,13 @@ import { Recorder } from './recorder.ts';
 import { loadMapping } from './recording/mapping.ts';
 import { WorkerSegment } from './recording/workerSegment.ts';
 import { Requests } from './requests/requests.ts';
-import { ResourceSites } from './resourceSites.ts';
 import { installStacks } from './stacks/installStacks.ts';
 import { StallDetector } from './stallDetector.ts';
 import { installSynchronization } from './synchronization/installSynchronization.ts';
 import type { Launch } from './takeLaunch.ts';
 import { installTests } from './tests/installTests.ts';
 import { installTimerCancels } from './timerCancels.ts';
+import { installLevels, type Levels } from './watch/installLevels.ts';
 import { installWorkerThreads } from './workerThreads.ts';
 
 /**
@@ -75,26 +74,41 @@ export function startTracing(launch: Launch): void {
   guarded(() => applyIgnoredNodeOptions(note));
   const counters = attempt('counters', () => new LoopCounters(recorder, process.platform));
   let loading: Loading | undefined;
+  const isAttached = contract.attached?.program === process.pid;
   const obstacles = new Obstacles(recorder);
   const timeout = startFlushTimer(recorder, {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
+      levels?.update();
     },
     beforeFlush: () => counters?.sample(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
   const stallDetector = new StallDetector(recorder);
-  const resources = new RecordedResources(recorder, stallDetector, contract.level);
+  const resources = new RecordedResources(recorder, stallDetector);
   resources.hideTimer(timeout);
-  const promises = contract.level !== 'watch' ? new Promises(recorder, stallDetector) : undefined;
+  const promises = new Promises(recorder, stallDetector);
+  // A debugger needs the hooks of level `full` to follow tasks.
+  const levels: Levels | undefined =
+    contract.level === 'full' || contract.isDebugged
+      ? undefined
+      : installLevels({
+          option: contract.level,
+          folder: contract.folder,
+          recorder,
+          resources,
+          promises,
+          stallDetector,
+          addon: mapping,
+          hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
+        });
 
-  const resourceSites = new ResourceSites();
-  loading = attempt('functions', () => load(recorder, resourceSites, contract, note));
+  loading = attempt('functions', () => load(recorder, levels, contract, note));
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
-  const light = (): Probes => createLightProbes(recorder, resourceSites, suspended);
-  const ofLevel = promises === undefined ? light() : createFullProbes(recorder, promises, suspended);
+  const full = createFullProbes(recorder, promises, suspended);
+  const ofLevel = levels?.createProbes(full, suspended) ?? full;
   const probes = { ...ofLevel, l: withObstacles(ofLevel.l, obstacles, recorder) };
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
   installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
@@ -126,7 +140,7 @@ export function startTracing(launch: Launch): void {
   attempt('workers', () =>
     installWorkerThreads(recorder, contract, (source) => loading?.instrumentForThread(source), memory?.flag, registerPatch),
   );
-  const requests = attempt('requests', () => new Requests(recorder));
+  const requests = attempt('requests', () => new Requests(recorder, () => levels?.startRequest()));
   attempt('messages', () =>
     installMessages({
       recorder,
@@ -146,11 +160,11 @@ export function startTracing(launch: Launch): void {
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
   recorder.flush();
   // Installed last: these hooks attribute everything that happens afterwards to the program.
-  attempt('callbacks', () => resources.enable(contract.attached?.program === process.pid));
+  attempt('callbacks', () => (levels === undefined ? resources.enable(isAttached) : levels.update()));
   attempt('async hooks', () => loading?.watchHooks(createHookEnabler(recorder, resources)));
   attempt('pauses in the debugger', () => debugging?.installPauses());
-  const promiseHooks = debugging?.extendHooks(promises?.hooks) ?? promises?.hooks;
-  if (promiseHooks !== undefined) attempt('promises', () => installPromiseHooks(promiseHooks, recorder));
+  if (levels === undefined)
+    attempt('promises', () => installPromiseHooks(debugging?.extendHooks(promises.hooks) ?? promises.hooks, recorder));
   attempt('loaded functions', () => installAttached(contract, recorder, resources, loading));
 }
 
@@ -171,7 +185,7 @@ function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacle
   };
 }
 
-function load(recorder: Recorder, resourceSites: ResourceSites, contract: LaunchContract, note: (text: string) => void): Loading {
+function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchContract, note: (text: string) => void): Loading {
   const bundles = dirname(contract.preload);
   return installLoading({
     transformer: join(bundles, 'transform.cjs'),
@@ -181,7 +195,7 @@ function load(recorder: Recorder, resourceSites: ResourceSites, contract: Launch
     isDebugged: contract.isDebugged === true,
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);
-      if (contract.level === 'watch') resourceSites.add(first, sites);
+      levels?.addSites(first, sites);
       return first;
     },
     note,

@@ -21,6 +21,10 @@ export abstract class TaskRecorder {
   isContinuation = false;
   /** Promise id of the running reaction, if its start was recorded; otherwise 0. */
   openReaction = 0;
+  /** The id of the coroutine that was entered last. The top-level code has the first. */
+  lastTask = 1;
+  /** Set at level `watch`: has the events of coroutines, which precede the next record. */
+  journal: { write(): void } | undefined;
   #pending: PendingKind = pendingKinds.nothing;
   #pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */
@@ -35,6 +39,7 @@ export abstract class TaskRecorder {
 
   /** The writer, with room for one record whose texts have `textUnits` UTF-16 units. */
   begin(textUnits = 0): RecordWriter {
+    this.journal?.write();
     const { output } = this.writer;
     if (output.length + textUnits * 3 > output.limit) this.makeRoom(textUnits * 3);
     if (this.#pending !== pendingKinds.nothing) this.writePending();
@@ -60,12 +65,14 @@ export abstract class TaskRecorder {
 
   // The time of all the following events is the clock's last reading.
 
-  enter(site: number): void {
+  /** @returns the id of the coroutine */
+  enter(site: number): number {
     const followsPromise = this.#pending === pendingKinds.promise;
     if (followsPromise) this.#pending = pendingKinds.nothing;
     const writer = this.begin().at(this.clock);
     if (followsPromise) writer.promiseEnterNow(site);
     else writer.enterNow(site);
+    return ++this.lastTask;
   }
 
   suspend(task: number, site: number, awaited: number): void {

@@ -101,7 +101,7 @@ async function onHttp(folder: string, environment: NodeJS.ProcessEnv): Promise<r
 }
 
 function traced(folder: string, program: string): readonly string[] {
-  return [process.execPath, join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', join(folder, 'run.ctrace'), program];
+  return [process.execPath, join(root, 'dist/cli.cjs'), 'run', '--quiet', '--level', 'full', '--out', join(folder, 'run.ctrace'), program];
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {

@@ -19,12 +19,12 @@ interface Thresholds {
   readonly bestPossible: number;
 }
 
-const targets: Readonly<Record<string, { readonly full: Thresholds; readonly light: Thresholds }>> = {
-  await: { full: { target: 2.0, bestPossible: 1.6 }, light: { target: 1.25, bestPossible: 1.1 } },
-  realWork: { full: { target: 1.2, bestPossible: 1.0 }, light: { target: 1.05, bestPossible: 1.0 } },
-  timersAndFiles: { full: { target: 1.35, bestPossible: 1.0 }, light: { target: 1.15, bestPossible: 1.0 } },
-  http: { full: { target: 1.1, bestPossible: 1.0 }, light: { target: 1.1, bestPossible: 1.0 } },
-  workerMessages: { full: { target: 1.1, bestPossible: 1.0 }, light: { target: 1.1, bestPossible: 1.0 } },
+const targets: Readonly<Record<string, { readonly full: Thresholds; readonly watch: Thresholds }>> = {
+  await: { full: { target: 2.0, bestPossible: 1.6 }, watch: { target: 1.25, bestPossible: 1.1 } },
+  realWork: { full: { target: 1.2, bestPossible: 1.0 }, watch: { target: 1.05, bestPossible: 1.0 } },
+  timersAndFiles: { full: { target: 1.35, bestPossible: 1.0 }, watch: { target: 1.15, bestPossible: 1.0 } },
+  http: { full: { target: 1.1, bestPossible: 1.0 }, watch: { target: 1.1, bestPossible: 1.0 } },
+  workerMessages: { full: { target: 1.1, bestPossible: 1.0 }, watch: { target: 1.1, bestPossible: 1.0 } },
 };
 
 function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] {
@@ -32,15 +32,15 @@ function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] 
   const trace = join(folder, 'run.ctrace');
   const cpu: number[] = [];
   const wall: number[] = [];
-  const light: number[] = [];
+  const watch: number[] = [];
   const relativeToHooks: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const untraced = measure([process.execPath, program]);
     const run = [process.execPath, commandLine, 'run', '--quiet', '--out', trace];
-    const atLight = measure([...run, '--level', 'watch', program]);
-    const traced = measure([...run, program]);
+    const atWatch = measure([...run, '--level', 'watch', program]);
+    const traced = measure([...run, '--level', 'full', program]);
     const withEmptyHooks = measure([process.execPath, '--require', join(workloads, 'emptyHooks.cjs'), program]);
-    light.push(atLight.cpuSeconds / untraced.cpuSeconds);
+    watch.push(atWatch.cpuSeconds / untraced.cpuSeconds);
     cpu.push(traced.cpuSeconds / untraced.cpuSeconds);
     wall.push(traced.wallSeconds / untraced.wallSeconds);
     relativeToHooks.push(traced.cpuSeconds / withEmptyHooks.cpuSeconds);
@@ -52,7 +52,7 @@ function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] 
   rmSync(trace);
   return [
     createResult(`${workload}: CPU traced ÷ untraced`, '×', cpu, targets[workload].full),
-    createResult(`${workload}: CPU at the light level ÷ untraced`, '×', light, targets[workload].light),
+    createResult(`${workload}: CPU at level watch ÷ untraced`, '×', watch, targets[workload].watch),
     createResult(`${workload}: wall time traced ÷ untraced`, '×', wall),
     createResult(`${workload}: CPU traced ÷ four empty async_hooks`, '×', relativeToHooks, workload === 'await' ? { target: 0.5 } : {}),
     createResult(`${workload}: bytes per record`, 'B', [bytes / info.counts.records], {

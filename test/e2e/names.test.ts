@@ -47,11 +47,8 @@ const waits = [
   'await 60:1',
 ];
 
-/** Tasks of callbacks, with the source location of the call that created them. Only the full level records promise reactions. */
-const callbackTasks = {
-  watch: ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15'],
-  full: ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15', 'then | promise | 60:26'],
-};
+/** Tasks of callbacks, with the source location of the call that created them. */
+const callbackTasks = ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15', 'then | promise | 60:26'];
 
 interface Source {
   readonly file: string;
@@ -67,24 +64,21 @@ const location = (line: Line): string => {
 const isInProgram = (line: Line): boolean => (line.source as Source | null)?.file === file;
 
 describe.each(allNodes)('names under Node $version', ({ path }) => {
-  it.each(['full', 'watch'] as const)(
-    'functions, waits and callbacks have the names and locations of the source at the %s level',
-    async (level) => {
-      const lines = exportLines((await runTraced(['--level', level, 'names.ts'], { node: path })).trace);
-      const tasks = lines.filter((line) => line.type === 'task' && isInProgram(line));
+  it('functions, waits and callbacks have the names and locations of the source', async () => {
+    const lines = exportLines((await runTraced(['names.ts'], { node: path })).trace);
+    const tasks = lines.filter((line) => line.type === 'task' && isInProgram(line));
 
-      const counts = new Map<string, number>();
-      for (const task of tasks.filter((one) => String(one.kind).startsWith('async '))) {
-        const text = `${task.name} | ${task.kind} | ${location(task)}`;
-        counts.set(text, (counts.get(text) ?? 0) + 1);
-      }
-      expect([...counts].map(([text, count]) => `${text} | ${count}`).sort()).toEqual([...functions].sort());
+    const counts = new Map<string, number>();
+    for (const task of tasks.filter((one) => String(one.kind).startsWith('async '))) {
+      const text = `${task.name} | ${task.kind} | ${location(task)}`;
+      counts.set(text, (counts.get(text) ?? 0) + 1);
+    }
+    expect([...counts].map(([text, count]) => `${text} | ${count}`).sort()).toEqual([...functions].sort());
 
-      const places = lines.filter((line) => line.type === 'wait' && isInProgram(line) && line.reason !== 'start' && line.reason !== 'next');
-      expect([...new Set(places.map((wait) => `${wait.reason} ${location(wait)}`))].sort()).toEqual([...waits].sort());
+    const places = lines.filter((line) => line.type === 'wait' && isInProgram(line) && line.reason !== 'start' && line.reason !== 'next');
+    expect([...new Set(places.map((wait) => `${wait.reason} ${location(wait)}`))].sort()).toEqual([...waits].sort());
 
-      const callbacks = tasks.filter((one) => !String(one.kind).startsWith('async ') && one.kind !== 'root');
-      expect([...new Set(callbacks.map((task) => `${task.name} | ${task.kind} | ${location(task)}`))]).toEqual(callbackTasks[level]);
-    },
-  );
+    const callbacks = tasks.filter((one) => !String(one.kind).startsWith('async ') && one.kind !== 'root');
+    expect([...new Set(callbacks.map((task) => `${task.name} | ${task.kind} | ${location(task)}`))]).toEqual(callbackTasks);
+  });
 });

@@ -63,7 +63,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
     },
   );
 
-  it('the light level records wake-ups too', async () => {
+  it('level watch records wake-ups too', async () => {
     const traced = await runTraced(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
     const lines = exportLines(traced.trace);
     expect(edgesOf(lines).toSorted()).toEqual(printedEdges(traced.stdout).toSorted());

@@ -52,7 +52,9 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
       expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
       const expectedMarks = readPrintedMarks(traced.stdout);
       expect(Object.keys(byThread(expectedMarks))).toHaveLength(3);
-      expect(byThread(marksIn(exportLines(traced.trace)))).toEqual(byThread(expectedMarks));
+      // Level `watch` does not see the callbacks of asynchronous renames.
+      const isRecorded = (mark: unknown): boolean => level === 'full' || !/renamed (?:later|by promise)/.test(JSON.stringify(mark));
+      expect(byThread(marksIn(exportLines(traced.trace)).filter(isRecorded))).toEqual(byThread(expectedMarks.filter(isRecorded)));
     },
   );
 

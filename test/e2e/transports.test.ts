@@ -8,11 +8,11 @@ import { transportPrograms } from '../support/transportPrograms.ts';
 import { byPair, edgesOf, printedEdges } from './support/edges.ts';
 import { exportLines, programs, runTraced } from './support/runs.ts';
 
-/** The light level records messages in the same way, so that a few transports are enough. */
-const lightPrograms = ['ports.mjs', 'tree.mjs', 'http.mjs', 'unixMany.mjs', 'udp.mjs'];
+/** Level `watch` records only the messages of ports and of HTTP/1. */
+const watchPrograms = ['ports.mjs', 'http.mjs'];
 const cases = [
   ...transportPrograms.map((program) => [program, 'full'] as const),
-  ...lightPrograms.map((program) => [program, 'watch'] as const),
+  ...watchPrograms.map((program) => [program, 'watch'] as const),
 ];
 
 describe.each(nodes)('messages under Node $version', ({ path }) => {

@@ -13,7 +13,7 @@ export interface RandomRecord {
 }
 
 export const randomRecords: fc.Arbitrary<readonly RandomRecord[]> = fc.array(
-  fc.record({ kind: fc.nat(37), passed: fc.oneof(fc.constant(0), fc.nat(50)), a: fc.nat(12), b: fc.nat(12) }),
+  fc.record({ kind: fc.nat(41), passed: fc.oneof(fc.constant(0), fc.nat(50)), a: fc.nat(12), b: fc.nat(12) }),
   { maxLength: 120 },
 );
 
@@ -77,6 +77,10 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
     () => records.notify(time, b, 1, a, 1),
     () => records.waitAsync(time, promise, 1, a, b % 2 === 0 ? -1 : b),
     () => records.aggregate(a % 4, promise, b),
+    () => records.watchStart(time),
+    () => records.lookStart(time, b),
+    () => records.skipTasks(b % 3),
+    () => records.turnEnd(time),
     () => records.series(time, a, 0, 0, ''),
     () => records.sample(time, b, a),
     () => records.sample(time, 1, a),

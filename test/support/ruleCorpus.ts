@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import type { LevelOption } from '../../src/model/levels.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { commandLine, makeFolder, programs } from '../e2e/support/runs.ts';
 
@@ -39,8 +40,10 @@ export interface Verdict {
   readonly unexpected: readonly string[];
 }
 
-export async function checkProgram(program: string, node: string = process.execPath): Promise<Verdict> {
-  const findings = (await findingsOf(program, node)).filter(({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`));
+export async function checkProgram(program: string, node: string = process.execPath, level: LevelOption = 'full'): Promise<Verdict> {
+  const findings = (await findingsOf(program, node, level)).filter(
+    ({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`),
+  );
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
   const found = expected.filter((pattern) => actual.slice(0, Math.max(3, expected.length)).some((text) => matches(text, pattern)));
@@ -66,9 +69,9 @@ function matches(text: string, pattern: string): boolean {
   return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
 }
 
-export async function findingsOf(program: string, node: string): Promise<readonly Finding[]> {
+export async function findingsOf(program: string, node: string, level: LevelOption = 'full'): Promise<readonly Finding[]> {
   const cwd = makeFolder();
-  const args = [commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, join(corpusFolder, program)];
+  const args = [commandLine, 'run', '--quiet', '--level', level, '--out', 'run.ctrace', '--node', node, join(corpusFolder, program)];
   const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
   child.stdout.on('data', (chunk: Buffer) => {
     if (chunk.includes('stop me')) void setTimeout(stopDelayMs).then(() => child.kill('SIGTERM'));

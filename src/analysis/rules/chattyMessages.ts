@@ -20,6 +20,7 @@ Send an array of items in one message, or share the data in a \`SharedArrayBuffe
 
 The rule ignores sockets, messages that a timer paces, and messages that take a small part of the run. Recording adds to the time of each message. The line of a send is not recorded, so the finding is at the sender's next \`await\`, or at its function.`,
   severity: 'information',
+  needsFullDetail: true,
   suggestion: translatableText('Send many items in one message.'),
   find(trace) {
     const found = conversationsOf(trace).flatMap((directions) => {

@@ -23,6 +23,7 @@ export const closedByPeer: Rule = {
     'Both ends must be traced. The rule is silent if the process of the server dies, if a client goes away, and during passing tests of a successful run. If the run succeeds, the finding is information.',
   ].join('\n\n'),
   severity: 'warning',
+  needsFullDetail: true,
   suggestion,
   find(trace) {
     const { source } = trace.observations;

@@ -19,6 +19,7 @@ export const messageRace: Rule = {
     'The rule is silent if the code reads the old value or checks shared state first, and for names such as `lastResult`, which are meant to hold whatever came last. It sees only assignments in the function that receives the result or message, and for results also in setters of the same file.',
   ].join('\n\n'),
   severity: 'warning',
+  needsFullDetail: true,
   suggestion: translatableText('Number the requests or messages, and ignore those that are out of date.'),
   find: (trace) => accessFindings(trace, 'messageRace', [...staleResults(trace), ...unorderedMessages(trace)]),
 };

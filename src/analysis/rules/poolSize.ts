@@ -20,6 +20,7 @@ The rule also reports three or more busy worker threads per CPU. They finish no 
 
 It ignores queues of quick requests, and computations that only wait for each other while the pool has a thread for every CPU. It can't see when \`zlib\` or native addons use the pool, or requests that never finished. Workers are checked only where threads are sampled, which is on Linux.`,
   severity: 'information',
+  needsFullDetail: true,
   suggestion: translatableText('Run fewer of these requests at once, or increase UV_THREADPOOL_SIZE.'),
   find: (trace) => [...poolQueuesOf(trace, minQueuedNs).flatMap((queue) => findFullPool(trace, queue)), ...findTooManyWorkers(trace)],
 };

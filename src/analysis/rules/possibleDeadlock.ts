@@ -21,6 +21,7 @@ export const possibleDeadlock: Rule = {
     'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks.',
   ].join('\n\n'),
   severity: 'warning',
+  needsFullDetail: true,
   suggestion: translatableText('Acquire the locks in the same order everywhere.'),
   find(trace) {
     const earlier = new Map<Lock, Map<Lock, LockOrder[]>>();

@@ -20,6 +20,7 @@ export const sequentialAwaits: Rule = {
     'The rule reports only calls whose results are used and whose names suggest reading, such as `get`, `fetch` or `query` (or functions of the same file that only return such a call, and in loops any function that awaits only such calls), and only if at least 25 ms can be saved. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
   ].join('\n\n'),
   severity: 'information',
+  needsFullDetail: true,
   suggestion: translatableText('Start the calls together with Promise.all, or combine them into one request.'),
   find: (trace) =>
     [...Map.groupBy(findSeries(trace), ({ steps }) => trace.waits.source[steps[0]]).values()]

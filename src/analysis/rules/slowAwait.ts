@@ -22,9 +22,10 @@ Make the operation faster, cache its result, or start it earlier so that it over
 
 The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. It needs level \`full\`.`,
   severity: 'information',
+  needsFullDetail: true,
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
-    if (trace.header.level !== 'full' || !hasLongWait(trace)) return [];
+    if (!hasLongWait(trace)) return [];
     const found = [
       ...findLockQueues(trace),
       ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),

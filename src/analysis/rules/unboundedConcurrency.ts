@@ -34,6 +34,7 @@ export const unboundedConcurrency: Rule = {
     'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a job such as `poll` or `sync` overlap, because `setInterval` does not wait for them.',
   ].join('\n\n'),
   severity: 'warning',
+  needsFullDetail: true,
   suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
   find(trace) {
     const bySource = new Map<number, Found>();

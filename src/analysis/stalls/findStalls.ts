@@ -34,6 +34,7 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
 type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
 
 const stallKind = codeOf(spanKinds, 'stall');
+const requestKind = codeOf(spanKinds, 'request');
 /** From this length on, users notice the delay. Without the time in which the thread waited for a CPU. */
 const noticeableNs = 200e6;
 
@@ -44,13 +45,30 @@ function isInDevServer({ lanes, threads, spans }: Trace, { span }: Stall): boole
   return devServerName.test(lanes[lanes[threads[spans.thread[span]].lane].parent]?.name ?? '');
 }
 
+/** At level `watch`, it is unknown what had to wait. A stall that starts with a request keeps its server from answering others. */
+function createRequestTest({ header, spans }: Trace): (stall: SpanIndex) => boolean {
+  const keyOf = (span: SpanIndex, laterMs: number): string => `${spans.thread[span]} ${Math.floor(spans.startNs.at(span) / 1e6) + laterMs}`;
+  const starts = new Set<string>();
+  for (let span = 0; header.level !== 'full' && span < spans.count; span++)
+    if (spans.kind[span] === requestKind) starts.add(keyOf(span, 0));
+  return (stall) => starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1));
+}
+
 /** Longest first. O(spans). */
-function stallsOf({ spans }: Trace): readonly Stall[] {
+function stallsOf(trace: Trace): readonly Stall[] {
+  const { spans } = trace;
+  const startsRequest = createRequestTest(trace);
   const stalls: Stall[] = [];
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== stallKind) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
-    stalls.push({ span, durationNs, waitedNs: spans.waitedNs[span], task: spans.task[span], delays: spans.delayed[span] >= 0 });
+    stalls.push({
+      span,
+      durationNs,
+      waitedNs: spans.waitedNs[span],
+      task: spans.task[span],
+      delays: spans.delayed[span] >= 0 || startsRequest(span),
+    });
   }
   return stalls.sort((a, b) => b.durationNs - a.durationNs);
 }

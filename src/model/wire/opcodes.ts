@@ -64,6 +64,8 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   pauseEnd: { opcode: 95, fields: ['time'] },
   watchStart: { opcode: 96, fields: ['time'] },
   lookStart: { opcode: 97, fields: ['time', 'byte'] },
+  skipTasks: { opcode: 98, fields: ['unsigned'] },
+  turnEnd: { opcode: 99, fields: ['time'] },
 };
 
 /** Records with their own code in the writer and the reader, because they are frequent or depend on earlier records. */

@@ -7,7 +7,7 @@
 
 import type { Nanoseconds } from '../units.ts';
 
-/** Value of `awaited` in {@link Records.suspend} at level `watch`, which does not record what a coroutine awaits. */
+/** Value of `awaited` in {@link Records.suspend} at level `watch`, if what a coroutine awaits has no records. */
 export const unknownAwaited = -2;
 
 export interface Site {
@@ -68,13 +68,13 @@ export interface Records {
   throwing(task: number): void;
   /**
    * A coroutine suspends at `site`. `awaited`: id of the awaited promise; 0 for a value that is not a promise; -1 for a thenable that is
-   * not a native promise; {@link unknownAwaited} at level `watch`.
+   * not a native promise; at level `watch`, {@link unknownAwaited} unless it is the promise of a recorded call.
    */
   suspend(time: Nanoseconds, task: number, site: number, awaited: number): void;
   resume(time: Nanoseconds, task: number): void;
   /**
-   * A coroutine returns a native promise, which its own promise then follows. `promise`: 0 at level `watch`, where promises have no
-   * ids.
+   * A coroutine returns a native promise, which its own promise then follows. `promise`: 0 at level `watch`, where it may also
+   * be another object.
    */
   returnPromise(task: number, promise: number): void;
   /** An async generator resumes because its caller requested the next value. */
@@ -213,6 +213,10 @@ export interface Records {
   watchStart(time: Nanoseconds): void;
   /** The thread takes a closer look, until the next {@link watchStart}. `reason`: code in `lookReasons`. Repeated after each checkpoint. */
   lookStart(time: Nanoseconds, reason: number): void;
+  /** At level `watch`: the next `count` task ids belong to coroutines that have ended without records. */
+  skipTasks(count: number): void;
+  /** At level `watch`: a turn of the event loop has ended, so no task is running. */
+  turnEnd(time: Nanoseconds): void;
 
   // Counters.
   /**

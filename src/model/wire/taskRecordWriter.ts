@@ -61,6 +61,10 @@ export class TaskRecordWriter {
     return this.#time;
   }
 
+  protected addTaskIds(count: number): void {
+    this.#tasks += count;
+  }
+
   protected beginRecord(opcode: number): void {
     this.output.byte(opcode);
   }

@@ -49,7 +49,8 @@ function matchDirection(from: StreamSide, to: StreamSide, conversation: Conversa
 }
 
 function unreadReason(to: StreamSide, { of }: ThreadEndpoint, row: number): UnmatchedReason {
-  return undeliveredReason(to.threadEndpoints.at(-1)!, of.operations.timeNs[row]);
+  const receiver = to.threadEndpoints.at(-1)!;
+  return receiver.of.hasWatched === true ? 'lost' : undeliveredReason(receiver, of.operations.timeNs[row]);
 }
 
 /** Adds reads of bytes for which the other side has no write. */

@@ -54,6 +54,8 @@ export interface ThreadMessages {
   readonly threadId: number;
   /** See `Thread.complete`. */
   readonly complete: boolean;
+  /** Set if it has been at level `watch`, which records only some reads of streams. */
+  readonly hasWatched?: boolean;
   /** See `ThreadHeader.clockErrorNs`. */
   readonly clockErrorNs: number;
   /** Time of its last record. */

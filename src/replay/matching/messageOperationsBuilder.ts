@@ -147,7 +147,9 @@ export class MessageOperationsBuilder {
     return row;
   }
 
-  finish(thread: Pick<ThreadMessages, 'pid' | 'process' | 'threadId' | 'complete' | 'clockErrorNs' | 'endedNs'>): ThreadMessages {
+  finish(
+    thread: Pick<ThreadMessages, 'pid' | 'process' | 'threadId' | 'complete' | 'hasWatched' | 'clockErrorNs' | 'endedNs'>,
+  ): ThreadMessages {
     const length = this.#length;
     return {
       endpoints: this.#endpoints satisfies readonly MessageEndpoint[],

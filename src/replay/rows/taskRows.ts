@@ -78,6 +78,6 @@ export const taskFlags = {
   threw: 2,
   /** The task was cancelled while it was running. */
   cancelled: 4,
-  /** The task returned a promise at the light level, which does not record promises. Whether it was fulfilled is unknown. */
+  /** The task returned a promise that is not recorded, because of level `watch`. Whether it was fulfilled is unknown. */
   followsUnknown: 8,
 } as const;

@@ -92,6 +92,10 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
     };
   }
 
+  list(): readonly number[] {
+    return [...this.asyncId.subarray(0, this.length)];
+  }
+
   /** Returns the tasks that created timers. */
   parents(): Set<number> {
     return new Set(this.parent.subarray(0, this.length).filter((_, row) => !Number.isNaN(this.createdNs[row])));

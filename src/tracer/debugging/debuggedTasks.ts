@@ -29,17 +29,17 @@ export class DebuggedTasks {
   }
 
   /** Not a second set of hooks: Node.js would call both from a function of its own, into which a debugger steps. */
-  extendHooks(hooks: PromiseHooks | undefined): PromiseHooks {
+  extendHooks(hooks: PromiseHooks): PromiseHooks {
     return {
       ...hooks,
       init: (promise, parent) => {
         this.#lastPromise = promise;
-        hooks?.init(promise, parent);
+        hooks.init(promise, parent);
       },
       settled: (promise) => {
         if (promise === this.#lastPromise) this.#lastPromise = undefined;
         this.abort(this.#owners.get(promise) ?? 0);
-        hooks?.settled(promise);
+        hooks.settled(promise);
       },
     };
   }

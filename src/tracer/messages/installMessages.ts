@@ -30,13 +30,8 @@ export interface MessageDependencies {
   onConnectionEnd(handle: object, key: string): void;
 }
 
-export interface Messages {
-  /** Makes sure that `onStreamClose` is called for a handle, even if it was created while the async hook was disabled. */
-  observeClose(handle: object): void;
-}
-
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
-export function installMessages(dependencies: MessageDependencies): Messages {
+export function installMessages(dependencies: MessageDependencies): void {
   const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose, onConnectionEnd } = dependencies;
   guarded(() => {
     const ports = new Ports(recorder);
@@ -47,14 +42,11 @@ export function installMessages(dependencies: MessageDependencies): Messages {
     followParent(workerThreads, ports, recorder);
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), workerThreads.threadId, givenStdio, recorder, registerPatch);
   });
-  let patchSocket = (_handle: object): void => {};
   guarded(() => {
     const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
-    patchSocket = followed.patch;
     installIpc(childProcess, followed.streams, registerPatch);
     followParentProcess(followed.streams, followed.patch);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));
   });
   guarded(() => installDatagrams(recorder, resources, registerPatch));
-  return { observeClose: patchSocket };
 }

@@ -8,6 +8,7 @@ import type { MessageRecorder } from './messageRecorder.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
+import { WatchedHttp } from './watchedHttp.ts';
 
 /** For each write method, the number of bytes that a call writes. The first argument is the request. */
 const writtenBytes: Readonly<Record<string, (args: readonly unknown[]) => number>> = {
@@ -69,7 +70,7 @@ export function installStreams(
     kinds.set(handle, kind);
     return streams.add(handle as StreamHandle);
   };
-  const recordedStream = (handle: object): Stream | undefined => (resources.isEnabled ? adopt(handle) : undefined);
+  const recordedStream = (handle: object): Stream | undefined => (resources.isEnabled ? adopt(handle) : watched.streamOfWrite(handle));
   const patch = createPrototypePatcher({ streams, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
@@ -94,6 +95,7 @@ export function installStreams(
     const stream = adopt(socket?._handle ?? reused ?? resource);
     if (stream !== undefined) streams.follow(stream.handle, asyncId);
   });
+  const watched = new WatchedHttp({ recorder, resources, streams, adopt, patch });
   http.listenToUndici(streams);
   return { streams, patch };
 }

@@ -14,6 +14,8 @@ export interface MessageRecorder {
   begin(textUnits?: number): MessageRecords;
   /** Defines an endpoint of a channel. @returns its id */
   endpoint(transport: number, key: string): number;
+  /** Records a sentence about something that is missing from the trace. */
+  note(text: string): void;
   /** Writes out what is buffered. */
   flush(): void;
 }

@@ -132,6 +132,13 @@ export class Streams {
     this.#recorder.begin().write(timeNs, internal ? this.#internalEndpoint(stream) : stream.endpoint, start, bytes);
   }
 
+  /** Records that the bytes from `start` on have been read just now. For use while the async hook is disabled. */
+  reading(stream: Stream, start: number): void {
+    this.#skipUnobserved(stream);
+    stream.read = stream.responseStart = start;
+    this.#onCallback(stream, this.#recorder.now());
+  }
+
   /** Stops observing the stream's callbacks. */
   unfollow(stream: Stream): void {
     const watched = stream.watched.splice(0);

@@ -26,6 +26,8 @@ export function withObstacles(probeLock: LockProbe, obstacles: Obstacles, record
   };
   return (site, kind, operands) => {
     if (kind < unfinishedWrite || kind > lateListener) return probeLock(site, kind, operands);
+    // The rules for obstacles need full detail.
+    if (recorder.journal !== undefined) return operands;
     // `emit` returns whether there was a listener.
     if (kind === unheardEvent && operands[0] !== false) return operands;
     try {

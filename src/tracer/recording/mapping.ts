@@ -22,6 +22,16 @@ export interface Watchdog {
   takeSamples(): string;
 }
 
+/** See `src/native/turns.c`. */
+export interface TurnCounter {
+  /**
+   * Increments the 32-bit integer in `count` at the end of each turn of the event loop, until the thread ends.
+   * @param onLongTurn - called before that, if the thread has worked for more than `longNs` in the turn
+   * @returns a function that gives this time for the current turn; undefined if the turns can't be counted
+   */
+  countTurns(count: ArrayBuffer, longNs: number, onLongTurn: () => void): (() => number) | undefined;
+}
+
 /** CPU architectures on which the order of stores, which readers rely on, is known to hold. */
 const supportedArchitectures: ReadonlySet<string> = new Set(['x64', 'arm64']);
 
@@ -29,11 +39,11 @@ const supportedArchitectures: ReadonlySet<string> = new Set(['x64', 'arm64']);
  * Loads the addon from the `native` folder next to the preload. Uses `process.dlopen` to keep it out of `require.cache`.
  * @returns undefined if there is no addon for this platform, or Node.js refuses addons (`--no-addons`, `--permission`)
  */
-export function loadMapping(preload: string): (Mapping & Watchdog) | undefined {
+export function loadMapping(preload: string): (Mapping & Watchdog & TurnCounter) | undefined {
   const file = join(dirname(preload), 'native', `mapping-${process.platform}-${process.arch}.node`);
   if (!supportedArchitectures.has(process.arch) || !existsSync(file)) return undefined;
   try {
-    const module = { exports: {} as Mapping & Watchdog };
+    const module = { exports: {} as Mapping & Watchdog & TurnCounter };
     process.dlopen(module, file);
     return module.exports;
   } catch {

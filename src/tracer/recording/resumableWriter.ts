@@ -43,6 +43,8 @@ export class ResumableWriter extends RecordWriter {
   #shared = 0;
   readonly #series: SeriesDefinition[] = [];
   #known: KnownDefinitions = noDefinitions;
+  /** The code of the look's reason, or `watch`; undefined if the thread has never changed its level. */
+  #level: number | 'watch' | undefined;
   /** Open endpoints by id. */
   readonly #openEndpoints = new Map<number, OpenEndpoint>();
 
@@ -89,6 +91,24 @@ export class ResumableWriter extends RecordWriter {
       makeRoom(key.length * 3);
       this.endpointSnapshot(id, transport, key, sent, received);
     });
+    makeRoom(0);
+    if (this.#level === 'watch') super.watchStart(time);
+    else if (this.#level !== undefined) super.lookStart(time, this.#level);
+  }
+
+  override watchStart(time: number): void {
+    super.watchStart(time);
+    this.#level = 'watch';
+  }
+
+  override lookStart(time: number, reason: number): void {
+    super.lookStart(time, reason);
+    this.#level = reason;
+  }
+
+  override skipTasks(count: number): void {
+    super.skipTasks(count);
+    this.addTaskIds(count);
   }
 
   override string(text: string): void {

@@ -17,10 +17,7 @@ export function createRequestBudget(note: (text: string) => void): (nowNs: Nanos
       tokens--;
       return true;
     }
-    if (!isNoted)
-      note(
-        `Under load, the lanes of routes show only ${maxPerSecond} requests per second, and slow or failed ones. Tasks and messages are not affected.`,
-      );
+    if (!isNoted) note(`Under load, the lanes of routes show only ${maxPerSecond} requests per second, and slow or failed ones.`);
     isNoted = true;
     return false;
   };

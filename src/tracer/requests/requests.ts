@@ -27,6 +27,8 @@ interface OpenRequest {
 
 /** A request over the budget is recorded at its end if it took longer than this, or has failed. */
 const slowNs = 100e6;
+/** A request that took longer than this causes a closer look. */
+const verySlowNs = 500e6;
 
 export class Requests {
   readonly #recorder: Recorder;
@@ -42,7 +44,11 @@ export class Requests {
   readonly #pathName = createNameLimit();
   readonly #routeName = createNameLimit();
 
-  constructor(recorder: Recorder) {
+  readonly #onStart: () => void;
+
+  /** @param onStart - called for each request, after a reading of the clock */
+  constructor(recorder: Recorder, onStart: () => void) {
+    this.#onStart = onStart;
     this.#recorder = recorder;
     subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
     subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
@@ -59,6 +65,7 @@ export class Requests {
     if (!socket._handle) return;
     const url = request.url!;
     const startNs = this.#recorder.now();
+    this.#onStart();
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;
@@ -77,6 +84,7 @@ export class Requests {
     const endNs = recorder.now();
     const isTrigger = recorder.triggers.isSlowRequest(endNs - startNs);
     const isNotable = endNs - startNs > slowNs || status >= 500;
+    if (status >= 500 || endNs - startNs > verySlowNs) recorder.lookCloser(status >= 500 ? 'error' : 'slow request');
     if (end === undefined && !isTrigger && !(isNotable && this.#mayRecordLate(endNs))) return;
     const name = this.#nameOf(exchange, pathOf(url));
     const finish = end ?? recorder.startActivity('request', name, startNs);

@@ -17,22 +17,29 @@ const tracerFrames = 3;
 /** How often the budget for stacks is renewed because a first answer had none. */
 const maxRenewals = 20;
 
-/** Patches `node:http` when the first request arrives, so that other programs don't load it. */
+/** Patches `node:http` when a request arrives, so that other programs don't load it. At level `watch`, removes the patches again. */
 export function installSecondAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): void {
-  let isPatched = false;
+  let removers: readonly (() => void)[] = [];
   subscribe('http.server.request.start', () => {
-    if (isPatched) return;
-    isPatched = true;
+    const isFull = recorder.journal === undefined;
+    if (isFull === removers.length > 0) return;
+    removers.forEach((remove) => void remove());
+    removers = [];
+    if (!isFull) return;
     const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
     const answers = new Answers(recorder, stacks);
-    patchAnswer(OutgoingMessage.prototype, 'end', answers, registerPatch);
-    patchAnswer(OutgoingMessage.prototype, 'setHeader', answers, registerPatch);
-    patchAnswer(ServerResponse.prototype, 'writeHead', answers, registerPatch);
+    removers = [
+      patchAnswer(OutgoingMessage.prototype, 'end', answers, registerPatch),
+      patchAnswer(OutgoingMessage.prototype, 'setHeader', answers, registerPatch),
+      patchAnswer(ServerResponse.prototype, 'writeHead', answers, registerPatch),
+    ];
   });
 }
 
-function patchAnswer(owner: object, name: string, answers: Answers, registerPatch: RegisterPatch): void {
-  replaceFunction(owner, name, registerPatch, () => ({
+/** @returns a function that removes the patch, unless the program has replaced it */
+function patchAnswer(owner: object, name: string, answers: Answers, registerPatch: RegisterPatch): () => void {
+  const original = dataProperty(owner, name);
+  const patch = replaceFunction(owner, name, registerPatch, () => ({
     apply(target, message: { readonly finished: boolean }, args: unknown[]) {
       guarded(() => {
         if (!message.finished && name === 'end') answers.first(message);
@@ -42,6 +49,7 @@ function patchAnswer(owner: object, name: string, answers: Answers, registerPatc
       return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(target, message, args as never[]));
     },
   }));
+  return () => void (dataProperty(owner, name) === patch && Reflect.set(owner, name, original));
 }
 
 class Answers {

@@ -14,8 +14,7 @@ import { SharedBuffers } from './sharedBuffers.ts';
 export interface SynchronizationDependencies {
   readonly recorder: Recorder;
   readonly resources: AsyncResources;
-  /** Undefined at the light level. */
-  readonly promises: Promises | undefined;
+  readonly promises: Promises;
   /** The flag that all threads share: see {@link SharedBuffers}. */
   readonly flag: SharedArrayBuffer | undefined;
   readonly registerPatch: RegisterPatch;
@@ -36,7 +35,7 @@ export function installSynchronization({
 }: SynchronizationDependencies): SharedBuffers {
   const { isMainThread, threadId } = workerThreads;
   const buffers = new SharedBuffers(recorder, threadId, flag);
-  const idOf = (promise: unknown): number => promises?.idOf(promise) ?? 0;
+  const idOf = (promise: unknown): number => promises.idOf(promise);
   guarded(() => {
     buffers.watch(registerPatch);
     installAtomics({ recorder, buffers, registerPatch, idOf, isWorker: !isMainThread });

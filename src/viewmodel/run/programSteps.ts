@@ -49,7 +49,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const { tasks, slices, threads } = trace;
   const root = slices.task[first];
   const minNs = (threads[tasks.thread[root]].endNs - slices.endNs.at(first)) * minShareOfMain;
-  // The light level does not record what is awaited, but an awaited call ends before its wait.
+  // Level `watch` may not record what is awaited, but an awaited call ends before its wait.
   const awaitedUntilNs = trace.header.level !== 'full' ? endOfLongWait(trace, root, minNs) : -1;
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {

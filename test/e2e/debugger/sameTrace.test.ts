@@ -56,11 +56,11 @@ process.on('unhandledRejection', () => {});
 await (async (other = later(0)) => { await other; await tick(1); })();
 `;
 
-it.each(['full', 'watch'] as const)('random programs have the same trace under a debugger at the %s level', async (level) => {
+it('random programs have the same trace under a debugger', async () => {
   const bodies = fc.sample(program, { seed: 1, numRuns: 150 });
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
-  await expectSameTrace(process.execPath, file, level);
+  await expectSameTrace(process.execPath, file, 'full');
 });
 
 it('a program that replaces global classes has the same trace under a debugger', async () => {

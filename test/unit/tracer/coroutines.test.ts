@@ -91,24 +91,6 @@ describe.each(nodes)('probes, under Node $version', ({ path }) => {
       // The promise of the function does not settle at its exit.
       expect(text[text.indexOf('exit 3') + 1]).not.toMatch(/settle/);
     });
-
-    it('record neither promises nor awaited values at the light level', async () => {
-      const lines = await records(
-        'const a = async () => { const c = T.e(1); try { T.r(c, await T.s(c, 2, Promise.resolve())); } finally { T.x(c); } }; a();',
-        { level: 'watch' },
-      );
-      const text = lines.map(toText).filter((line) => /^(promise|settle|enter|suspend|resume|exit|reaction)/.test(line));
-      expect(text).toEqual(['enter 1', 'suspend 2 2 -2', 'resume 2', 'exit 2']);
-    });
-
-    it('record that it returned a promise, but not which one, at the light level', async () => {
-      const lines = await records(
-        'for (const value of [Promise.resolve(), 5]) (async () => { const c = T.e(1); try { return T.t(c, value); } finally { T.x(c); } })();',
-        { level: 'watch' },
-      );
-      const text = lines.map(toText).filter((line) => /^(enter|returnPromise|exit)/.test(line));
-      expect(text).toEqual(['enter 1', 'returnPromise 2 0', 'exit 2', 'enter 1', 'exit 3']);
-    });
   });
 
   describe('of a promise reaction', () => {

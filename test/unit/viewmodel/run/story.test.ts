@@ -68,9 +68,10 @@ it('the headline names the line of a wait if its function also waited elsewhere'
   );
 });
 
-it('at the light level, a call that outlasts the waits of the top-level code does not stand for the program', () => {
+it('at level watch, a call that outlasts the waits of the top-level code does not stand for the program', () => {
   const drawing = `A: enter(f) promise(p) await(f,p) await(root) ${' '.repeat(200)} resume(root) exit`;
-  const trace = replay({ ...testManifest, level: 'watch', ...exit(0) }, segmentsFromText(drawing));
+  const replayed = replay({ ...testManifest, ...exit(0) }, segmentsFromText(drawing));
+  const trace = { ...replayed, header: { ...replayed.header, level: 'watch' as const } };
   const waits = storyOf(trace).ofRun.program.filter(({ largest }) => largest.select.kind === 'wait');
   expect(waits.map(({ largest }) => trace.waits.task[largest.select.index])).toEqual([0]);
 });

@@ -1,0 +1,71 @@
+// Connects the parts of a thread that can change its level.
+
+import type { LevelOption } from '../../model/levels.ts';
+import { codeOf, siteKinds } from '../../model/vocabulary.ts';
+import type { Site } from '../../model/wire/records.ts';
+import type { RecordedResources } from '../asyncResources.ts';
+import type { Probes } from '../probes.ts';
+import { installPromiseHooks } from '../promiseHooks.ts';
+import type { Promises } from '../promises.ts';
+import type { Recorder } from '../recorder.ts';
+import type { TurnCounter } from '../recording/mapping.ts';
+import type { StallDetector } from '../stallDetector.ts';
+import { Journal } from './journal.ts';
+import { LevelPolicy } from './levelPolicy.ts';
+import { LevelSwitch } from './levelSwitch.ts';
+import { Turns } from './turns.ts';
+import { createWatchProbes } from './watchProbes.ts';
+
+const call: number = codeOf(siteKinds, 'call');
+
+interface Dependencies {
+  readonly option: Exclude<LevelOption, 'full'>;
+  readonly folder: string;
+  readonly recorder: Recorder;
+  readonly resources: RecordedResources;
+  readonly promises: Promises;
+  readonly stallDetector: StallDetector;
+  readonly addon: TurnCounter | undefined;
+  hasProgramHooks(): boolean;
+}
+
+export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
+  /** `first`: id of the file's first site. */
+  addSites(first: number, sites: readonly Site[]): void;
+  createProbes(full: Probes, topLevelSuspended: (site: number) => void): Probes;
+}
+
+/** The first call of `update` enables the hooks, if the first level has any. */
+export function installLevels(dependencies: Dependencies): Levels {
+  const { option, folder, recorder, stallDetector, addon, hasProgramHooks } = dependencies;
+  const turns = new Turns(recorder, stallDetector, addon);
+  const journal = new Journal(recorder, turns);
+  const policy = new LevelPolicy(option, recorder.clock.time);
+  const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
+  const levels = new LevelSwitch({ recorder, policy, journal, turns, folder, setHooks, hasProgramHooks });
+  const atomicsSites = new Set<number>();
+  recorder.lookCloser = (reason) => levels.lookCloser(reason);
+  return {
+    update: () => levels.update(),
+    startRequest: () => levels.startRequest(),
+    addSites: (first, sites) =>
+      sites.forEach(({ kind, name }, index) => {
+        if (kind === call && name.startsWith('Atomics.')) atomicsSites.add(first + index);
+      }),
+    createProbes: (full, topLevelSuspended) => createWatchProbes({ recorder, journal, full, atomicsSites, topLevelSuspended }),
+  };
+}
+
+function enableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Dependencies): void {
+  resources.enable(hasProgramHooks());
+  installPromiseHooks(promises.hooks, recorder);
+  // The main script is not a turn of the event loop.
+  if (resources.interruptions > 0) stallDetector.restart(recorder.now());
+}
+
+function disableHooks({ recorder, resources, promises, stallDetector }: Dependencies): void {
+  if (resources.isEnabled) stallDetector.startTurn(recorder.clock.time, recorder.clock.time);
+  resources.disable();
+  recorder.removePromiseHooks();
+  promises.forget();
+}

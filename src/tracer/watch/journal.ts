@@ -1,0 +1,139 @@
+// Collects the probes at level `watch`. Decides when the clock is read, and when the tasks that are in progress are recorded.
+
+import { performance } from 'node:perf_hooks';
+import { currentAsyncId } from '../asyncResources.ts';
+import type { Recorder } from '../recorder.ts';
+import { Entries, type EntryKind, entryKinds } from './entries.ts';
+import type { Turns } from './turns.ts';
+
+/** Entries are written at this age, so every call and every wait that lasts longer has records. */
+const maxAgeNs = 400_000;
+/** A tight loop: this many probes in one turn, with less than {@link tightNs} from each to the next on average. */
+const tightProbes = 256;
+const tightNs = 1000;
+/** In a tight loop, tasks without records read the clock only once in this many probes. */
+const maxUnreadProbes = 64;
+/** Tasks whose ids differ by a multiple of this share a slot, which can only merge two callbacks into one. */
+const slots = 1024;
+
+const { nodeTiming } = performance;
+
+export class Journal {
+  readonly #recorder: Recorder;
+  readonly #turns: Turns;
+  readonly #count: Int32Array;
+  readonly #entries: Entries;
+  #turn = 0;
+  #firstTaskOfTurn = 0;
+  /** Whether a reader takes some task as running, or may do so. */
+  #isTurnOpen = false;
+  #isMainScript = false;
+  #unreadProbes = 0;
+  #isTight = false;
+  #readings = 0;
+  // -0 makes V8 store these fields as doubles from the start.
+  #firstReadingNs = -0;
+  #oldestNs = -0;
+  #asyncId = 0;
+  /** By slot of a task: the last turn in which it resumed. */
+  readonly #resumedIn = new Int32Array(slots);
+
+  constructor(recorder: Recorder, turns: Turns) {
+    this.#recorder = recorder;
+    this.#turns = turns;
+    this.#count = turns.count;
+    this.#entries = new Entries(recorder);
+  }
+
+  /** To be called when no async function is running. */
+  start(): void {
+    this.#isMainScript = nodeTiming.loopStart < 0;
+    this.#startTurn();
+    this.#isTurnOpen = true;
+  }
+
+  /** Whether the task has records, because it started before the oldest entry. */
+  isRecorded(task: number): boolean {
+    return task < this.#entries.firstTask;
+  }
+
+  add(kind: EntryKind, task: number, site: number): void {
+    if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#readClock(kind, task);
+    this.addInstant(kind, task, site);
+  }
+
+  /** As {@link add}, for a probe that follows the last one without measurable time, or whose record has no time. */
+  addInstant(kind: EntryKind, task: number, site: number): void {
+    const entries = this.#entries;
+    if (entries.isFull) this.write();
+    if (entries.isEmpty) this.#open();
+    entries.add(kind, task, site);
+  }
+
+  /** Records the tasks that are in progress. Called before every other record, which then belongs to the task that is running. */
+  write(): void {
+    const hasTurnEnded = this.#count[0] !== this.#turn;
+    if (this.#entries.isEmpty && !hasTurnEnded) return;
+    const recorder = this.#recorder;
+    const { time } = recorder.clock;
+    recorder.journal = undefined;
+    try {
+      this.#entries.write();
+      if (hasTurnEnded) this.#endTurn();
+    } finally {
+      recorder.journal = this;
+      recorder.clock.time = time;
+    }
+  }
+
+  #open(): void {
+    this.#oldestNs = this.#recorder.clock.time;
+    this.#isTurnOpen = true;
+    this.#recorder.requestFlush();
+  }
+
+  #endTurn(): void {
+    // An earlier time than that of the last record is written as the latter.
+    if (this.#isTurnOpen) this.#recorder.begin().turnEnd(this.#isMainScript ? this.#recorder.clock.timeOf(nodeTiming.loopStart) : 0);
+    this.#isMainScript = false;
+    this.#startTurn();
+  }
+
+  #startTurn(): void {
+    this.#turn = this.#count[0]!;
+    this.#entries.reset();
+    this.#firstTaskOfTurn = this.#entries.firstTask;
+    this.#isTurnOpen = this.#isTight = false;
+    this.#readings = this.#unreadProbes = 0;
+  }
+
+  #readClock(kind: EntryKind, task: number): void {
+    const time = this.#recorder.clock.read();
+    const isNewTurn = this.#count[0] !== this.#turn;
+    const isOld = time - this.#oldestNs > maxAgeNs;
+    if (isNewTurn || isOld) this.write();
+    if (isNewTurn || this.#startsCallback(kind, task)) this.#turns.startCallback();
+    if (this.#readings++ === 0) this.#firstReadingNs = time;
+    else if (this.#readings === tightProbes) this.#measurePace();
+    this.#unreadProbes = this.#isTight ? maxUnreadProbes : 0;
+  }
+
+  /** Whether the event loop may have called another callback since the last probe. */
+  #startsCallback(kind: EntryKind, task: number): boolean {
+    if (kind === entryKinds.enter) {
+      const previous = this.#asyncId;
+      this.#asyncId = currentAsyncId() || previous;
+      return this.#asyncId !== previous;
+    }
+    if (kind !== entryKinds.resume || task >= this.#firstTaskOfTurn || this.#resumedIn[task % slots] === this.#turn) return false;
+    this.#resumedIn[task % slots] = this.#turn;
+    return true;
+  }
+
+  /** A tight loop stays one as long as its readings are no further apart than the unread probes explain. */
+  #measurePace(): void {
+    const intervalNs = (this.#recorder.clock.time - this.#firstReadingNs) / tightProbes;
+    this.#isTight = this.#turns.isExact && intervalNs < (this.#isTight ? tightNs * 8 : tightNs);
+    this.#readings = 0;
+  }
+}

@@ -1,0 +1,102 @@
+// Changes the level of a running thread, at moments when none of the program's async functions is running.
+
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { type LookReason, lookFileName, lookReasons } from '../../model/levels.ts';
+import { preserveStatValues } from '../fstatUnobserved.ts';
+import { guarded } from '../patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
+import type { Journal } from './journal.ts';
+import type { Detail, LevelPolicy } from './levelPolicy.ts';
+import type { Turns } from './turns.ts';
+
+// Captured at startup, because the program may replace them.
+const stat = statSync;
+const wallClockMs = Date.now;
+
+/** Minimum interval between two checks for a request of the user. Only an active thread checks: idle programs are not woken. */
+const checkIntervalNs = 25e6;
+
+interface Dependencies {
+  readonly recorder: Recorder;
+  readonly policy: LevelPolicy;
+  readonly journal: Journal;
+  readonly turns: Turns;
+  readonly folder: string;
+  /** Enables or disables the hooks of level `full`. */
+  setHooks(isEnabled: boolean): void;
+  hasProgramHooks(): boolean;
+}
+
+export class LevelSwitch {
+  readonly #parts: Dependencies;
+  readonly #lookFile: string;
+  /** Undefined until the first {@link update}. */
+  #detail: Detail | undefined;
+  #nextCheckNs = 0;
+
+  constructor(parts: Dependencies) {
+    this.#parts = parts;
+    this.#lookFile = join(parts.folder, lookFileName);
+  }
+
+  /** Takes effect with the next {@link update}. */
+  lookCloser(reason: LookReason): void {
+    const { recorder, policy } = this.#parts;
+    if (!policy.lookCloser(reason, recorder.clock.time)) return;
+    this.#nextCheckNs = 0;
+    recorder.requestFlush();
+  }
+
+  /** To be called when a request arrives, after a reading of the clock. A look that is due starts now, and so includes this request. */
+  startRequest(): void {
+    const { recorder, turns } = this.#parts;
+    if (recorder.journal === undefined) return;
+    turns.startCallback();
+    if (recorder.clock.time >= this.#nextCheckNs) this.update();
+  }
+
+  /** Follows the policy. To be called outside of the program's callbacks; at level `watch`, also at the start of one. */
+  update(): void {
+    const { recorder, policy } = this.#parts;
+    if (recorder.hasEnded) return;
+    const { clock } = recorder;
+    const { time: lastActive, ran } = clock;
+    const time = clock.read();
+    if (!policy.isFull && time >= this.#nextCheckNs) this.#readDemand(time);
+    const detail = policy.detailAt(time, recorder.records, recorder.runsTests);
+    if (detail !== this.#detail) return this.#change(detail);
+    // Without callbacks in the records, nothing else applies the limits of the run.
+    if (detail === 'watch') recorder.startTurn(time);
+    else Object.assign(clock, { time: lastActive, ran });
+  }
+
+  #readDemand(time: number): void {
+    this.#nextCheckNs = time + checkIntervalNs;
+    guarded(() =>
+      preserveStatValues(() => {
+        const untilMs = stat(this.#lookFile, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+        this.#parts.policy.demandedUntilNs = time + (untilMs - wallClockMs()) * 1e6;
+      }),
+    );
+  }
+
+  #change(detail: Detail): void {
+    const { recorder, journal, turns, setHooks, hasProgramHooks } = this.#parts;
+    const hadHooks = this.#detail !== undefined && this.#detail !== 'watch';
+    this.#detail = detail;
+    if (detail === 'watch') {
+      setHooks(false);
+      recorder.begin().watchStart(recorder.now());
+      turns.start(hasProgramHooks());
+      journal.start();
+      recorder.journal = journal;
+      return;
+    }
+    if (detail !== 'full') recorder.begin().lookStart(recorder.now(), lookReasons.indexOf(detail));
+    if (hadHooks) return;
+    recorder.journal = undefined;
+    turns.stop();
+    setHooks(true);
+  }
+}

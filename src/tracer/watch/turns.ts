@@ -1,0 +1,73 @@
+// The turns of the event loop at level `watch`, and the stalls among them. The addon counts turns; without it, an async hook does.
+
+import { createCallbackHook } from '../asyncResources.ts';
+import { guarded } from '../patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
+import type { TurnCounter } from '../recording/mapping.ts';
+import { type StallDetector, stallNs } from '../stallDetector.ts';
+
+export class Turns {
+  /** Its only element changes whenever the event loop may have waited. */
+  readonly count: Int32Array<ArrayBuffer> = new Int32Array(new ArrayBuffer(4));
+  readonly #recorder: Recorder;
+  readonly #stalls: StallDetector;
+  readonly #addon: TurnCounter | undefined;
+  /** How long the thread has worked in this turn. Undefined without the addon. */
+  #busyNs: (() => number) | undefined;
+  #setHook: ReturnType<typeof createCallbackHook> | undefined;
+  #isOn = false;
+  /** When the last callback started that the tracer noticed. -0 makes V8 store the field as a double from the start. */
+  #callbackNs = -0;
+
+  constructor(recorder: Recorder, stalls: StallDetector, addon: TurnCounter | undefined) {
+    this.#recorder = recorder;
+    this.#stalls = stalls;
+    this.#addon = addon;
+  }
+
+  /** Whether {@link count} also changes if the event loop has only settled a promise. An async hook can miss that. */
+  get isExact(): boolean {
+    return this.#busyNs !== undefined;
+  }
+
+  start(hasProgramHooks: boolean): void {
+    this.#isOn = true;
+    this.#callbackNs = this.#recorder.clock.time;
+    this.#busyNs ??= this.#addon?.countTurns(this.count.buffer, stallNs, () => this.#endLongTurn());
+    if (this.isExact) return;
+    this.#setHook ??= createCallbackHook(() => this.#startHookedTurn());
+    this.#setHook(true, hasProgramHooks);
+  }
+
+  stop(): void {
+    this.#isOn = false;
+    this.#setHook?.(false, false);
+  }
+
+  /**
+   * Another callback may have started at the clock's last reading. A turn can have many callbacks, and only the time between two
+   * calls of this method counts as a stall.
+   */
+  startCallback(): void {
+    const { time } = this.#recorder.clock;
+    const passedNs = time - this.#callbackNs;
+    this.#callbackNs = time;
+    if (this.#busyNs === undefined) return;
+    this.#stalls.readIdleTime(time);
+    if (passedNs <= stallNs) return;
+    const blockedNs = Math.min(passedNs, this.#busyNs());
+    if (blockedNs > stallNs) this.#stalls.record(time, time - blockedNs, blockedNs);
+  }
+
+  #endLongTurn(): void {
+    if (!this.#isOn) return;
+    this.#recorder.now();
+    guarded(() => this.startCallback());
+  }
+
+  #startHookedTurn(): void {
+    this.count[0] = (this.count[0]! + 1) & 0x3fffffff;
+    const time = this.#recorder.now();
+    this.#stalls.startTurn(time, time);
+  }
+}

@@ -1,0 +1,136 @@
+// A thread at level `watch` takes a closer look on demand and by itself, and no false facts arise where the level changes.
+
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { lookCloser } from '../../src/host/lookCloser.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
+import type { Trace } from '../../src/model/trace.ts';
+import { allNodes, nodes } from '../support/nodes.ts';
+import { checkTrace } from '../support/traceInvariants.ts';
+import { startDirectly } from './support/directRun.ts';
+import { type Line, makeFolder, programs } from './support/runs.ts';
+
+const linesOf = (trace: Trace): readonly Line[] => Array.from(exportNdjson(trace), (line) => JSON.parse(line) as Line);
+const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
+  lines.filter((line) => line.type === 'span' && line.kind === kind);
+const overlapNs = (a: Line, b: Line): number => Math.min(Number(a.endNs), Number(b.endNs)) - Math.max(Number(a.startNs), Number(b.startNs));
+
+/** `talk` sends requests to the server. */
+async function serve(node: string, talk: (get: (path: string) => Promise<unknown>, folder: string) => Promise<unknown>): Promise<Trace> {
+  const { child, folder, trace } = startDirectly(node, join(programs, 'levels/server.mjs'), { level: 'watch' });
+  const port = Number(String((await once(child.stdout, 'data'))[0]));
+  const get = (path: string): Promise<unknown> => fetch(`http://127.0.0.1:${port}${path}`, { headers: { connection: 'close' } });
+  await talk(get, folder);
+  await get('/stop');
+  return trace;
+}
+
+describe.each(nodes)('a server under Node $version', ({ path }) => {
+  it('records the first request after a demand for a closer look in full detail, although it was idle', async () => {
+    const trace = await serve(path, async (get, folder) => {
+      await get('/before');
+      await setTimeout(100);
+      lookCloser(folder, 3600e9);
+      await setTimeout(100);
+      await get('/after');
+    });
+    const lines = linesOf(trace);
+    const look = spansOf(lines, 'look').find(({ name }) => name === 'on demand')!;
+    const [before, after] = spansOf(lines, 'request');
+    expect([before.name, after.name, trace.header.level]).toEqual(['GET /before', 'GET /after', 'mixed']);
+    expect([Number(before.startNs) < Number(look.startNs), Number(look.startNs) <= Number(after.startNs)]).toEqual([true, true]);
+    const inRequest = lines.filter((line) => line.type === 'task' && Number(line.createdNs) > Number(after.startNs));
+    expect(inRequest.map(({ name, kind }) => (kind === 'timer' ? kind : name))).toEqual(expect.arrayContaining(['quick', 'timer']));
+  });
+
+  it.each([
+    ['/block', 'stall'],
+    ['/fail', 'error'],
+    ['/slow', 'slow request'],
+  ])('takes a closer look by itself after %s', async (route, reason) => {
+    const lines = linesOf(await serve(path, (get) => get(route)));
+    // On a busy machine, the start of the program can stall.
+    expect(spansOf(lines, 'look')[0]?.name).toBeOneOf([reason, 'stall']);
+  });
+
+  it('reports the line that has blocked a request', async () => {
+    const findings = collectFindings(await serve(path, (get) => get('/block')));
+    expect(findings.map(({ rule, name }) => `${rule} ${name}`)).toContain('event-loop-blocked handle');
+  });
+});
+
+const leaves = [
+  'null',
+  'sleep(1)',
+  'sleep(9)',
+  'immediate()',
+  'new Promise((done) => setTimeout(done, 20))',
+  'new Promise((done) => process.nextTick(done))',
+  'stat(".")',
+  '{ then: (done) => void setTimeout(done, 5) }',
+  'Promise.race([sleep(2), sleep(30)])',
+];
+
+/** An expression to await. Everything that it starts ends. */
+const { awaited } = fc.letrec<{ awaited: string; nested: string }>((tie) => ({
+  awaited: fc.oneof({ maxDepth: 3 }, fc.constantFrom(...leaves), tie('nested'), tie('nested')),
+  nested: fc
+    .tuple(tie('awaited'), tie('awaited'))
+    .chain(([a, b]) =>
+      fc.constantFrom(
+        `known(async () => { await (${a}); await (${b}); })`,
+        `(async () => { await (${a}); return (${b}); })()`,
+        `(async () => { await (${a}); throw 1; })().catch(() => (${b}))`,
+        `(async () => { try { await known(async () => { await (${a}); throw 1; }); } catch { await (${b}); } })()`,
+        `(async () => { for await (const _ of (async function* () { yield (${a}); yield 1; })()) await (${b}); })()`,
+        `Promise.all([${a}, ${b}])`,
+      ),
+    ),
+}));
+
+/** Runs the expressions for a while, with idle times that it records along with how long the thread worked in them. */
+const programOf = (expressions: readonly string[]): string => `
+import { stat } from 'node:fs/promises';
+import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
+async function known(body) { await body(); }
+for (let round = 0; round < 8; round++) {
+  const until = performance.now() + 120;
+  await Promise.all([${expressions.map((text) => `(async () => { do { await (${text}); await sleep(1); } while (performance.now() < until); })()`)}]);
+  const start = performance.now();
+  const { active } = performance.eventLoopUtilization();
+  await sleep(80);
+  const end = performance.now();
+  performance.measure(String((performance.eventLoopUtilization().active - active) * 1e6), { start, end });
+  console.log();
+}`;
+
+const switchings = [
+  ...allNodes.map((node) => ({ ...node, writeMode: 'mapped' as const })),
+  { ...nodes[0], writeMode: 'buffered' as const },
+];
+
+it.each(switchings)(
+  'property: rapid changes of the level leave no pending task and no false stall, under Node $version, $writeMode',
+  async ({ path, version, writeMode }) => {
+    const file = join(makeFolder(), 'random.mjs');
+    writeFileSync(file, programOf(fc.sample(awaited, { seed: Number.parseInt(String(version).replace('v', ''), 10), numRuns: 30 })));
+    const run = startDirectly(path, file, { level: 'watch', writeMode });
+    let changes = 0;
+    const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 37);
+    const trace = await run.trace.finally(() => clearInterval(timer));
+
+    const lines = linesOf(trace);
+    expect([trace.header.ended?.code, spansOf(lines, 'look').length > 2]).toEqual([0, true]);
+    expect(checkTrace(trace)).toEqual([]);
+    expect(lines.filter((line) => line.type === 'task' && line.outcome === 'pending')).toEqual([]);
+    const idleTimes = spansOf(lines, 'performance.measure');
+    const running = [...spansOf(lines, 'stall'), ...lines.filter((line) => line.type === 'slice')];
+    expect(running.filter((line) => idleTimes.some((idle) => overlapNs(line, idle) > Number(idle.name) + 20e6))).toEqual([]);
+    expect(collectFindings(trace).filter(({ rule }) => rule !== 'event-loop-blocked')).toEqual([]);
+  },
+);

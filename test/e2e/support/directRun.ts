@@ -1,0 +1,33 @@
+// Starts a program with the tracer but without the launcher, so that a test knows the folder of the run.
+
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { onTestFinished } from 'vitest';
+import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { prepareRun, type RecordingOptions } from '../../../src/host/prepareRun.ts';
+import { programEnvironment } from '../../../src/host/programEnvironment.ts';
+import { writeManifest } from '../../../src/host/runFolder.ts';
+import type { Trace } from '../../../src/model/trace.ts';
+import { makeFolder, root } from './runs.ts';
+
+export interface DirectRun {
+  readonly folder: string;
+  readonly child: ChildProcessByStdio<null, Readable, null>;
+  /** Resolves when the program has ended. */
+  readonly trace: Promise<Trace>;
+}
+
+export function startDirectly(node: string, file: string, options: Pick<RecordingOptions, 'level' | 'writeMode'>): DirectRun {
+  const folder = makeFolder();
+  const preload = join(root, 'dist/preload.cjs');
+  const { manifest, contract } = prepareRun(folder, { command: [file], cwd: root, environment: process.env, preload, ...options });
+  const child = spawn(node, [file], { env: programEnvironment(process.env, contract), stdio: ['ignore', 'pipe', 'inherit'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const trace = once(child, 'exit').then(([code, signal]) => {
+    writeManifest(folder, { ...manifest, ended: { atNs: Number(process.hrtime.bigint() - BigInt(manifest.origin)), code, signal } });
+    return loadTrace(folder).trace;
+  });
+  return { folder, child, trace };
+}

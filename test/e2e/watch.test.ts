@@ -1,0 +1,105 @@
+// Level `watch`: programs behave the same, and their traces have the long waits and the requests.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import { nodes } from '../support/nodes.ts';
+import { checkTrace } from '../support/traceInvariants.ts';
+import { startDirectly } from './support/directRun.ts';
+import { exportLines, type Line, makeFolder, programs, run, runTraced } from './support/runs.ts';
+
+const watch = ['--level', 'watch'] as const;
+
+/** Programs, and some of the tasks and transports that their traces contain. */
+const realPrograms: readonly (readonly [programArguments: readonly string[], tasks: readonly string[], transports: readonly string[]])[] = [
+  [['piscina/main.mjs'], ['submit'], ['messagePort']],
+  [['fastify/main.ts'], ['findItem'], ['http']],
+  [['cluster/main.mjs'], ['primary'], ['http']],
+  [['tenThousand.ts'], ['fetchRow', 'handleRow'], []],
+];
+
+const endings: readonly (readonly [how: string, source: string])[] = [
+  ['an error of an async function', 'async function f(): Promise<void> {\n  await null;\n  throw new Error("late");\n}\nawait f();\n'],
+  ['a printed stack trace', 'async function f(): Promise<void> {\n  await null;\n  console.log(new Error("here").stack);\n}\nawait f();\n'],
+  ['a promise that never settles', 'console.log(1);\nawait new Promise(() => {});\n'],
+  ['process.exit during a wait', 'setTimeout(() => process.exit(7), 5);\nawait new Promise(() => {});\n'],
+];
+
+const valuesOf = (lines: readonly Line[], type: string, key: string): ReadonlySet<unknown> =>
+  new Set(lines.filter((line) => line.type === type).map((line) => line[key]));
+
+const waitsFile = join(programs, 'levels/waits.mjs');
+const longLines = new Set(
+  readFileSync(waitsFile, 'utf8')
+    .split('\n')
+    .flatMap((text, at) => (text.endsWith('// long') ? [at + 1] : [])),
+);
+
+/** The waits of over 0.5 ms at the marked lines. A `for await` counts once, because it also has short waits, which a busy machine prolongs. */
+function longWaits(lines: readonly Line[]): readonly string[] {
+  const byId = new Map(lines.map((line) => [line.id, line]));
+  const nameOf = (task: unknown): unknown => (String(byId.get(task)?.kind).startsWith('async function') ? byId.get(task)!.name : '-');
+  const texts = lines.flatMap(({ type, source, task, reason, awaited, startNs, endNs }) => {
+    const line = (source as { line: number } | null)?.line ?? 0;
+    if (type !== 'wait' || !longLines.has(line) || !String(reason).endsWith('await') || Number(endNs) - Number(startNs) < 500_000)
+      return [];
+    const caller = byId.get(task)!.kind === 'async function' ? nameOf(byId.get(task)!.parent) : '-';
+    return [`${line}: ${reason} in ${nameOf(task)} of ${caller}, for ${nameOf(task) === '-' ? '-' : nameOf(awaited)}`];
+  });
+  return texts.filter((text, at) => !text.includes('for await') || texts.indexOf(text) === at).sort();
+}
+
+describe.each(nodes)('at level watch under Node $version', ({ path }) => {
+  it.each(realPrograms)(
+    '%j behaves the same when traced, and its trace has tasks and matched messages',
+    async (programArguments, tasks, transports) => {
+      const untraced = await run(path, programArguments);
+      const traced = await runTraced([...watch, ...programArguments], { node: path });
+      expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
+
+      expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
+      const lines = exportLines(traced.trace);
+      expect(lines.some((line) => line.type === 'span' && line.kind === 'watch')).toBe(true);
+      expect([...valuesOf(lines, 'task', 'name')]).toEqual(expect.arrayContaining([...tasks]));
+      expect([
+        ...valuesOf(
+          lines.filter(({ send, receive }) => send && receive),
+          'message',
+          'transport',
+        ),
+      ]).toEqual(expect.arrayContaining([...transports]));
+    },
+  );
+
+  it.each(['mapped', 'buffered'])('records each long wait of the full level with its line and caller, in %s mode', async (mode) => {
+    const record = async (level: string): Promise<readonly Line[]> =>
+      exportLines((await runTraced(['--level', level, '--write-mode', mode, waitsFile], { node: path })).trace);
+    const [full, watched] = [await record('full'), await record('watch')];
+    const expected = longWaits(full);
+    expect(new Set(expected.map((text) => Number.parseInt(text, 10)))).toEqual(longLines);
+    expect(longWaits(watched)).toEqual(expected);
+    const calls = (lines: readonly Line[]): number => lines.filter((line) => line.type === 'task' && line.name === 'quick').length;
+    expect(calls(watched)).toBeLessThan(calls(full));
+  });
+
+  it('records what a program waits for, although it is killed later', async () => {
+    const file = join(makeFolder(), 'hangs.mjs');
+    writeFileSync(
+      file,
+      'async function hangs() {\n  await new Promise(() => {});\n}\nhangs();\nsetTimeout(() => console.log(), 100);\nsetInterval(() => {}, 1e6);',
+    );
+    const { child, trace } = startDirectly(path, file, { level: 'watch' });
+    child.stdout.once('data', () => child.kill('SIGKILL'));
+    const { waits, sources } = await trace;
+    expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
+  });
+
+  it.each(endings)('a program that ends with %s behaves the same when traced', async (_how, source) => {
+    const folder = makeFolder();
+    writeFileSync(join(folder, 'program.mts'), source);
+    const untraced = await run(path, ['program.mts'], { cwd: folder });
+    const { trace: _trace, ...traced } = await runTraced([...watch, 'program.mts'], { node: path, cwd: folder });
+    expect(traced).toEqual(untraced);
+  });
+});
