@@ -83,6 +83,14 @@ describe('window sizes and toolbar', () => {
     expect(await dialog.count()).toBe(0);
   });
 
+  it('a key works immediately after Escape has closed a dialog with a text field', async () => {
+    await page.keyboard.press('Shift+M');
+    await page.getByRole('dialog', { name: 'Note' }).waitFor();
+    // Together, so that the page draws no frame between them.
+    await Promise.all([page.keyboard.press('Escape'), page.keyboard.press('l')]);
+    expect(await page.getByRole('dialog', { name: 'Legend' }).isVisible()).toBe(true);
+  });
+
   it('L shows a legend with all symbols', async () => {
     await page.keyboard.press('l');
     const dialog = page.getByRole('dialog', { name: 'Legend' });

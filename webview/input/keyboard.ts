@@ -19,7 +19,8 @@ export function listenToKeys<Id>(
   run: (id: Id) => void,
 ): void {
   page.addEventListener('keydown', (event) => {
-    const target = event.target instanceof Element ? event.target : document.body;
+    // A dialog that has just closed keeps the focus until the next frame.
+    const target = event.target instanceof Element && event.target.closest('dialog:not([open])') === null ? event.target : document.body;
     const name = keyName(event);
     const command = commands.find(({ keys }) => keys.includes(name));
     if (command === undefined) return;
