@@ -1,4 +1,5 @@
 // Restricted Mode: traces can be opened, but programs can't be run, and traces can't open files outside the workspace without confirmation.
+// The window is in Portuguese, so that the translations need no VS Code of their own.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { packExtension } from '../support/vscode/packedExtension.ts';
+import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
@@ -32,6 +34,7 @@ describe('Restricted Mode', () => {
     workbench = await openWorkbench(workspace, {
       extension: packExtension(),
       trust: true,
+      language: 'pt-br',
       settings,
     });
   });
@@ -59,11 +62,23 @@ describe('Restricted Mode', () => {
       .click();
     const dialog = workbench.page.locator('.monaco-dialog-box');
     await dialog.waitFor();
-    expect(await dialog.innerText()).toContain('outside this workspace');
+    expect(await dialog.innerText()).toContain('fora deste espaço de trabalho');
     await workbench.takeScreenshot('outside');
     await workbench.page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'hidden' });
     expect(await workbench.page.locator('.tab', { hasText: 'outside.ts' }).count()).toBe(0);
+  });
+
+  // One language is enough here: texts.test.ts and test/ui/languages.test.ts check all of them.
+  it('the Runs view and the timeline use the display language', async () => {
+    const timeline = await workbench.timeline();
+    await timeline.locator('summary', { hasText: 'Estatísticas' }).first().waitFor({ state: 'attached' });
+    const detail = await selectWithKeys(timeline, 'greet');
+    expect(await detail.innerText()).toMatch(/propriedades/i);
+    expect(await detail.innerText()).toMatch(/executou|esperou/);
+    await workbench.runs();
+    await workbench.page.locator('.sidebar', { hasText: 'Abrir rastro' }).waitFor();
+    await workbench.takeScreenshot('language');
   });
 
   it('hides the commands that run programs', async () => {
@@ -71,8 +86,8 @@ describe('Restricted Mode', () => {
     await workbench.page.keyboard.press('F1');
     await workbench.page.locator('.quick-input-widget input[type="text"]').fill('>Trace Concurrency: ');
     const rows = workbench.page.locator('.quick-input-list .monaco-list-row');
-    await rows.filter({ hasText: 'Trace Concurrency: Open Trace' }).waitFor();
-    expect((await rows.allInnerTexts()).filter((text) => /Trace Concurrency: Run/.test(text))).toEqual([]);
+    await rows.filter({ hasText: 'Trace Concurrency: Abrir rastro' }).waitFor();
+    expect((await rows.allInnerTexts()).filter((text) => /Trace Concurrency: (Executar|Run)/.test(text))).toEqual([]);
     await workbench.page.keyboard.press('Escape');
     expect(existsSync(join(workspace, '.trace-concurrency'))).toBe(false);
   });
