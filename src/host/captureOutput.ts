@@ -5,9 +5,13 @@ import type { ChildProcess } from 'node:child_process';
 /** Processes that outlive the program can keep its pipes open. */
 const drainMs = 500;
 
+export type OutputListener = (text: string, stream: 'stdout' | 'stderr') => void;
+
 /** Resolves when the program has ended and its output has been read. */
-export function captureOutput(child: ChildProcess, onOutput: (text: string) => void): Promise<void> {
-  const streams = [child.stdout, child.stderr].map((stream) => stream?.setEncoding('utf8').on('data', onOutput));
+export function captureOutput(child: ChildProcess, onOutput: OutputListener): Promise<void> {
+  const streams = (['stdout', 'stderr'] as const).map((name) =>
+    child[name]?.setEncoding('utf8').on('data', (text: string) => onOutput(text, name)),
+  );
   const close = (): void => {
     for (const stream of streams) stream?.destroy();
   };

@@ -7,7 +7,7 @@ import { parseEnv } from 'node:util';
 import { optionsFromEnvFiles } from '../model/envFiles.ts';
 import { defaultLimits, type RunManifest } from '../model/launch.ts';
 import { refusesPreload } from '../model/permission.ts';
-import { captureOutput } from './captureOutput.ts';
+import { captureOutput, type OutputListener } from './captureOutput.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import type { SaveListener } from './flight/flightRecorder.ts';
 import type { Lifeline } from './lifeline.ts';
@@ -30,7 +30,7 @@ export interface RunRequest extends RecordingOptions {
   /** The folder for the trace, instead of `out`. */
   readonly tracesFolder?: string;
   /** Receives the standard output and error of the program, which then has no input. */
-  readonly onOutput?: (text: string) => void;
+  readonly onOutput?: OutputListener;
   /** All processes of the run are ended when the lifeline closes. Without one, a run may outlive its parent. */
   readonly lifeline?: Lifeline | null;
   readonly saving?: SaveListener;

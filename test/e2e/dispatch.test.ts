@@ -8,7 +8,8 @@ import { replay } from '../../src/replay/replay.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { wakersOfFunction } from '../support/wakerToText.ts';
-import { programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs } from './support/runs.ts';
 
 interface Printed {
   readonly woken: string;
@@ -18,7 +19,7 @@ interface Printed {
 describe.each(nodes)('wakers under Node $version', ({ path }) => {
   it('a wait on an event, a queue or a stream names the function that ended it', async () => {
     const file = join(programs, 'synchronization/dispatch.mjs');
-    const { stdout, stderr, code, trace: traceFile } = await runTraced([file], { node: path });
+    const { stdout, stderr, code, trace: traceFile } = await record([file], { node: path });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const lines = stdout.trimEnd().split('\n');
     const printed = Map.groupBy(

@@ -9,7 +9,8 @@ import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
 
 const tsx = createRequire(import.meta.url).resolve('tsx');
 
@@ -133,7 +134,7 @@ function createProject({ files, sourcemap }: Case): string {
 describe.each(nodes)('the place of an error, under Node $version', ({ path }) => {
   it.each(cases)('is known for an error $name', { timeout: 60_000 }, async (project) => {
     const folder = createProject(project);
-    const { trace } = await runTraced([project.program], {
+    const { trace } = await record([project.program], {
       node: path,
       cwd: folder,
       env: { ...process.env, NODE_OPTIONS: project.options },
@@ -154,6 +155,6 @@ Promise.reject(Object.assign(new Error('remote'), { stack: 'Error: remote\\n    
 Promise.reject(new Error('local'));
 //# sourceMappingURL=pipe`;
   writeFileSync(join(folder, 'main.cjs'), program);
-  const { stdout } = await runTraced(['main.cjs'], { node: process.execPath, cwd: folder });
+  const { stdout } = await record(['main.cjs'], { node: process.execPath, cwd: folder });
   expect(stdout).toBe('remote\nlocal\n');
 });

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs, run } from './support/runs.ts';
 
 const folder = join(programs, 'hardened');
 
@@ -26,7 +27,7 @@ describe.each(nodes)('restricted programs under Node $version', ({ path, version
   it.each(applicable)('%s behaves the same when traced', async (name) => {
     const programArguments = [...optionsOf(name), name];
     const untraced = await run(path, programArguments, { cwd: folder });
-    const { stdout, stderr, code } = await runTraced(['--', path, ...programArguments], { node: path, cwd: folder });
+    const { stdout, stderr, code } = await record(['--', path, ...programArguments], { node: path, cwd: folder });
     expect({ stdout, stderr: comparable(name, stderr), code }).toEqual({
       stdout: untraced.stdout,
       stderr: comparable(name, untraced.stderr),

@@ -7,7 +7,8 @@ import type { Trace } from '../../src/model/trace.ts';
 import { checkStableIndexes } from '../support/checkStableIndexes.ts';
 import { compareLiveIndex } from '../support/compareLiveIndex.ts';
 import { LiveRun } from '../support/liveRun.ts';
-import { programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs } from './support/runs.ts';
 
 describe('live trace', () => {
   // With buffered recording, the records arrive in more and smaller frames.
@@ -15,7 +16,7 @@ describe('live trace', () => {
     'selections and index of %s stay correct while the trace grows, with %s recording',
     async (name, writeMode) => {
       const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
-      const { trace } = await runTraced(programArguments, { node: process.execPath });
+      const { trace } = await record(programArguments, { node: process.execPath });
       const { manifest, threads } = readRecordedRun(trace);
       const run = new LiveRun(manifest);
       let previous: Trace | null = null;

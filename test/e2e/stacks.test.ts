@@ -4,7 +4,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { type Ending, programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { type Ending, programs, run } from './support/runs.ts';
 
 const folder = join(programs, 'stacks');
 
@@ -21,7 +22,7 @@ interface Pair {
 
 async function runBoth(name: string, node: string): Promise<Pair> {
   const untraced = await run(node, [name], { cwd: folder });
-  const { trace: _trace, ...traced } = await runTraced([name], { node, cwd: folder });
+  const { trace: _trace, ...traced } = await record([name], { node, cwd: folder });
   return { untraced, traced };
 }
 

@@ -2,7 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { exportLines, type Line, makeFolder, programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, makeFolder, programs } from './support/runs.ts';
 
 const folder = `${programs}/synchronization`;
 
@@ -33,7 +34,7 @@ function marksIn(lines: readonly Line[]): readonly FileMark[] {
 
 describe.each(nodes)('file marks under Node $version', ({ path }) => {
   it('each change of a watched file has a mark', async () => {
-    const traced = await runTraced(['watches.mjs'], { node: path, cwd: folder });
+    const traced = await record(['watches.mjs'], { node: path, cwd: folder });
     expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
     const counts = JSON.parse(traced.stdout) as { readonly file: string; readonly event: number; readonly stat: number };
     const marks = exportLines(traced.trace).filter((line) => line.mark === 'fs.watch');
@@ -41,14 +42,14 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
   });
 
   it('a watcher does not report changes of recordings, which would cause further records', async () => {
-    const traced = await runTraced([`${folder}/watchesTraces.mjs`], { node: path, cwd: makeFolder() });
+    const traced = await record([`${folder}/watchesTraces.mjs`], { node: path, cwd: makeFolder() });
     expect(traced).toMatchObject({ stdout: 'src\n', stderr: '', code: 0 });
   });
 
   it.each(['full', 'watch'])(
     'the %s level records a mark for each file that a thread reads or writes, and for nothing else',
     async (level) => {
-      const traced = await runTraced(['--level', level, 'handOvers.mjs'], { node: path, cwd: folder });
+      const traced = await record(['--level', level, 'handOvers.mjs'], { node: path, cwd: folder });
       expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
       const expectedMarks = readPrintedMarks(traced.stdout);
       expect(Object.keys(byThread(expectedMarks))).toHaveLength(3);
@@ -61,7 +62,7 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
   it('a thread records at most 10,000 file marks', async () => {
     const code = "for (let n = 0; n < 12_000; n++) require('node:fs').readFileSync('handOvers.mjs'.replace('mjs', 'txt'), 'utf8')";
     const script = `process.chdir(require('node:fs').mkdtempSync(require('node:os').tmpdir() + '/many-')); require('node:fs').writeFileSync('handOvers.txt', ''); ${code}`;
-    const traced = await runTraced(['--', path, '-e', script], { node: path });
+    const traced = await record(['--', path, '-e', script], { node: path });
     expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
     expect(marksIn(exportLines(traced.trace))).toHaveLength(10_000);
   });

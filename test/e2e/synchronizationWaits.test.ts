@@ -9,7 +9,8 @@ import { allNodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { wakersAtLine } from '../support/wakerToText.ts';
 import { expectedCombinations, expectedWaitWakers, unobservableWaits } from './expectedWaitWakers.ts';
-import { exportLines, type Line, programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, programs } from './support/runs.ts';
 
 const file = join(programs, 'synchronization/waits.ts');
 const source = readFileSync(file, 'utf8').split('\n');
@@ -59,7 +60,7 @@ function combinationAt(lines: readonly Line[], line: number): Combination | null
 
 describe.each(allNodes)('wakers of waits under Node $version', ({ path }) => {
   it('each wait has the expected waker, and waits for several promises have the expected members', async () => {
-    const { trace: traceFile, code, stderr } = await runTraced([file], { node: path });
+    const { trace: traceFile, code, stderr } = await record([file], { node: path });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const run = readRun(readFileSync(traceFile));
     const trace = replay(run.manifest, run.threads);

@@ -28,14 +28,6 @@ const realPrograms: readonly RealProgram[] = [
     transports: ['messagePort'],
   },
   {
-    name: 'a fastify server in a child process under autocannon',
-    programArguments: ['fastify/main.ts'],
-    tasks: ['findItem'],
-    processes: 2,
-    threads: 2,
-    transports: ['ipc', 'http'],
-  },
-  {
     name: 'an express server in a child process, CommonJS',
     programArguments: ['express/main.cjs'],
     tasks: ['add', 'main'],
@@ -53,8 +45,16 @@ const realPrograms: readonly RealProgram[] = [
   },
 ];
 
-/** These use no packages, so one version of Node is enough. */
-const ownPrograms: readonly RealProgram[] = [
+/** These take longer. `npm run soak -- nodes` runs them on all versions of Node. */
+const longPrograms: readonly RealProgram[] = [
+  {
+    name: 'a fastify server in a child process under autocannon',
+    programArguments: ['fastify/main.ts'],
+    tasks: ['findItem'],
+    processes: 2,
+    threads: 2,
+    transports: ['ipc', 'http'],
+  },
   {
     name: 'the sample of the extension',
     programArguments: [join(root, 'media/sample/crawler.ts')],
@@ -77,7 +77,7 @@ const namesOf = (lines: readonly Readonly<Record<string, unknown>>[], type: stri
   new Set(lines.filter((line) => line.type === type).map((line) => line[key]));
 
 describe.each(allNodes)('real programs under Node $version', ({ path }) => {
-  const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...ownPrograms] : realPrograms;
+  const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...longPrograms] : realPrograms;
   it.each(selected)('$name behaves the same when traced, and its trace has the expected lanes, tasks and messages', async (program) => {
     const untraced = await run(path, program.programArguments);
     const traced = await runTraced(program.programArguments, { node: path });

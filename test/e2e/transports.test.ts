@@ -6,7 +6,8 @@ import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { transportPrograms } from '../support/transportPrograms.ts';
 import { byPair, edgesOf, printedEdges } from './support/edges.ts';
-import { exportLines, programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, programs } from './support/runs.ts';
 
 /** Level `watch` records only the messages of ports and of HTTP/1. */
 const watchPrograms = ['ports.mjs', 'http.mjs'];
@@ -17,7 +18,7 @@ const cases = [
 
 describe.each(nodes)('messages under Node $version', ({ path }) => {
   it.each(cases)('the trace of %s has exactly the messages that it prints, in order, at the %s level', async (program, level) => {
-    const traced = await runTraced(['--level', level, ...program.split(' ')], { node: path, cwd: `${programs}/transports` });
+    const traced = await record(['--level', level, ...program.split(' ')], { node: path, cwd: `${programs}/transports` });
     expect(traced.stderr).toBe('');
     const printed = printedEdges(traced.stdout);
     expect(printed.length).toBeGreaterThan(0);
@@ -26,7 +27,7 @@ describe.each(nodes)('messages under Node $version', ({ path }) => {
   });
 
   it('an unmatched message has a reason', async () => {
-    const traced = await runTraced(['unmatched.mjs'], { node: path, cwd: `${programs}/transports` });
+    const traced = await record(['unmatched.mjs'], { node: path, cwd: `${programs}/transports` });
     const messages = exportLines(traced.trace).filter((line) => line.type === 'message');
     expect(messages.map((message) => `${message.transport} ${message.reason}`).sort()).toEqual([
       'broadcastChannel closed',
@@ -40,7 +41,7 @@ describe.each(nodes)('messages under Node $version', ({ path }) => {
   });
 
   it('a message from or to an untraced program has the address of that program', async () => {
-    const traced = await runTraced(['untracedPeers.mjs'], { node: path, cwd: `${programs}/transports` });
+    const traced = await record(['untracedPeers.mjs'], { node: path, cwd: `${programs}/transports` });
     const { pid, httpPort, echoPort } = JSON.parse(traced.stdout) as Readonly<Record<string, number>>;
     const messages = exportLines(traced.trace).filter((line) => line.type === 'message');
     expect(

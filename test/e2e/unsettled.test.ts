@@ -4,14 +4,15 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs, run } from './support/runs.ts';
 
 const folder = join(programs, 'unsettled');
 
 describe.each(nodes)('unsettled top-level await under Node $version', ({ path }) => {
   it.each(readdirSync(folder))('%s ends the same way when traced', async (name) => {
     const untraced = await run(path, [name], { cwd: folder });
-    const traced = await runTraced([name], { node: path, cwd: folder });
+    const traced = await record([name], { node: path, cwd: folder });
     const { stdout, stderr, code, signal } = traced;
     expect(withoutPids({ stdout, stderr, code, signal })).toEqual(withoutPids(untraced));
   });

@@ -9,7 +9,8 @@ import { allNodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { wakersAtLine } from '../support/wakerToText.ts';
 import { expectedWakers } from './expectedWakers.ts';
-import { programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs } from './support/runs.ts';
 
 const file = join(programs, 'wakers.ts');
 const lines = readFileSync(file, 'utf8').split('\n');
@@ -17,7 +18,7 @@ const lineOf = (lineText: string): number => lines.findIndex((line) => line.incl
 
 describe.each(allNodes)('wakers under Node $version', ({ path }) => {
   it('each await has the expected waker', async () => {
-    const { trace: traceFile, code, stderr } = await runTraced([file], { node: path });
+    const { trace: traceFile, code, stderr } = await record([file], { node: path });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const run = readRun(readFileSync(traceFile));
     const trace = replay(run.manifest, run.threads);

@@ -3,13 +3,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import type { LevelOption } from '../../src/model/levels.ts';
 import { translateText } from '../../src/text/translate.ts';
+import { record } from '../e2e/support/record.ts';
 import { commandLine, makeFolder, programs } from '../e2e/support/runs.ts';
 
 export const corpusFolder: string = join(programs, 'rules');
@@ -30,7 +31,9 @@ const incidentalRules: ReadonlySet<string> = new Set([
   'pool-size',
   'chatty-messages',
 ]);
-/** After a program has printed `stop me`. Rules ignore shorter waits when a program is stopped. */
+/** What a program prints when it hangs. */
+const stopRequest = 'stop me';
+/** After a program has asked to be stopped. Rules ignore shorter waits when a program is stopped. */
 const stopDelayMs = 1300;
 
 export interface Verdict {
@@ -70,14 +73,22 @@ function matches(text: string, pattern: string): boolean {
 }
 
 export async function findingsOf(program: string, node: string, level: LevelOption = 'full'): Promise<readonly Finding[]> {
-  const cwd = makeFolder();
-  const args = [commandLine, 'run', '--quiet', '--level', level, '--out', 'run.ctrace', '--node', node, join(corpusFolder, program)];
-  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
+  const [cwd, file] = [makeFolder(), join(corpusFolder, program)];
+  const isStopped = readFileSync(file, 'utf8').includes(stopRequest);
+  const args = ['--level', level, file];
+  const trace = isStopped ? await recordUntilStopped(args, node, cwd) : (await record(args, { node, cwd })).trace;
+  const findings = collectFindings(loadTrace(trace).trace);
+  for (const folder of [cwd, dirname(trace)]) rmSync(folder, { recursive: true, force: true });
+  return findings;
+}
+
+/** Stops the program as a user does, with a signal to the command line. Returns the path of the trace. */
+async function recordUntilStopped(args: readonly string[], node: string, cwd: string): Promise<string> {
+  const command = [commandLine, 'run', '--quiet', '--out', 'run.ctrace', '--node', node, ...args];
+  const child = spawn(process.execPath, command, { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
   child.stdout.on('data', (chunk: Buffer) => {
-    if (chunk.includes('stop me')) void setTimeout(stopDelayMs).then(() => child.kill('SIGTERM'));
+    if (chunk.includes(stopRequest)) void setTimeout(stopDelayMs).then(() => child.kill('SIGTERM'));
   });
   await once(child, 'close');
-  const findings = collectFindings(loadTrace(join(cwd, 'run.ctrace')).trace);
-  rmSync(cwd, { recursive: true });
-  return findings;
+  return join(cwd, 'run.ctrace');
 }

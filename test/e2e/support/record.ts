@@ -1,0 +1,37 @@
+// Records a program with the launcher in this process. Starting the command line would double the CPU time of a small program.
+
+import { join } from 'node:path';
+import { parseOptions } from '../../../src/cli/options.ts';
+import { readRecordingOptions, recordingOptions } from '../../../src/cli/recordingOptions.ts';
+import { runTraced } from '../../../src/host/runTraced.ts';
+import { makeFolder, programs, root, type TracedEnding } from './runs.ts';
+
+/**
+ * For tests of the tracer and of traces. Tests of signals, standard input and the messages of `run` need `runTraced` of runs.ts.
+ * @param args - as for `trace-concurrency run`, but only with the options for recording
+ */
+export async function record(
+  args: readonly string[],
+  { node, cwd = programs, env = process.env }: { readonly node: string; readonly cwd?: string; readonly env?: NodeJS.ProcessEnv },
+): Promise<TracedEnding> {
+  const parsed = parseOptions(args, recordingOptions, true);
+  const [first, ...rest] = parsed.positionals;
+  const trace = join(makeFolder(), 'run.ctrace');
+  const output = { stdout: '', stderr: '' };
+  const { ended, failure } = await runTraced({
+    ...readRecordingOptions(parsed),
+    kind: parsed.hasSeparator ? 'command' : 'program',
+    command: [first, ...rest],
+    cwd,
+    environment: env,
+    // The launcher would start any other Node.js once more, to ask for its version.
+    node: node === process.execPath ? undefined : node,
+    out: trace,
+    preload: join(root, 'dist/preload.cjs'),
+    onOutput: (text, stream) => {
+      output[stream] += text;
+    },
+  });
+  if (failure !== null) throw new Error(failure);
+  return { ...output, ...ended, trace };
+}
