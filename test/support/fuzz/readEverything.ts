@@ -23,9 +23,16 @@ const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume))
 /** A trace compared with itself has no differences to describe. */
 const otherRun = new Uint8Array(Buffer.concat(Array.from(packRun(runOfWorkers(2)), (part) => Buffer.from(part)))).buffer;
 
+const loadedTraces = new WeakMap<Uint8Array, Trace>();
+
+/** `check`, `diff` and exports replay a trace in the same way, so they share the result. */
 function load(bytes: Uint8Array): Trace {
+  const known = loadedTraces.get(bytes);
+  if (known !== undefined) return known;
   const run = endOfRun(readRun(bytes), maxLoadedRecords);
-  return replay(run.manifest, run.threads);
+  const trace = replay(run.manifest, run.threads);
+  loadedTraces.set(bytes, trace);
+  return trace;
 }
 
 /** Requests each kind of answer that a timeline view can ask for. */

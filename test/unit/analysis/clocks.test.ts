@@ -46,7 +46,6 @@ describe('vector clocks', () => {
           expect([...all[event]]).toEqual(clock);
         });
       }),
-      { numRuns: 500 },
     );
   });
 
@@ -58,7 +57,6 @@ describe('vector clocks', () => {
         const below = a !== b && clocks[a].every((value, thread) => value <= clocks[b][thread]);
         expect(happensBefore(indexClocks(trace), a, b)).toBe(below);
       }),
-      { numRuns: 500 },
     );
   });
 

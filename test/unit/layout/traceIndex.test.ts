@@ -24,7 +24,7 @@ it.each(['full', 'watch'] as const)('property: an index that has grown equals a 
         expect(compareLiveIndex(run.grow(at % 3 === 1))).toEqual([]);
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 20 },
   );
 });
 

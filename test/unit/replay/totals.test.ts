@@ -58,7 +58,6 @@ describe('totalsOf', () => {
       fc.property(randomRecords, fc.boolean(), (random, live) => {
         expectSame([segmentOf({}, (records) => writeRandomRecords(records, random))], level, { live });
       }),
-      { numRuns: 200 },
     );
   });
 

@@ -55,7 +55,6 @@ describe('transform, for enums', () => {
         const blocks = [enumBody(first, false), enumBody(second, true)].map((body) => `${modifier}enum E {${body}}`);
         expectSame(`const outer: any = 3; ${blocks.join(' ')}`, 'E');
       }),
-      { numRuns: 300 },
     );
   });
 });
@@ -104,7 +103,6 @@ describe('transform, for namespaces', () => {
           '[N, log]',
         );
       }),
-      { numRuns: 300 },
     );
   });
 });

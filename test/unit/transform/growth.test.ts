@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
+import { withCompileCache } from '../../support/compileCache.ts';
 
 /** Has its own process, because V8 counts reliably only in code that is loaded afterwards. */
 const printGrowth = `
@@ -26,5 +27,5 @@ it.each([
   ['functions that run once', '…', 'let n# = 0; async function f#x() { n# += await g(); } f#x();'],
 ])('twice as many %s need twice the work', (_, outer, part) => {
   const args = ['--input-type=module', '-e', printGrowth, new URL('./instrument.ts', import.meta.url).href, outer, part];
-  expect(Number(execFileSync(process.execPath, args, { encoding: 'utf8' }))).toBeCloseTo(2, 1);
+  expect(Number(execFileSync(process.execPath, args, { encoding: 'utf8', env: withCompileCache }))).toBeCloseTo(2, 1);
 });

@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { withCompileCache } from '../../support/compileCache.ts';
 import { nodes } from '../../support/nodes.ts';
 
 const fixture = (name: string): string => fileURLToPath(new URL(`../../fixtures/transform/${name}`, import.meta.url));
@@ -20,7 +21,7 @@ interface Outcome {
 
 function run(node: string, ...args: readonly string[]): Promise<Outcome> {
   return new Promise((done) => {
-    const child = execFile(node, args, (_error, stdout, stderr) => {
+    const child = execFile(node, args, { env: withCompileCache }, (_error, stdout, stderr) => {
       done({ stdout, code: child.exitCode, errors: stderr.match(/^\w*Error\b/gm) ?? [] });
     });
   });

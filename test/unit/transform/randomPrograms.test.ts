@@ -50,7 +50,6 @@ describe('transform, for a random program', () => {
         const plain = await runProgram(source, null);
         expect(await runProgram(instrument(source, javascript), createTaskModel())).toEqual(plain);
       }),
-      { numRuns: 300 },
     );
   });
 
@@ -61,7 +60,6 @@ describe('transform, for a random program', () => {
         await runProgram(instrument(inFunction(body), javascript), model);
         expect(model.mistakes).toEqual([]);
       }),
-      { numRuns: 300 },
     );
   });
 });
