@@ -1,7 +1,7 @@
 // Every template as a user gets it: created outside of the repository, installed, type-checked, tested, started and traced.
 
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,7 +9,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
-import { readCatalog } from '../../src/scaffold/catalog.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
+import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
 
@@ -22,7 +23,9 @@ const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').re
 const maxSourceLines = { template: 2000, lab: 2500 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and fetch. `npm run soak -- templates` runs them in full. */
-const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
+const shortRuns = { SCHEDULES: '100', KILLS: '2' };
+/** Parts of the names of stress tests, which only `npm run soak -- templates` runs. Others with the same processes and faults run here. */
+const stressTests = ['a cluster under chaos', 'workers that are killed at random', 'a run survives a restart of Redis'];
 
 /** A busy machine can make any program slow. */
 const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
@@ -37,20 +40,36 @@ function countCode(source: string): number {
   return source.split('\n').filter((line) => !/^\s*(\/\/|\/\*|\*|$)/.test(line)).length;
 }
 
+const projects = mkdtempSync(join(tmpdir(), 'templates-'));
+afterAll(() => rmSync(projects, { recursive: true, force: true }));
+
+/** By the list of dependencies: the project that has them installed. */
+const installations = new Map<string, string>();
+
+/** Most templates have the same dependencies. The first one installs them, and each later one takes them over. */
+async function createProject(id: string, project: string, files: Template['files']): Promise<void> {
+  const { dependencies, devDependencies } = JSON.parse(files.find(({ path }) => path === 'package.json')!.content);
+  const key = JSON.stringify([dependencies, devDependencies]);
+  const previous = installations.get(key);
+  await run(process.execPath, [commandLine, 'new', ...(previous === undefined ? [] : ['--no-install']), id, project]);
+  if (previous !== undefined)
+    for (const name of ['node_modules', 'package-lock.json']) renameSync(join(previous, name), join(project, name));
+  installations.set(key, project);
+}
+
 describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({ id, firstFile, start, files }) => {
-  const parent = mkdtempSync(join(tmpdir(), `template-${id}-`));
+  const parent = mkdtempSync(join(projects, `${id}-`));
   const project = join(parent, 'my-project');
   const isLab = files.some(({ path }) => path.startsWith('exercises/'));
   const exported = join(parent, 'run.ndjson');
   // With the cache, only the first process that loads a file strips its types.
   const env = { ...process.env, ...shortRuns, NODE_COMPILE_CACHE: join(parent, 'cache') };
+  const runTests = (script: string): Promise<unknown> =>
+    run('npm', ['run', script], { cwd: project, env: { ...env, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` } });
   const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
     run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
 
-  beforeAll(async () => {
-    await run(process.execPath, [commandLine, 'new', id, project]);
-  });
-  afterAll(() => rmSync(parent, { recursive: true, force: true }));
+  beforeAll(() => createProject(id, project, files));
 
   it('has exact dependency versions, a short first file, and little source code', () => {
     const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8')) as Record<string, Record<string, string> | undefined>;
@@ -74,7 +93,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   });
 
   it('passes its tests', async () => {
-    await inProject('npm', 'test');
+    await runTests('test');
   });
 
   it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
@@ -85,17 +104,15 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
     expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
     expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
-    await inProject(process.execPath, commandLine, 'export', trace, '--format', 'ndjson', '-o', exported);
-    const lines = readFileSync(exported, 'utf8')
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line) as object);
+    const loaded = loadTrace(trace).trace;
+    const lines = Array.from(exportNdjson(loaded));
+    writeFileSync(exported, lines.join(''));
     const { check } = (await import(pathToFileURL(join(import.meta.dirname, `${id}.ts`)).href)) as {
       check: (lines: readonly object[]) => void;
     };
-    check(lines);
+    check(lines.map((line) => JSON.parse(line) as object));
     const allowed = timingRules.concat(intendedFindings[id] ?? []);
-    expect(collectFindings(loadTrace(trace).trace).filter(({ rule }) => !allowed.includes(rule))).toEqual([]);
+    expect(collectFindings(loaded).filter(({ rule }) => !allowed.includes(rule))).toEqual([]);
   });
 
   if (isLab) {
@@ -126,7 +143,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   if (id === 'fetch') {
     it('passes its tests with Redis', async (context) => {
       if (spawnSync('redis-server', ['--version']).error) return context.skip('redis-server is not installed');
-      await inProject('npm', 'run', 'test:redis');
+      await runTests('test:redis');
     });
 
     it('fetches the same URLs in five ways', async () => {
