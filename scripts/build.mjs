@@ -1,6 +1,6 @@
 // Builds dist/: the command line, the bundles that run inside a traced program, the extension and the timeline page.
 
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
 import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
@@ -46,9 +46,21 @@ async function buildForNode(name, entry) {
   await writeFile(`build/meta/${name}.json`, JSON.stringify(result.metafile));
 }
 
-await rm('dist', { recursive: true, force: true });
+const transformer = 'dist/transform.cjs';
+const previousTransformer = 'build/previousTransform.cjs';
+
+/** The tracer identifies the transformer by its modification time. Keeping an unchanged file keeps the cache of instrumented source valid. */
+async function keepUnchangedTransformer() {
+  const previous = await readFile(previousTransformer).catch(() => null);
+  if (previous?.equals(await readFile(transformer))) await rename(previousTransformer, transformer);
+}
+
 await mkdir('build/meta', { recursive: true });
+// There is none before the first build.
+await rename(transformer, previousTransformer).catch(() => {});
+await rm('dist', { recursive: true, force: true });
 await Promise.all(Object.entries(bundles).map(([name, entry]) => buildForNode(name, entry)));
+await keepUnchangedTransformer();
 await buildTimeline();
 await buildTimelineForEditor();
 packTemplates();
