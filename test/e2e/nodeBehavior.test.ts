@@ -4,8 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { record } from './support/record.ts';
-import { programs, run } from './support/runs.ts';
+import { programs, run, runTraced } from './support/runs.ts';
 
 const folder = join(programs, 'nodeBehavior');
 
@@ -18,7 +17,7 @@ describe.each(nodes)('behavior of Node under Node $version', ({ path }) => {
   it.each(readdirSync(folder).filter((name) => /\.[cm]?[jt]s$/.test(name)))('%s behaves the same when traced', async (name) => {
     const programArguments = [...optionsOf(name), name];
     const untraced = await run(path, programArguments, { cwd: folder });
-    const { trace: _trace, ...traced } = await record(['--', path, ...programArguments], { node: path, cwd: folder });
+    const { trace: _trace, ...traced } = await runTraced(['--', path, ...programArguments], { node: path, cwd: folder });
     expect(withoutPids(traced)).toEqual(withoutPids(untraced));
     expect(untraced.stdout).not.toBe('');
   });
