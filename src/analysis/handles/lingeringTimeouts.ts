@@ -4,7 +4,7 @@ import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts'
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { aggregateModes, codeOf, eventKinds, outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { aggregateModes, codeOf, eventKinds, outcomes, taskKinds } from '../../model/vocabulary.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
 import { testEndsOf } from './testEnds.ts';
 
@@ -19,7 +19,6 @@ export interface Lingering {
 const minDurationNs = 900e6;
 const maxSearchedEvents = 50_000;
 const timerKind = codeOf(taskKinds, 'timer');
-const stall = codeOf(spanKinds, 'stall');
 const race = codeOf(aggregateModes, 'race');
 
 export function findLingering(trace: Trace): readonly Lingering[] {
@@ -45,7 +44,7 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   const doneNs = events.timeNs.at(work);
   const durationNs = events.timeNs.at(fired) - doneNs;
   if (durationNs < minDurationNs || tasks.createdNs.at(timer) > doneNs) return null;
-  if (stalledBetween(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
+  if (ranBetween(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
   const open = handlesOpenDuring(trace, thread, doneNs + durationNs / 2, doneNs + durationNs / 2);
   const own = sourceLocation(trace, tasks.source[timer]);
   const handle = open.find(({ location }) => (own === null ? open.length === 1 : location.file === own.file && location.line === own.line));
@@ -53,12 +52,12 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   return { timer, handle, durationNs, isForgotten: testsEndNs !== undefined || hasLostRace(trace, timer) };
 }
 
-/** A callback that only computes is work too, although it has no events. */
-function stalledBetween({ spans }: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+/** A callback that only computes is work too, although it has no events. On a busy machine, it may have no stall either. */
+function ranBetween({ slices, tasks }: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
   let totalNs = 0;
-  for (let span = 0; span < spans.count; span++)
-    if (spans.kind[span] === stall && spans.thread[span] === thread)
-      totalNs += Math.max(0, Math.min(toNs, spans.endNs.at(span)) - Math.max(fromNs, spans.startNs.at(span)));
+  for (let slice = 0; slice < slices.count; slice++)
+    if (slices.depth[slice] === 0 && tasks.thread[slices.task[slice]] === thread)
+      totalNs += Math.max(0, Math.min(toNs, slices.endNs.at(slice)) - Math.max(fromNs, slices.startNs.at(slice)));
   return totalNs;
 }
 
