@@ -34,6 +34,8 @@ async function buildForNode(name, entry) {
     format: 'cjs',
     // A terminal loads `enter` into any version of Node.
     target: name === 'enter' ? 'node8' : 'node20',
+    // npm links the command to this file.
+    banner: name === 'cli' ? { js: '#!/usr/bin/env node' } : {},
     sourcemap: false,
     charset: 'ascii',
     // Loading the bundles is half of the startup overhead of a small program. Identifiers stay readable for stack traces.

@@ -26,6 +26,7 @@ export function createPageHost(page: () => BlobPart[]): ViewHost {
     saveNote: async (change) => localStorage.setItem(notesKey, JSON.stringify(applyNoteChange(readStorage(), change))),
     sharing: createPageSharing(page),
     compare: null,
+    lookCloser: null,
     live: null,
   };
 }

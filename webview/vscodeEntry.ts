@@ -88,6 +88,7 @@ function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNo
     saveNote: async (change) => post({ kind: 'saveNote', change }),
     sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
     compare: () => post({ kind: 'compare' }),
+    lookCloser: () => post({ kind: 'lookCloser' }),
     live,
   };
 }

@@ -1,10 +1,11 @@
-// Reads the stack samples of processes that were killed while their event loop was blocked, and could therefore not record the stall.
+// Reads the stack samples of processes that can't record a stall, because their event loop is still blocked, or was when they were killed.
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { busiestStack, type EndlessStall, parseSamples, samplesFileSuffix } from '../model/stackSamples.ts';
 import { valueOrNull } from './valueOrNull.ts';
+import { isRunning } from './writers.ts';
 
 const maxFileBytes = 1 << 20;
 const maxStalls = 20;
@@ -16,6 +17,11 @@ export function readEndlessStalls(folder: string, stillRunning: readonly number[
     .flatMap((name) => valueOrNull(() => readStall(join(folder, name), Number.parseInt(name, 10))) ?? [])
     .filter(({ pid }) => Number.isSafeInteger(pid) && !stillRunning.includes(pid))
     .slice(-maxStalls);
+}
+
+/** The stalls of processes that are blocked right now. @throws like {@link readEndlessStalls} */
+export function readCurrentStalls(folder: string): readonly EndlessStall[] {
+  return readEndlessStalls(folder, []).filter(({ pid }) => isRunning(pid));
 }
 
 function readStall(path: string, pid: number): EndlessStall | null {

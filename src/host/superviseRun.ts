@@ -65,7 +65,10 @@ export function superviseRun(
       removeRunFolder(paths.folder);
       return { trace: null, failure: null, stillRunning };
     }
-    const file = chooseTracePath(savedTracePath(paths.folder, trigger.kind, new Date()), null);
+    const file = chooseTracePath(
+      savedTracePath(paths.folder, trigger.kind, new Date(Date.parse(manifest.startedAt) + ended.atNs / 1e6)),
+      null,
+    );
     const packed = pack({ ...paths, file }, null, last, monitor, stillRunning);
     valueOrNull(() => limitSavedTraces(file, limits));
     return packed;

@@ -3,6 +3,7 @@
 import type { LaneIndex } from '../model/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Tile } from './geometry.ts';
+import { isLevel } from './spanName.ts';
 
 export interface TilePoint {
   readonly atNs: Nanoseconds;
@@ -75,8 +76,11 @@ export function hitThread(tile: Tile, point: TilePoint): Hit | null {
   return isUserNearer ? hitOf('slice', strip.user.slice, user) : hitOf('slice', strip.busy.slice, busy);
 }
 
+/** Levels come last, because they cover whole rows. */
 export function hitSpan(tile: Tile, point: TilePoint): Hit | null {
-  return hitOf('span', tile.spans.span, nearest(tile.spans, tile, point));
+  const { spans } = tile;
+  const withoutLevels = { ...spans, from: spans.from.map((from, i) => (isLevel(spans.kind[i]) ? Infinity : from)) };
+  return hitOf('span', spans.span, nearest(withoutLevels, tile, point) ?? nearest(spans, tile, point));
 }
 
 function hitSlice(tile: Tile, point: TilePoint): Hit | null {

@@ -15,9 +15,10 @@
 #include <sys/prctl.h>
 #endif
 
-#define TICK_NS 20000000ULL
+/** A stall is sampled for the first time after one to two ticks. */
+#define TICK_NS 10000000ULL
 /** After a tick with this much idle time, the thread sleeps until it is woken. More than `wakeAfterIdleNs` in stallStacks.ts. */
-#define PARK_NS 15000000ULL
+#define PARK_NS 9000000ULL
 /** From this duration on, samples are also saved to a file, because the stall may never end. The main script is only sampled from then on. */
 #define LONG_NS 300000000ULL
 /** The interval between samples grows to this part of the stall's duration: an hour has about 170 samples. */

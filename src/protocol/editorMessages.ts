@@ -23,6 +23,7 @@ export type ViewMessage =
   /** Exports an HTML file that opens with this view, which is JSON. */
   | { readonly kind: 'share'; readonly view: string }
   | { readonly kind: 'compare' }
+  | { readonly kind: 'lookCloser' }
   /** The user chose to try again on the error page. */
   | { readonly kind: 'reopen' }
   /** A request on a channel. The server validates it. Each channel has its own timeline source. */
@@ -64,6 +65,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   saveNote: shape({ change: isNoteChange }),
   share: shape({ view: text(10_000_000) }),
   compare: isRecord,
+  lookCloser: isRecord,
   reopen: isRecord,
   step: shape({ sessionId: text(), action: oneOf(stepActions) }),
   addBreakpoint: shape({ offers: listOf(isBreakpointOffer) }),

@@ -6,7 +6,11 @@ import { describe, expect, it, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { listProcesses } from '../../src/host/processes.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace.ts';
+import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
+import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
+import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { allNodes } from '../support/nodes.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 
@@ -21,6 +25,7 @@ const files = {
       if (url === '/block') block();
       if (url === '/reject') Promise.reject(new RangeError('no stock'));
       if (url === '/hang') await new Promise(() => {});
+      while (url === '/spin');
       if (url === '/exit') process.exit(7);
       response.end();
     });
@@ -45,7 +50,7 @@ async function request(server: Running, path: string, headers = {}): Promise<unk
   return fetch(`http://127.0.0.1:${port}${path}`, { headers }).catch(() => null);
 }
 
-const waitUntil = <T>(check: () => T): Promise<T> => vi.waitUntil(check, { timeout: 60_000, interval: 100 });
+const waitUntil = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitUntil(check, { timeout: 60_000, interval: 100 });
 
 async function savedOn(cwd: string, kind: string): Promise<Trace> {
   const name = await waitUntil(() => traces(cwd).find((each) => each.endsWith(`.on-${kind}.ctrace`)));
@@ -64,17 +69,31 @@ describe('a program under register', () => {
     for (const path of ['/block', '/reject']) await request(server, path);
     const [slow, stall, error] = await Promise.all(['slow-request', 'stall', 'error'].map((kind) => savedOn(cwd, kind)));
     expect(slow.header).toMatchObject({ ended: null, gaps: [], trigger: { kind: 'slow-request', detail: 'GET /slow' } });
+    const index = new TraceIndex(slow);
+    const [found] = findMatches(index, parseQuery(traceId) as Query).flatMap(({ items }) => [...items]);
+    expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    expect(
-      collectFindings(stall)
-        .map(({ rule, location }) => ({ rule, location }))
-        .filter(({ rule }) => rule !== 'unhandled-rejection'),
-    ).toMatchObject([{ rule: 'event-loop-blocked', location: { line: 4 } }]);
+    const findings = collectFindings(stall).filter(({ rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await');
+    expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');
     await savedOn(cwd, 'signal');
     expect(await request(server, '/')).toMatchObject({ status: 200 });
+  });
+
+  it.each([
+    ['a stall', '/block', 4],
+    ['an endless loop', '/spin', 11],
+  ])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line) => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
+    await request(server, '/');
+    const ring = join(cwd, '.trace-concurrency', traces(cwd)[0]);
+    await waitUntil(async () => (await request(server, '/')) && !readdirSync(ring).some((name) => /^[1-9]\d*-\d+-0\.segment$/.test(name)));
+    void request(server, path);
+    const findings = collectFindings(await savedOn(cwd, 'stall'));
+    expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
   });
 
   it.each(allNodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {

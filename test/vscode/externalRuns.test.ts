@@ -63,8 +63,8 @@ describe('external runs', () => {
     expect(found.sort()).toEqual(['family.ts: 3', 'two words.ts: 1']);
   });
 
-  it('shows a live run that was started from the command line', async () => {
-    const outside = spawn(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', 'slow.ts'], {
+  it('shows a live run that was started from the command line, and takes a closer look at it', async () => {
+    const outside = spawn(process.execPath, [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--level', 'watch', 'slow.ts'], {
       cwd: workspace,
       stdio: 'ignore',
     });
@@ -79,6 +79,10 @@ describe('external runs', () => {
     const timeline = await workbench.timeline();
     await isRecording(timeline);
     await timeline.locator('.labels .row', { hasText: 'step' }).waitFor();
+    await timeline.getByRole('button', { name: /^Look closer/ }).click();
+    await timeline.locator('.labels .row', { hasText: 'main thread' }).click();
+    await timeline.locator('.properties', { hasText: /level watch, starting at .*; closer look on demand, starting at/ }).waitFor();
+    await workbench.takeScreenshot('closer-look');
     writeFileSync(join(workspace, 'enough'), '');
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
     await waitFor(() => outside.exitCode === 0, 'the end of the program');

@@ -9,6 +9,7 @@ const paths = {
   stop: 'M4 4h8v8H4z',
   follow: 'M2 8h9M7.5 4.5L11 8l-3.5 3.5M14 3v10',
   pause: 'M5.5 3v10M10.5 3v10',
+  lookCloser: 'M7 2.5a4.5 4.5 0 110 9 4.5 4.5 0 010-9zM10.5 10.5L14 14M5 7h4M7 5v4',
   continue: 'M3 3v10M6.5 3l7 5-7 5z',
   stepOver: 'M2 8a6.2 6.2 0 0111.5-1.5M14 2.5V7H9.5M8 11a1 1 0 100 2 1 1 0 000-2z',
   stepInto: 'M8 1.5V9M4.5 5.5L8 9l3.5-3.5M8 12a1 1 0 100 2 1 1 0 000-2z',

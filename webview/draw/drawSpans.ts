@@ -40,6 +40,7 @@ export function spanShape(code: number): SpanShape {
 
 const painters: Readonly<Record<SpanShape, (ctx: CanvasRenderingContext2D, box: SpanBox, theme: Theme, scale: Scale) => void>> = {
   bracket: drawBracket,
+  dots: drawDots,
   underline: drawUnderline,
   overline: drawOverline,
   hatching: drawHatching,
@@ -88,6 +89,14 @@ function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height,
   ctx.textBaseline = 'middle';
   ctx.fillStyle = theme.foreground;
   ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + height / 2);
+}
+
+const dotStep = 4;
+
+/** The dots don't move with the span, so that they don't flicker while the view follows a live trace. */
+function drawDots(ctx: CanvasRenderingContext2D, { left, top, width }: Box, theme: Theme): void {
+  ctx.fillStyle = theme.dim;
+  for (let x = Math.ceil(left / dotStep) * dotStep; x < left + width; x += dotStep) ctx.fillRect(x, top - 3, 1, 1);
 }
 
 function drawOverline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): void {

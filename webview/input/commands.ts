@@ -47,6 +47,7 @@ export type CommandId =
   | 'hideIdle'
   | 'follow'
   | 'pause'
+  | 'lookCloser'
   | 'panel'
   | 'legend'
   | 'theme'
@@ -103,6 +104,7 @@ export const commands: readonly Command[] = [
   { id: 'hideIdle', title: translatable('Hide idle lanes'), group: 'View', keys: ['i'], scope: 'page' },
   { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['g'], scope: 'page' },
   { id: 'pause', title: translatable('Pause live updates'), group: 'View', keys: ['u'], scope: 'page' },
+  { id: 'lookCloser', title: translatable('Look closer for a few seconds'), group: 'View', keys: ['k'], scope: 'page' },
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'], scope: 'page' },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'], scope: 'page' },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['t'], scope: 'page' },

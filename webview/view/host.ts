@@ -42,6 +42,8 @@ export interface ViewHost {
   readonly sharing: Sharing;
   /** Lets the user compare the run with another one. Null if the view has to do this itself. */
   readonly compare: (() => void) | null;
+  /** Makes the running program record in full detail for a while. Null if the host can't reach it. */
+  readonly lookCloser: (() => void) | null;
   /** The source of a live trace; null if the trace is complete, as it always is in an exported page. */
   readonly live: LiveSource | null;
 }

@@ -76,12 +76,9 @@ export async function fetchInitialData(
 }
 
 /** @param all - the time range of the whole run */
-export function initialState(
-  { overview: { excerpt }, minimap, list, savedView, rowOptions }: OpenedView,
-  all: ViewState['window'],
-): ViewState {
+export function initialState({ overview, minimap, list, savedView, rowOptions }: OpenedView, all: ViewState['window']): ViewState {
   return {
-    window: savedView?.window ?? (excerpt === null ? windowFrom(minimap.workStartNs, all) : fitInterval(excerpt, all)),
+    window: savedView?.window ?? firstWindow(overview, minimap.workStartNs, all),
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
     rows: list.rows,
@@ -108,4 +105,14 @@ export function onlyPointerMoved(now: ViewState, before: ViewState): boolean {
     now.position === before.position &&
     now.rowOptions === before.rowOptions
   );
+}
+
+/** For a trigger without a duration. */
+const beforeTriggerNs = 5e9;
+
+/** A saved trace may have the last seconds of a day. */
+function firstWindow({ excerpt, trigger }: Overview, workStartNs: number, all: ViewState['window']): ViewState['window'] {
+  if (excerpt !== null) return fitInterval(excerpt, all);
+  if (trigger === null) return windowFrom(workStartNs, all);
+  return fitInterval({ fromNs: Math.max(0, trigger.atNs - (trigger.durationNs || beforeTriggerNs)), toNs: trigger.atNs }, all);
 }

@@ -21,7 +21,7 @@ import { showOpenedTrace, type ViewParts } from './showTrace.ts';
 import { createTimings } from './timings.ts';
 import { createViewContext } from './viewContext.ts';
 import { createViewPanels } from './viewPanels.ts';
-import { addViewTools } from './viewTools.ts';
+import { addViewTools, canLookCloser } from './viewTools.ts';
 
 /**
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
@@ -85,10 +85,13 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
 }
 
 /** Shows in the header whether the view follows a live trace and receives updates. */
-function showLiveState({ context, panels, live, painter }: ViewParts): void {
+function showLiveState(parts: ViewParts): void {
+  const { context, panels, live, painter } = parts;
   const { shownState } = live;
   panels.status.showRecordingState(shownState);
-  panels.toolbar.showRecordingState(shownState === null ? null : { following: live.following.isActive, paused: shownState.paused });
+  panels.toolbar.showRecordingState(
+    shownState === null ? null : { following: live.following.isActive, paused: shownState.paused, canLookCloser: canLookCloser(parts) },
+  );
   // An update in progress repaints the lanes itself.
   if (!live.updates?.isUpdating) context.frames.request(painter.paintScene);
 }

@@ -1,5 +1,8 @@
-// The tools of an open view: measuring, notes, sharing and comparing.
+// The tools of an open view: measuring, notes, sharing, comparing and Look Closer.
 
+import { defaultLookNs } from '../../src/model/levels.ts';
+import { formatDuration } from '../../src/text/format.ts';
+import { t } from '../../src/text/translate.ts';
 import { Measuring } from '../measure/measuring.ts';
 import { connectNotes } from '../notes/connectNotes.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
@@ -21,5 +24,14 @@ export function addViewTools(parts: ViewParts): ViewTools {
     restoreNote: undoDelete,
     share: () => void captureSharedView(parts, notebook).then((view) => showShareDialog(context, view), onError),
     compare: host.compare ?? createCompareDialog(parts),
+    lookCloser() {
+      if (!canLookCloser(parts)) return;
+      host.lookCloser?.();
+      context.announcer.showToast(t('Recording in full detail for {0}', formatDuration(defaultLookNs)));
+    },
   };
+}
+
+export function canLookCloser({ context, live, trace }: ViewParts): boolean {
+  return context.host.lookCloser !== null && live.shownState?.live === true && trace.overview.level !== 'full';
 }

@@ -1,4 +1,4 @@
-// Finds code that still blocked the event loop when its process was killed, such as an endless loop.
+// Finds code that still blocked the event loop when its process was killed or the trace was saved, such as an endless loop.
 
 import type { ThreadIndex } from '../../model/indexes.ts';
 import { baseName } from '../../model/sourceLocation.ts';
@@ -19,22 +19,26 @@ const minSuspiciousNs = 1e9;
 /** O(threads + stalls × counters). */
 export function findEndlessStalls(trace: Trace): readonly Found[] {
   const { header, threads } = trace;
-  if (header.ended === null || header.endlessStalls === undefined) return [];
+  const isSaved = header.ended === null && header.trigger !== undefined && header.excerpt?.toNs === header.excerpt?.runNs;
+  if ((header.ended === null && !isSaved) || header.endlessStalls === undefined) return [];
   const byPid = new Map(header.endlessStalls.map((stall) => [stall.pid, stall]));
-  const found = threads.flatMap((thread, index) => {
+  const found = threads.flatMap((own, index) => {
+    const thread = Number.isNaN(own.endNs) ? { ...own, endNs: header.durationNs } : own;
     const stall = thread.threadId === 0 && thread.exitCode === null && thread.eventCount > 0 ? byPid.get(thread.pid) : undefined;
     const isLong = stall !== undefined && stall.startNs >= thread.startNs && thread.endNs - stall.startNs >= minDurationNs;
-    return isLong && !isProvokedByTest(trace, stall.startNs) ? [describeStall(thread, stall, timeWithoutCpu(trace, index, stall))] : [];
+    return isLong && !isProvokedByTest(trace, stall.startNs)
+      ? [describeStall(thread, stall, timeWithoutCpu(trace, index, stall, thread.endNs), isSaved)]
+      : [];
   });
   return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
 }
 
-function timeWithoutCpu(trace: Trace, thread: ThreadIndex, { startNs }: EndlessStall): Nanoseconds {
+function timeWithoutCpu(trace: Trace, thread: ThreadIndex, { startNs }: EndlessStall, endNs: Nanoseconds): Nanoseconds {
   const [series] = findSeries(trace, [...trace.counters.series.keys()], 'runnable', (_lane, owner) => owner === thread);
-  return series === undefined ? 0 : integralOf(trace, series, startNs, trace.threads[thread].endNs);
+  return series === undefined ? 0 : integralOf(trace, series, startNs, endNs);
 }
 
-function describeStall(thread: Thread, { name, file, line, startNs }: EndlessStall, waitedNs: Nanoseconds): Found {
+function describeStall(thread: Thread, { name, file, line, startNs }: EndlessStall, waitedNs: Nanoseconds, isSaved: boolean): Found {
   const location = line > 0 ? { file, line, column: 1 } : null;
   const subject = name === '' ? translatableText('Code in {0}', baseName(file)) : line > 0 ? name : `${name} (${baseName(file)})`;
   const duration = { ns: thread.endNs - startNs };
@@ -46,14 +50,16 @@ function describeStall(thread: Thread, { name, file, line, startNs }: EndlessSta
     location,
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(thread, thread.eventCount) }],
-    message: isStarved
-      ? translatableText(
-          '{0} had been blocking the event loop for {1} when the process was stopped, {2} of it because the machine was busy.',
-          subject,
-          duration,
-          { ns: waitedNs },
-        )
-      : translatableText('{0} had been blocking the event loop for {1} when the process was stopped.', subject, duration),
+    message: isSaved
+      ? translatableText('{0} had been blocking the event loop for {1} when the trace was saved.', subject, duration)
+      : isStarved
+        ? translatableText(
+            '{0} had been blocking the event loop for {1} when the process was stopped, {2} of it because the machine was busy.',
+            subject,
+            duration,
+            { ns: waitedNs },
+          )
+        : translatableText('{0} had been blocking the event loop for {1} when the process was stopped.', subject, duration),
     suggestion: translatableText('Check that this code can end. Timers and I/O do not run between ticks or awaits of settled promises.'),
     related: [],
   };

@@ -59,6 +59,8 @@ function stallsOf(trace: Trace): readonly Stall[] {
   const { spans } = trace;
   const startsRequest = createRequestTest(trace);
   const stalls: Stall[] = [];
+  // The record that a server listens is among the first that expire.
+  const servers = trace.header.dropped === 0 ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== stallKind) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
@@ -67,7 +69,7 @@ function stallsOf(trace: Trace): readonly Stall[] {
       durationNs,
       waitedNs: spans.waitedNs[span],
       task: spans.task[span],
-      delays: spans.delayed[span] >= 0 || startsRequest(span),
+      delays: spans.delayed[span] >= 0 || startsRequest(span) || servers.has(spans.thread[span]),
     });
   }
   return stalls.sort((a, b) => b.durationNs - a.durationNs);

@@ -6,6 +6,7 @@ import type { DebugState } from '../../protocol/debugMessages.ts';
 import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
 import { shareView } from '../runs/exportTrace.ts';
+import { lookCloserAt } from '../runs/lookCloserAt.ts';
 import { completeStep } from '../walkthrough.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
@@ -130,6 +131,8 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           );
         case 'compare':
           return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
+        case 'lookCloser':
+          return lookCloserAt(trace.uri.fsPath);
         case 'step':
         case 'addBreakpoint':
           return void this.#debug.handle(trace.uri, message).catch((error: Error) => this.#log().error(error));

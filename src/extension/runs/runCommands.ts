@@ -1,4 +1,4 @@
-// Commands that act on one run: stop, pause, open, repeat, rename and delete.
+// Commands that act on one run: stop, pause, look closer, open, repeat, rename and delete.
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -9,6 +9,7 @@ import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { deleteRun, renameRun } from './changeRun.ts';
+import { lookCloserAt } from './lookCloserAt.ts';
 import { programToRepeat } from './runAgain.ts';
 import type { RunNode, RunsView } from './runsView.ts';
 import { type RunDependencies, startRun } from './startRun.ts';
@@ -26,6 +27,7 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     stop: (node) => stop(activeRuns, node as RunNode | undefined),
     pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
     resumeRecording: (node) => setPaused(activeRuns, false, node as RunNode | undefined),
+    lookCloser: (node) => lookCloser(activeRuns, node as RunNode | undefined),
     refreshRuns: async () => view.refresh(),
     openRun: forRun(async ({ run }) => {
       await openTimeline(vscode.Uri.file(run.file));
@@ -70,6 +72,12 @@ async function pickActiveRun(
 
 async function stop(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
   (await pickActiveRun(activeRuns, node, activeRuns.running, vscode.l10n.t('Select the program to stop')))?.stop();
+}
+
+async function lookCloser(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
+  const prompt = vscode.l10n.t('Select the program to look at');
+  const run = node?.kind === 'run' ? node.run : await pickActiveRun(activeRuns, node, activeRuns.running, prompt);
+  if (run !== undefined) lookCloserAt(run.file);
 }
 
 async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNode): Promise<void> {

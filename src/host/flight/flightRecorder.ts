@@ -3,18 +3,21 @@
 import { isDetached, type RecordingLimits, type RunManifest } from '../../model/launch.ts';
 import { defaultLookNs } from '../../model/levels.ts';
 import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
+import { readCurrentStalls } from '../endlessStalls.ts';
 import { describeSystemError } from '../errors.ts';
 import { lookCloser } from '../lookCloser.ts';
 import { readManifest } from '../readRecordedRun.ts';
 import { runTimeNs } from '../runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { limitSavedTraces, savedTracePath } from './savedTraces.ts';
-import { saveSnapshot } from './saveSnapshot.ts';
+import { describeSnapshot, saveSnapshot } from './saveSnapshot.ts';
 import { clearTrigger, isReported, markAsSaved, readTrigger, reportTrigger } from './triggerFiles.ts';
 
 const pollMs = 250;
 /** A trace also has this time after its trigger: the consequences, and the records that threads write late. */
 const maxDelayMs = 1000;
+/** A thread reports a stall at its end. One that lasts this long may have none. */
+const minEndlessNs = 3e9;
 
 export interface SaveListener {
   onSaved?(trace: string, trigger: Trigger): void;
@@ -56,7 +59,9 @@ export class FlightRecorder {
     clearInterval(this.#timer);
     process.off(recorderSignal, this.#onSignal);
     const pending = this.#kinds.flatMap((kind) => readTrigger(this.#folder, kind) ?? []).at(0);
-    const savesExit = ended.code !== 0 && !isDetached(ended) && this.#kinds.includes('exit');
+    // A fatal error is not reported if another error has just saved a trace.
+    const isWanted = this.#kinds.includes('exit') || this.#steps.has('error');
+    const savesExit = isWanted && ended.code !== 0 && !isDetached(ended);
     return pending ?? (savesExit ? { kind: 'exit', atNs: ended.atNs, durationNs: 0, detail: '' } : null);
   }
 
@@ -64,6 +69,7 @@ export class FlightRecorder {
     const step = this.#steps.get(kind);
     const nowMs = performance.now();
     if (step === undefined) {
+      if (kind === 'stall') this.#reportEndlessStall();
       const delayMs = Math.min(maxDelayMs, (this.#limits.keepNs ?? Infinity) / 1e6 / 4);
       if (isReported(this.#folder, kind)) this.#steps.set(kind, { action: 'save', atMs: nowMs + delayMs });
     } else if (nowMs >= step.atMs && step.action === 'save') {
@@ -76,11 +82,19 @@ export class FlightRecorder {
     }
   }
 
+  #reportEndlessStall(): void {
+    for (const { startNs } of readCurrentStalls(this.#folder)) {
+      const atNs = runTimeNs(readManifest(this.#folder));
+      if (atNs - startNs > Math.max(minEndlessNs, this.#limits.saveOn!.stall!))
+        reportTrigger(this.#folder, { kind: 'stall', atNs, durationNs: atNs - startNs, detail: '' });
+    }
+  }
+
   #save(trigger: Trigger): void {
     const file = savedTracePath(this.#folder, trigger.kind, new Date());
     try {
       const manifest = readManifest(this.#folder);
-      const trace = saveSnapshot(this.#folder, { ...manifest, trigger, savedNs: runTimeNs(manifest) }, file);
+      const trace = saveSnapshot(this.#folder, describeSnapshot(this.#folder, manifest, trigger, runTimeNs(manifest)), file);
       markAsSaved(this.#folder, trigger.kind);
       this.#listener.onSaved?.(trace, trigger);
       valueOrNull(() => limitSavedTraces(trace, this.#limits));

@@ -8,7 +8,7 @@ import { lastWriteNs, runTimeNs } from '../runFolder.ts';
 import { liveWriters } from '../writers.ts';
 import { isBeating } from './heartbeat.ts';
 import { savedTracePath } from './savedTraces.ts';
-import { saveSnapshot } from './saveSnapshot.ts';
+import { describeSnapshot, saveSnapshot } from './saveSnapshot.ts';
 
 /** Leaves the folder as it is. @returns the path of the trace. @throws HostError OUTPUT_UNWRITABLE */
 export function saveRun(folder: string, manifest: RunManifest, out: string | undefined): string {
@@ -26,7 +26,7 @@ function describeNow(folder: string, manifest: RunManifest): RunManifest {
   if (runsHere || isBeating(folder)) {
     // Another machine has another clock.
     const atNs = runsHere ? runTimeNs(manifest) : lastWriteNs(folder, manifest);
-    return { ...manifest, trigger: { kind: 'command', atNs, durationNs: 0, detail: '' }, savedNs: atNs };
+    return describeSnapshot(folder, manifest, { kind: 'command', atNs, durationNs: 0, detail: '' }, atNs);
   }
   if (manifest.adopted === undefined) return manifest;
   const endlessStalls = readEndlessStalls(folder, []);

@@ -3,7 +3,9 @@
 import { copyFileSync, linkSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { RunManifest } from '../../model/launch.ts';
+import type { Trigger } from '../../model/triggers.ts';
 import { writePrivateFile } from '../atomicFile.ts';
+import { readCurrentStalls } from '../endlessStalls.ts';
 import { packRun } from '../packRun.ts';
 import { readRunFolder } from '../readRecordedRun.ts';
 import { listSegments, writeManifest } from '../runFolder.ts';
@@ -28,6 +30,12 @@ export function saveSnapshot(folder: string, manifest: RunManifest, file: string
   } finally {
     rmSync(snapshot, { recursive: true, force: true });
   }
+}
+
+/** The manifest of a trace that is saved at `savedNs`, while the program runs. @throws the Node.js system error */
+export function describeSnapshot(folder: string, manifest: RunManifest, trigger: Trigger, savedNs: number): RunManifest {
+  const endlessStalls = readCurrentStalls(folder);
+  return { ...manifest, trigger, savedNs, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) };
 }
 
 /** A second name keeps a segment readable when its thread deletes it. Some volumes have no hard links. */

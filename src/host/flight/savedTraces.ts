@@ -25,6 +25,7 @@ export function savedTracePath(runFolder: string, kind: TriggerKind, now: Date):
  */
 export function limitSavedTraces(newest: string, { bytes: runBytes }: RecordingLimits): void {
   const folder = dirname(newest);
+  removeUnfinished(folder);
   let traces = readdirSync(folder).flatMap((name) => {
     const [path, kind] = [join(folder, name), savedName.exec(name)?.[1]];
     const status = kind === undefined ? undefined : lstatSync(path, { throwIfNoEntry: false });
@@ -38,5 +39,15 @@ export function limitSavedTraces(newest: string, { bytes: runBytes }: RecordingL
     if (oldest === undefined) return;
     rmSync(oldest.path, { force: true });
     traces = traces.filter((trace) => trace !== oldest);
+  }
+}
+
+const maxWritingMs = 600_000;
+
+/** Deletes the temporary files of processes that were killed while they saved a trace. */
+function removeUnfinished(folder: string): void {
+  for (const name of readdirSync(folder)) {
+    const path = join(folder, name);
+    if (savedName.test(/^\.(.*)\.\d+\.part$/.exec(name)?.[1] ?? '') && Date.now() - lstatSync(path).mtimeMs > maxWritingMs) rmSync(path);
   }
 }

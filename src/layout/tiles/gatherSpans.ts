@@ -7,6 +7,7 @@ import { FloatColumn, IntegerColumn } from '../columns.ts';
 import { fairLimit } from '../fairLimit.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfLane, rowOfThread, trackOfActivity } from '../rows.ts';
+import { spanName } from '../spanName.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { TileNames } from './tileNames.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
@@ -40,7 +41,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
       columns.kind.push(spans.kind[span]);
       columns.outcome.push(spans.outcome[span]);
       columns.span.push(span);
-      columns.name.push(names.indexOf(index.trace.strings[spans.name[span]]));
+      columns.name.push(names.indexOf(spanName(index.trace, span)));
     }
   }
   return {

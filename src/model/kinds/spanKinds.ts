@@ -1,12 +1,12 @@
 // The kinds of spans, and what differs between them.
 // The position of a row is its code in tables and files, so only append.
 
-export type SpanShape = 'bracket' | 'underline' | 'overline' | 'hatching' | 'shade' | 'box';
+export type SpanShape = 'bracket' | 'dots' | 'underline' | 'overline' | 'hatching' | 'shade' | 'box';
 
 interface SpanKindTraits {
   /** The name that users see, in English. It is the key of the translations. */
   readonly label: string;
-  /** How the timeline draws it. Brackets and boxes have the span's name on them. */
+  /** How the timeline draws it. Brackets, dots and boxes have the span's name on them. */
   readonly shape: SpanShape;
   /**
    * Only for activities, which are spans with an outcome and a lane for each name: the name of the lane that groups these lanes.
@@ -25,7 +25,7 @@ const rows = {
   test: { label: 'test', shape: 'box', group: 'tests' },
   request: { label: 'request', shape: 'box', group: 'requests' },
   /** The thread records at level `watch`. Outside of these spans, it records in full detail. */
-  watch: { label: 'level watch', shape: 'bracket' },
+  watch: { label: 'level watch', shape: 'dots' },
   /** A closer look. The name of the span is one of `lookReasons`. */
   look: { label: 'closer look', shape: 'bracket' },
 } as const;

@@ -17,8 +17,8 @@ const stallFrame: number = codeOf(observationKinds, 'stallFrame');
 /** The addon calls V8, whose binary interface can change with each major version of Node.js. */
 const testedNodes: readonly number[] = [22, 24, 26];
 /** The watchdog falls asleep only after more idle time than this. */
-const wakeAfterIdleNs = 10e6;
-/** More than two ticks of the watchdog. */
+const wakeAfterIdleNs = 8e6;
+/** More than two ticks of the watchdog, also on a busy machine. */
 const minLateNs = 45e6;
 
 /** Undefined if the thread can't be sampled. */

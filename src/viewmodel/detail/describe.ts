@@ -15,7 +15,7 @@ import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';
 import { describeLane } from './describeLane.ts';
 import { describeMessage } from './describeMessage.ts';
-import { describeSpan, outcomePhrases } from './describeSpan.ts';
+import { activityLead, describeSpan } from './describeSpan.ts';
 import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
 import { waitSentence } from './waitTarget.ts';
@@ -31,7 +31,7 @@ export function describe(context: OpenTrace, selection: Selection): Detail {
     ...findingFacts.map(({ value }) => value),
     ...(selection.kind === 'wait' ? [waitSentence(context.index, selection.index)] : []),
     ...(selection.kind === 'span' && context.index.trace.spans.lane[selection.index] >= 0
-      ? [outcomePhrases(context.index, selection.index)]
+      ? activityLead(context.index, selection.index)
       : []),
   ];
   return { ...description, lead, vectorClock, plain: plainDetail(description, vectorClock) };

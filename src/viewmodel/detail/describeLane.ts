@@ -1,5 +1,6 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
+import { isLevel, spanName } from '../../layout/spanName.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { totalWeight } from '../../layout/tracks/track.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -63,9 +64,23 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
     { name: t('lifetime'), value: [{ text: t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs)) }] },
     { name: t('ran'), value: [{ text: t('{0}, {1} of its lifetime', formatDuration(ran), formatPercent(alive > 0 ? ran / alive : 0)) }] },
     ...osThreadFacts(index, thread),
+    ...levelFacts(index, thread),
     { name: t('events'), value: [{ text: formatCount(eventCount) }] },
     ...(exitCode === null ? [] : [{ name: t('exit code'), value: [{ text: String(exitCode) }] }]),
     ...(lost > 0 ? [{ name: t('lost records'), value: [{ text: formatCount(lost) }] }] : []),
     ...(complete ? [] : [{ name: t('end'), value: [{ text: t('not recorded') }] }]),
   ];
+}
+
+const maxLevels = 10;
+
+/** The last changes of the level, as text. */
+function levelFacts({ trace, spans }: TraceIndex, thread: ThreadIndex): Detail['facts'] {
+  const levels = [...spans[thread].items].filter((span) => isLevel(trace.spans.kind[span]));
+  const texts = levels
+    .slice(-maxLevels)
+    .map((span) => t('{0}, starting at {1}', spanName(trace, span), formatInstant(trace.spans.startNs.at(span))));
+  return texts.length === 0
+    ? []
+    : [{ name: t('level'), value: [{ text: [...(levels.length > maxLevels ? ['…'] : []), ...texts].join('; ') }] }];
 }

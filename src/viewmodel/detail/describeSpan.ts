@@ -1,9 +1,10 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
-import { activityOutcomes } from '../../model/vocabulary.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -14,15 +15,16 @@ import { historyOfTask } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
 
 export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
-  const { spans, strings } = index.trace;
+  const { spans } = index.trace;
   const word = spanKindLabel(spans.kind[span]);
   const task = spans.task[span];
   return {
-    title: strings[spans.name[span]] || word,
+    title: spanName(index.trace, span) || word,
     kind: word,
     source: sourceOrTask(index.trace, spans.source[span], task),
     facts: [
       ...activityFacts(index, span),
+      ...levelFacts(spans.kind[span]),
       {
         name: t('duration'),
         value: [
@@ -44,9 +46,21 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   };
 }
 
+/** The first lines about a request or test. */
+export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
+  const traceId = index.trace.strings[index.trace.spans.traceId[span]];
+  return [outcomePhrases(index, span), ...(traceId === '' ? [] : [[{ text: `${t('trace id')} ${traceId}` }]])];
+}
+
 /** Of a request or test: `failed · 503`. */
-export function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanIndex): Phrase[] {
+function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanIndex): Phrase[] {
   return [{ text: [t(activityOutcomes[spans.outcome[span]]), strings[spans.detail[span]]].filter(Boolean).join(' · ') }];
+}
+
+function levelFacts(kind: number): Description['facts'] {
+  if (!isLevel(kind)) return [];
+  const text = spanKinds[kind] === 'watch' ? t('only requests, and waits that outlast a turn of the event loop') : t('all tasks and waits');
+  return [{ name: t('recorded'), value: [{ text }] }];
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {

@@ -1,6 +1,7 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
 import { IntegerColumn } from '../../layout/columns.ts';
+import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
@@ -127,7 +128,12 @@ function scanSpans({ index, query, names, lanes, sources }: Scan, found: Integer
   for (let span = 0; span < spans.count; span++) {
     const lane = spans.lane[span] < 0 ? threads[spans.thread[span]].lane : spans.lane[span];
     const hasId = query.words.length === 1 && query.words[0] === index.trace.strings[spans.traceId[span]];
-    if ((names[spans.name[span]] + names[spans.detail[span]] === 0 && !hasId) || lanes[lane] === 0 || sources[spans.source[span]] === 0)
+    const isNamedLevel = isLevel(spans.kind[span]) && query.words.every((word) => spanName(index.trace, span).includes(word));
+    if (
+      (names[spans.name[span]] + names[spans.detail[span]] === 0 && !hasId && !isNamedLevel) ||
+      lanes[lane] === 0 ||
+      sources[spans.source[span]] === 0
+    )
       continue;
     if (matchesDuration(query, endOfSpan(index, span) - spans.startNs.at(span))) found.push(span);
   }

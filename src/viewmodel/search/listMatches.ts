@@ -1,5 +1,6 @@
 // Lists the first matches of a query, with their names and facts.
 
+import { spanName } from '../../layout/spanName.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -58,7 +59,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
     case 'span': {
       const kind = spanKindLabel(spans.kind[at]);
       const outcome = spans.lane[at] < 0 ? '' : ` · ${t(activityOutcomes[spans.outcome[at]])}`;
-      return { title: strings[spans.name[at]] || kind, facts: `${kind}${outcome} · ${duration}` };
+      return { title: spanName(trace, at) || kind, facts: `${kind}${outcome} · ${duration}` };
     }
     case 'counter':
       return { title: lanes[at].name, facts: t('counter') };

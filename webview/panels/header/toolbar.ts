@@ -28,7 +28,7 @@ export interface Toolbar {
     readonly canFitSelection: boolean;
   }): void;
   /** @param state - null hides the buttons for live traces */
-  showRecordingState(state: { readonly following: boolean; readonly paused: boolean } | null): void;
+  showRecordingState(state: { readonly following: boolean; readonly paused: boolean; readonly canLookCloser: boolean } | null): void;
 }
 
 type Run = (id: CommandId) => void;
@@ -37,7 +37,8 @@ export function createToolbar(status: HTMLElement, search: HTMLElement, commands
   const commandOf = (id: CommandId): Command => commands.find((command) => command.id === id)!;
   const follow = toolButton(commandOf('follow'), run, icon('follow'), element('span', { class: 'label' }, t('Follow')));
   const pause = toolButton(commandOf('pause'), run, icon('pause'), element('span', { class: 'label' }, t('Pause updates')));
-  const live = element('div', { class: 'live-tools', hidden: true }, follow, pause);
+  const look = toolButton(commandOf('lookCloser'), run, icon('lookCloser'), element('span', { class: 'label' }, t('Look closer')));
+  const live = element('div', { class: 'live-tools', hidden: true }, follow, pause, look);
   const main = element('div', { class: 'tools' }, ...mainCommands.map(([id, label]) => toolButton(commandOf(id), run, t(label))));
   const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) => ids.map(commandOf));
   const menu = createMenu(groups, run);
@@ -45,6 +46,7 @@ export function createToolbar(status: HTMLElement, search: HTMLElement, commands
     element: element('header', { class: 'toolbar' }, status, live, search, main, menu.element),
     showRecordingState(state) {
       live.hidden = state === null;
+      look.hidden = state?.canLookCloser !== true;
       follow.ariaPressed = String(state?.following ?? false);
       pause.ariaPressed = String(state?.paused ?? false);
     },

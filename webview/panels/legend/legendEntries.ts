@@ -40,6 +40,8 @@ function threadEntries(): readonly LegendEntry[] {
     { meaning: t('Uncaught error or unhandled rejection.'), ...mark('uncaughtException') },
     { meaning: t('Gap: records were dropped or lost here.'), ...span('gap') },
     { meaning: t('Paused in the debugger: not counted as running time.'), ...span('paused') },
+    { meaning: t('Level watch: only requests, and waits that outlast a turn of the event loop, were recorded.'), ...span('watch') },
+    { meaning: t('Closer look: recorded in full detail, like the parts without dots.'), ...span('look') },
   ];
 }
 

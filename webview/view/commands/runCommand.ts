@@ -19,6 +19,7 @@ export interface ViewTools {
   restoreNote(): boolean;
   share(): void;
   compare(): void;
+  lookCloser(): void;
 }
 
 export interface CommandDependencies extends TimelineContext {
@@ -61,6 +62,7 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     ...rowCommands(dependencies),
     follow: dependencies.toggleFollow,
     pause: dependencies.togglePause,
+    lookCloser: () => tools().lookCloser(),
     panel: dependencies.togglePanel,
     legend: dependencies.openLegend,
     theme: () => chooseNextTheme(dependencies),

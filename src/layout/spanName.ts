@@ -1,0 +1,27 @@
+// The names of spans as users see them.
+
+import type { SpanIndex } from '../model/indexes.ts';
+import { spanTraits } from '../model/kinds/spanKinds.ts';
+import type { lookReasons } from '../model/levels.ts';
+import type { Trace } from '../model/trace.ts';
+import { spanKinds } from '../model/vocabulary.ts';
+import { t, translatable } from '../text/translate.ts';
+
+const lookNames: Readonly<Record<(typeof lookReasons)[number], string>> = {
+  'on demand': translatable('closer look on demand'),
+  stall: translatable('closer look after a stall'),
+  error: translatable('closer look after an error'),
+  'slow request': translatable('closer look after a slow request'),
+};
+
+/** Empty if the span has none. */
+export function spanName({ spans, strings }: Trace, span: SpanIndex): string {
+  const [kind, name] = [spanKinds[spans.kind[span]], strings[spans.name[span]]];
+  if (!isLevel(spans.kind[span])) return name;
+  return t(Object.hasOwn(lookNames, name) ? lookNames[name as keyof typeof lookNames] : spanTraits[kind].label);
+}
+
+/** Whether spans of this kind say in how much detail their thread was recorded. `kind`: code in {@link spanKinds}. */
+export function isLevel(kind: number): boolean {
+  return spanKinds[kind] === 'watch' || spanKinds[kind] === 'look';
+}
