@@ -19,9 +19,9 @@ export class EditList {
   }
 
   /** Adds a site. @returns its index, to be passed to {@link insert} */
-  site(kind: SiteKind, name: string, at: Position): number {
+  site(kind: SiteKind, name: string, at: Position, callee?: string): number {
     const { line, column } = at.loc.start;
-    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1 }) - 1;
+    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...(callee !== undefined && { callee }) }) - 1;
   }
 
   /** Each `\0` in `text` is a placeholder for the number of the next of `sites`. */

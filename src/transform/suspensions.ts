@@ -6,7 +6,8 @@ import { beginCleanup, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { isAwaitUsing } from './disposal.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
-import { is, type Node, type NodeOf } from './syntax.ts';
+import { lastSegment } from './names.ts';
+import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
@@ -14,7 +15,8 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   // Vite turns each static import into such an `await`, which is not in the user's source.
   const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
-  const site = walk.edits.site('await', scope.name, node);
+  const call = unwrap(node.argument);
+  const site = walk.edits.site('await', scope.name, node, is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined);
   const api = callbackApiName(node, parent);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.site(role.kind, role.name, node);

@@ -38,7 +38,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-clock-'));
   const trace = join(folder, 'run.ctrace');
   const file = join(folder, 'readings.json');
-  const command = [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--out', trace, program];
+  const command = [join(root, 'dist/cli.cjs'), 'run', '--quiet', '--level', 'full', '--out', trace, program];
   execFileSync(process.execPath, command, { env: { ...process.env, READINGS: file } });
   const results = compare(JSON.parse(readFileSync(file, 'utf8')) as Readings, readTrace(readFileSync(trace)));
   rmSync(folder, { recursive: true });

@@ -51,9 +51,9 @@ function recordTraces(folder: string): void {
   const large = join(folder, 'large.ctrace');
   const { BENCH_TRACE: given } = process.env;
   if (given !== undefined) copyFileSync(given, large);
-  else execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--out', large, makeMix(folder), String(events)]);
+  else execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', large, makeMix(folder), String(events)]);
   writeFileSync(join(folder, 'small.mjs'), 'await null;\n');
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--out', join(folder, 'small.ctrace'), join(folder, 'small.mjs')]);
+  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', join(folder, 'small.ctrace'), join(folder, 'small.mjs')]);
 }
 
 async function showTrace(workbench: Workbench, name: string): Promise<void> {

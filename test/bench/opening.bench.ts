@@ -46,7 +46,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
 
 function recordMix(folder: string): string {
   const trace = join(folder, 'mix.ctrace');
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, makeMix(folder), String(events)]);
+  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', trace, makeMix(folder), String(events)]);
   return trace;
 }
 

@@ -45,7 +45,7 @@ function longWaits(lines: readonly Line[]): readonly string[] {
     if (type !== 'wait' || !longLines.has(line) || !String(reason).endsWith('await') || Number(endNs) - Number(startNs) < 500_000)
       return [];
     const caller = byId.get(task)!.kind === 'async function' ? nameOf(byId.get(task)!.parent) : '-';
-    return [`${line}: ${reason} in ${nameOf(task)} of ${caller}, for ${nameOf(task) === '-' ? '-' : nameOf(awaited)}`];
+    return [`${line}: ${reason} in ${nameOf(task)} of ${caller}, for ${nameOf(awaited)}`];
   });
   return texts.filter((text, at) => !text.includes('for await') || texts.indexOf(text) === at).sort();
 }

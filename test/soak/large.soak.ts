@@ -25,7 +25,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   const program = [join(workloads, 'awaits.mjs'), String(Math.ceil((gigabytes * 1e9) / bytesPerCall))];
   const run = (...args: string[]): Promise<FinishedRun> => watchRun(process.execPath, [commandLine, ...args]);
   try {
-    const recorded = await run('run', '--quiet', '--limit', `${gigabytes * 2}GB`, '--out', trace, ...program);
+    const recorded = await run('run', '--quiet', '--level', 'full', '--limit', `${gigabytes * 2}GB`, '--out', trace, ...program);
     const { size } = statSync(trace);
     yield { text: `recorded ${(size / 1e9).toFixed(2)} GB`, hasPassed: recorded.code === 0 && size >= gigabytes * 0.9e9 };
 

@@ -47,7 +47,7 @@ async function checkProgram(name: string, args: readonly string[]): Promise<read
   for (const path of [cwd, trace]) rmSync(path, { recursive: true, force: true });
   // Copied, because files in node_modules are not instrumented.
   cpSync(join(packages, name), cwd, { recursive: true });
-  const command = [commandLine, 'run', '--quiet', '--out', trace, '--', process.execPath, ...args];
+  const command = [commandLine, 'run', '--quiet', '--level', 'full', '--out', trace, '--', process.execPath, ...args];
   const { code, signal, stdout, stderr } = await run(process.execPath, command, { cwd, env, timeout: timeoutMs });
   writeFileSync(`${cwd}.log`, stdout + stderr);
   const findings = checkFindings(name, cwd, trace);

@@ -62,7 +62,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   const calls = String(Math.ceil(records / recordsPerCall));
   try {
     for (const writeMode of ['mapped', 'buffered']) {
-      const options = ['run', '--quiet', '--write-mode', writeMode, '--out', trace];
+      const options = ['run', '--quiet', '--level', 'full', '--write-mode', writeMode, '--out', trace];
       const run = await watchRun(process.execPath, [commandLine, ...options, writeUncachedProgram(folder, writeMode), calls]);
       yield {
         text: `${writeMode}: ${(records / 1e6).toFixed(0)} M records, ${(statSync(trace).size / 1e6).toFixed(0)} MB`,

@@ -40,7 +40,7 @@ async function compare(folder: string, name: string, code: string): Promise<Soak
 
 async function record(file: string, factor: number): Promise<Trace> {
   const out = `${file}.${factor}.ctrace`;
-  const { code } = await watchRun(process.execPath, [commandLine, 'run', '--quiet', '--out', out, file], undefined, {
+  const { code } = await watchRun(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', out, file], undefined, {
     FACTOR: `${factor}`,
   });
   if (code !== 0) throw new Error(`${file} exited with code ${code}`);

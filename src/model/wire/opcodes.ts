@@ -64,8 +64,6 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   pauseEnd: { opcode: 95, fields: ['time'] },
   watchStart: { opcode: 96, fields: ['time'] },
   lookStart: { opcode: 97, fields: ['time', 'byte'] },
-  skipTasks: { opcode: 98, fields: ['unsigned'] },
-  turnEnd: { opcode: 99, fields: ['time'] },
 };
 
 /** Records with their own code in the writer and the reader, because they are frequent or depend on earlier records. */
@@ -108,6 +106,8 @@ const customRecords = {
   awake: { opcode: 76, fields: ['time', 'byte'] },
   waitAsync: { opcode: 77, fields: ['time', 'unsigned', 'unsigned', 'unsigned', 'signed'] },
   aggregate: { opcode: 78, fields: ['byte', 'unsigned', 'unsigned'] },
+  skipTasks: { opcode: 98, fields: ['unsigned'] },
+  turnEnd: { opcode: 99, fields: ['time'] },
   checkpoint: {
     opcode: 90,
     fields: [

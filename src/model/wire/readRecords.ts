@@ -166,6 +166,10 @@ export class RecordReader {
         return into.mark(this.#readTime(input), input.byte(), input.text());
       case op.asyncAborts:
         return into.asyncAborts(this.#readAsyncId(input));
+      case op.skipTasks:
+        return into.skipTasks(input.unsigned());
+      case op.turnEnd:
+        return into.turnEnd(this.#readTime(input));
       case op.checkpoint:
         return this.#readCheckpoint(input, into);
       case op.notify:

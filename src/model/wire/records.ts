@@ -19,6 +19,8 @@ export interface Site {
   readonly line: number;
   /** Starts at 1, in UTF-16 code units. */
   readonly column: number;
+  /** At an `await` of a call: the last name of the callee. For the tracer; it is not recorded. */
+  readonly callee?: string;
 }
 
 /** The state of a thread's stream of records on which the encoding of later records depends. */

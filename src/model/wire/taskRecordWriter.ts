@@ -61,10 +61,6 @@ export class TaskRecordWriter {
     return this.#time;
   }
 
-  protected addTaskIds(count: number): void {
-    this.#tasks += count;
-  }
-
   protected beginRecord(opcode: number): void {
     this.output.byte(opcode);
   }
@@ -202,6 +198,18 @@ export class TaskRecordWriter {
     this.advanceTo(time);
     const { output } = this;
     output.commit(putUnsigned(output.bytes, this.#putTask(this.start(op.forAwait), task), site), 1);
+  }
+
+  skipTasks(count: number): void {
+    const { output } = this;
+    this.#tasks += count;
+    output.bytes[output.length] = op.skipTasks;
+    output.commit(putUnsigned(output.bytes, output.length + 1, count), 1);
+  }
+
+  turnEnd(time: Nanoseconds): void {
+    this.advanceTo(time);
+    this.output.commit(this.start(op.turnEnd), 1);
   }
 
   promise(parent: number): void {

@@ -106,11 +106,6 @@ export class ResumableWriter extends RecordWriter {
     this.#level = reason;
   }
 
-  override skipTasks(count: number): void {
-    super.skipTasks(count);
-    this.addTaskIds(count);
-  }
-
   override string(text: string): void {
     const start = this.output.length;
     super.string(text);

@@ -1,20 +1,7 @@
 // The probes that have run at level `watch` since the last record, and which of them become records.
 
-import { unknownAwaited } from '../../model/wire/records.ts';
 import type { Recorder } from '../recorder.ts';
-
-/** `suspendOnCall`: the task awaits the call that has just returned. `returnPromise`: its result may be a promise. */
-export const entryKinds = {
-  enter: 0,
-  resume: 1,
-  resumeYield: 2,
-  suspend: 3,
-  suspendOnCall: 4,
-  throwing: 5,
-  returnPromise: 6,
-  exit: 7,
-} as const;
-export type EntryKind = (typeof entryKinds)[keyof typeof entryKinds];
+import { type EntryKind, type EntryWriter, entryKinds } from './entryWriter.ts';
 
 const maxEntries = 4096;
 const fields = { kind: 0, task: 1, site: 2, time: 3 } as const;
@@ -22,22 +9,18 @@ const width = 4;
 
 /** Drops each task that starts and ends among the entries, and each wait in which no other recorded task runs. */
 export class Entries {
-  /** Tasks with a lower id have records. */
+  /** Tasks with a lower id have records. The others are new. */
   firstTask = 0;
   readonly #recorder: Recorder;
+  readonly #writer: EntryWriter;
   readonly #values = new Float64Array(maxEntries * width);
   #length = 0;
-  /** By id, counted from {@link firstTask}: 1 if the task has ended. */
+  /** By id of a new task, counted from {@link firstTask}: 1 if it has ended. */
   readonly #hasEnded = new Uint8Array(maxEntries);
-  /** The id that the last `enter` record has, or that was skipped last. */
-  #writtenTask = 0;
-  /** The recorded calls that have not returned yet, the innermost last. */
-  readonly #calls: { readonly task: number; readonly promise: number }[] = [];
-  /** The promise of the call that the last record has returned from; 0 if there is none. */
-  #returnedPromise = 0;
 
-  constructor(recorder: Recorder) {
+  constructor(recorder: Recorder, writer: EntryWriter) {
     this.#recorder = recorder;
+    this.#writer = writer;
   }
 
   get isEmpty(): boolean {
@@ -50,9 +33,8 @@ export class Entries {
 
   /** To be called when no task is running and there are no entries: at the start of level `watch`, and of each turn. */
   reset(): void {
-    this.#writtenTask = this.#recorder.lastTask;
-    this.firstTask = this.#writtenTask + 1;
-    if (this.#calls.length > 0) this.#calls.length = 0;
+    this.#writer.reset();
+    this.firstTask = this.#recorder.lastTask + 1;
   }
 
   /** Its time is the clock's last reading. */
@@ -64,8 +46,8 @@ export class Entries {
     values[at + fields.site] = site;
     values[at + fields.time] = this.#recorder.clock.time;
     this.#length = at + width;
-    if (kind === entryKinds.enter || (kind === entryKinds.exit && task >= this.firstTask))
-      this.#hasEnded[task - this.firstTask] = kind === entryKinds.exit ? 1 : 0;
+    if (kind === entryKinds.enter) this.#hasEnded[task - this.firstTask] = 0;
+    else if (kind === entryKinds.exit && task >= this.firstTask) this.#hasEnded[task - this.firstTask] = 1;
   }
 
   /** Writes the records and removes all entries. Changes the clock's last reading. */
@@ -80,8 +62,8 @@ export class Entries {
       if (!isShortWait) this.#writeEntry(at);
       at = isShortWait ? this.#findKept(next + width, length) : next;
     }
-    this.#skipTo(this.#recorder.lastTask);
-    this.firstTask = this.#writtenTask + 1;
+    this.#writer.skipTo(this.#recorder.lastTask);
+    this.firstTask = this.#recorder.lastTask + 1;
   }
 
   #findKept(from: number, length: number): number {
@@ -97,38 +79,9 @@ export class Entries {
 
   #writeEntry(at: number): void {
     const values = this.#values;
-    const kind = values[at + fields.kind]!;
-    const task = values[at + fields.task]!;
-    const site = values[at + fields.site]! | 0;
-    const { clock } = this.#recorder;
     // Set first, because a new file that starts here gets this time.
-    clock.time = values[at + fields.time]!;
-    const callee = kind === entryKinds.suspendOnCall && !(at > 0 && this.#isDropped(at - width)) ? this.#returnedPromise : 0;
-    this.#returnedPromise = 0;
-    if (kind === entryKinds.enter) return this.#writeEnter(task, site);
-    const writer = this.#recorder.begin();
-    if (kind === entryKinds.throwing) return writer.throwing(task);
-    if (kind === entryKinds.returnPromise) return writer.returnPromise(task, 0);
-    if (kind === entryKinds.resumeYield) return writer.resumeYield(clock.time, task);
-    if (kind === entryKinds.resume) return writer.at(clock).resumeNow(task);
-    if (kind === entryKinds.exit) writer.at(clock).exitNow(task);
-    else writer.at(clock).suspendNow(task, site, callee === 0 ? unknownAwaited : callee);
-    const calls = this.#calls;
-    if (calls.length > 0 && calls[calls.length - 1]!.task === task) this.#returnedPromise = calls.pop()!.promise;
-  }
-
-  /** Each recorded task gets a promise, by which its caller's wait refers to it. */
-  #writeEnter(task: number, site: number): void {
-    this.#skipTo(task - 1);
-    const writer = this.#recorder.begin();
-    writer.at(this.#recorder.clock).promiseEnterNow(site);
-    this.#writtenTask = task;
-    this.#calls.push({ task, promise: writer.promises });
-  }
-
-  #skipTo(task: number): void {
-    if (task > this.#writtenTask) this.#recorder.begin().skipTasks(task - this.#writtenTask);
-    this.#writtenTask = task;
+    this.#recorder.clock.time = values[at + fields.time]!;
+    this.#writer.write(values[at + fields.kind]! | 0, values[at + fields.task]!, values[at + fields.site]! | 0, at > 0 && this.#isDropped(at - width));
   }
 }
 

@@ -10,6 +10,7 @@ import type { Promises } from '../promises.ts';
 import type { Recorder } from '../recorder.ts';
 import type { TurnCounter } from '../recording/mapping.ts';
 import type { StallDetector } from '../stallDetector.ts';
+import { AwaitedCalls } from './awaitedCalls.ts';
 import { Journal } from './journal.ts';
 import { LevelPolicy } from './levelPolicy.ts';
 import { LevelSwitch } from './levelSwitch.ts';
@@ -39,7 +40,8 @@ export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
 export function installLevels(dependencies: Dependencies): Levels {
   const { option, folder, recorder, stallDetector, addon, hasProgramHooks } = dependencies;
   const turns = new Turns(recorder, stallDetector, addon);
-  const journal = new Journal(recorder, turns);
+  const awaitedCalls = new AwaitedCalls();
+  const journal = new Journal(recorder, turns, awaitedCalls);
   const policy = new LevelPolicy(option, recorder.clock.time);
   const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
   const levels = new LevelSwitch({ recorder, policy, journal, turns, folder, setHooks, hasProgramHooks });
@@ -48,10 +50,12 @@ export function installLevels(dependencies: Dependencies): Levels {
   return {
     update: () => levels.update(),
     startRequest: () => levels.startRequest(),
-    addSites: (first, sites) =>
+    addSites(first, sites) {
+      awaitedCalls.add(first, sites);
       sites.forEach(({ kind, name }, index) => {
         if (kind === call && name.startsWith('Atomics.')) atomicsSites.add(first + index);
-      }),
+      });
+    },
     createProbes: (full, topLevelSuspended) => createWatchProbes({ recorder, journal, full, atomicsSites, topLevelSuspended }),
   };
 }

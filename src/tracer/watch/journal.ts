@@ -3,7 +3,9 @@
 import { performance } from 'node:perf_hooks';
 import { currentAsyncId } from '../asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
-import { Entries, type EntryKind, entryKinds } from './entries.ts';
+import type { AwaitedCalls } from './awaitedCalls.ts';
+import { Entries } from './entries.ts';
+import { type EntryKind, EntryWriter, entryKinds } from './entryWriter.ts';
 import type { Turns } from './turns.ts';
 
 /** Entries are written at this age, so every call and every wait that lasts longer has records. */
@@ -38,11 +40,11 @@ export class Journal {
   /** By slot of a task: the last turn in which it resumed. */
   readonly #resumedIn = new Int32Array(slots);
 
-  constructor(recorder: Recorder, turns: Turns) {
+  constructor(recorder: Recorder, turns: Turns, awaitedCalls: AwaitedCalls) {
     this.#recorder = recorder;
     this.#turns = turns;
     this.#count = turns.count;
-    this.#entries = new Entries(recorder);
+    this.#entries = new Entries(recorder, new EntryWriter(recorder, awaitedCalls));
   }
 
   /** To be called when no async function is running. */

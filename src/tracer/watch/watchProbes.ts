@@ -3,7 +3,7 @@
 import { util } from '../nodeUtil.ts';
 import { type Probes, rootTask } from '../probes.ts';
 import type { Recorder } from '../recorder.ts';
-import { entryKinds } from './entries.ts';
+import { entryKinds } from './entryWriter.ts';
 import type { Journal } from './journal.ts';
 
 const { isPromise } = util.types;

@@ -12,8 +12,18 @@ function spin() {
 async function leaf() {
   await pause(); // long
 }
+class Store {
+  async load() {
+    await leaf(); // long
+  }
+}
 async function caller() {
-  await leaf(); // long
+  await new Store().load(); // long
+}
+async function awaitsSomethingElse() {
+  const loading = leaf();
+  await sleep(4).then(pause); // long
+  await loading;
 }
 async function quick(value) {
   await null;
@@ -54,7 +64,7 @@ async function afterTightLoop() {
 }
 async function main() {
   for (let round = 0; round < 3; round++) {
-    await Promise.all([caller(), catches(), iterates()]); // long
+    await Promise.all([caller(), catches(), iterates(), awaitsSomethingElse()]); // long
     await waitsWithinTurn(); // long
   }
   await afterTightLoop(); // long

@@ -1,0 +1,84 @@
+// Writes the entries of the journal that are kept as records.
+
+import { unknownAwaited } from '../../model/wire/records.ts';
+import type { Recorder } from '../recorder.ts';
+import type { AwaitedCalls } from './awaitedCalls.ts';
+
+/** `suspendOnCall`: the task awaits the call that has just returned. `returnPromise`: its result may be a promise. */
+export const entryKinds = {
+  enter: 0,
+  resume: 1,
+  resumeYield: 2,
+  suspend: 3,
+  suspendOnCall: 4,
+  throwing: 5,
+  returnPromise: 6,
+  exit: 7,
+} as const;
+export type EntryKind = (typeof entryKinds)[keyof typeof entryKinds];
+
+export class EntryWriter {
+  readonly #recorder: Recorder;
+  readonly #awaitedCalls: AwaitedCalls;
+  /** The id that the last `enter` record has, or that was skipped last. */
+  #writtenTask = 0;
+  /** The recorded calls that have not returned yet, the innermost last: for each its task, site and promise. */
+  readonly #calls: number[] = [];
+  #callsLength = 0;
+  /** The promise of the call that the last record has returned from; 0 if there is none. */
+  #returnedPromise = 0;
+  #returnedSite = 0;
+
+  constructor(recorder: Recorder, awaitedCalls: AwaitedCalls) {
+    this.#recorder = recorder;
+    this.#awaitedCalls = awaitedCalls;
+  }
+
+  /** To be called when no task is running, and all ids so far have been written or skipped. */
+  reset(): void {
+    this.#writtenTask = this.#recorder.lastTask;
+    this.#callsLength = this.#returnedPromise = 0;
+  }
+
+  /** The time is the clock's last reading. `followsDropped`: the probe before this one belongs to a call without records. */
+  write(kind: number, task: number, site: number, followsDropped: boolean): void {
+    const returned = followsDropped ? 0 : this.#returnedPromise;
+    this.#returnedPromise = 0;
+    if (kind === entryKinds.enter) return this.#writeEnter(task, site);
+    const { clock } = this.#recorder;
+    const writer = this.#recorder.begin();
+    if (kind === entryKinds.resume) return writer.at(clock).resumeNow(task);
+    if (kind === entryKinds.throwing) return writer.throwing(task);
+    if (kind === entryKinds.returnPromise) return writer.returnPromise(task, 0);
+    if (kind === entryKinds.resumeYield) return writer.resumeYield(clock.time, task);
+    const isAwaited = returned !== 0 && (kind === entryKinds.suspendOnCall || this.#awaitedCalls.isCallOf(site, this.#returnedSite));
+    if (kind === entryKinds.exit) writer.at(clock).exitNow(task);
+    else writer.at(clock).suspendNow(task, site, isAwaited ? returned : unknownAwaited);
+    this.#returnFrom(task);
+  }
+
+  /** The ids up to `task` that have no `enter` record belong to dropped calls. */
+  skipTo(task: number): void {
+    if (task > this.#writtenTask) this.#recorder.begin().skipTasks(task - this.#writtenTask);
+    this.#writtenTask = task;
+  }
+
+  /** Each recorded task gets a promise, by which its caller's wait refers to it. */
+  #writeEnter(task: number, site: number): void {
+    this.skipTo(task - 1);
+    const writer = this.#recorder.begin();
+    writer.at(this.#recorder.clock).promiseEnterNow(site);
+    this.#writtenTask = task;
+    this.#calls[this.#callsLength++] = task;
+    this.#calls[this.#callsLength++] = site;
+    this.#calls[this.#callsLength++] = writer.promises;
+  }
+
+  #returnFrom(task: number): void {
+    const at = this.#callsLength - 3;
+    if (at < 0 || this.#calls[at] !== task) return;
+    this.#returnedSite = this.#calls[at + 1]!;
+    this.#returnedPromise = this.#calls[at + 2]!;
+    this.#callsLength = at;
+  }
+}
