@@ -53,7 +53,16 @@ function recordTraces(folder: string): void {
   if (given !== undefined) copyFileSync(given, large);
   else execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', large, makeMix(folder), String(events)]);
   writeFileSync(join(folder, 'small.mjs'), 'await null;\n');
-  execFileSync(process.execPath, [commandLine, 'run', '--quiet', '--level', 'full', '--out', join(folder, 'small.ctrace'), join(folder, 'small.mjs')]);
+  execFileSync(process.execPath, [
+    commandLine,
+    'run',
+    '--quiet',
+    '--level',
+    'full',
+    '--out',
+    join(folder, 'small.ctrace'),
+    join(folder, 'small.mjs'),
+  ]);
 }
 
 async function showTrace(workbench: Workbench, name: string): Promise<void> {

@@ -37,7 +37,18 @@ function count(trace: string): { readonly exits: number; readonly records: numbe
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'run.ctrace');
-  const command = [commandLine, 'run', '--quiet', '--level', 'full', '--write-mode', 'mapped', '--out', trace, join(workloads, 'awaits.mjs')];
+  const command = [
+    commandLine,
+    'run',
+    '--quiet',
+    '--level',
+    'full',
+    '--write-mode',
+    'mapped',
+    '--out',
+    trace,
+    join(workloads, 'awaits.mjs'),
+  ];
   try {
     const killedByItself = await watchRun(process.execPath, [...command, String(calls), 'SIGKILL']);
     const counts = count(trace);

@@ -8,6 +8,8 @@ type MessageRecords = Pick<Records, 'endpointKey' | 'endpointClosed' | 'send' | 
 export interface MessageRecorder {
   /** True while the tracer itself works on the program's thread. */
   readonly isSuppressed: boolean;
+  /** `time`: its last reading. */
+  readonly clock: { readonly time: number };
   /** Reads the clock. */
   now(): number;
   /** Returns the writer with space reserved for one record. `textUnits`: the length of its texts in UTF-16 units. */

@@ -39,6 +39,9 @@ export class WatchedHttp {
   /** To be created before other listeners of undici, which need its streams. */
   constructor(parts: Dependencies) {
     this.#parts = parts;
+    // A client may do nothing else that reads the clock.
+    for (const channel of ['http.client.request.created', 'undici:request:create'])
+      subscribe(channel, () => parts.resources.isEnabled || parts.recorder.now());
     this.#onHandle('http.server.request.start', (handle) => {
       // Also for Unix sockets, which can't be adopted: their requests end when they are closed.
       parts.patch(handle);
@@ -76,7 +79,7 @@ export class WatchedHttp {
   }
 
   #isRecording(): boolean {
-    return !this.#parts.resources.isEnabled && this.#parts.recorder.now() >= this.#pausedUntilNs;
+    return !this.#parts.resources.isEnabled && this.#parts.recorder.clock.time >= this.#pausedUntilNs;
   }
 
   /** `owner`: the property of the channel's message that has the socket, unless the message itself has it. */

@@ -69,8 +69,10 @@ export class Requests {
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;
-    if (!this.#open.has(socket._handle)) this.#open.set(socket._handle, []);
-    this.#open.get(socket._handle)!.push({ exchange, url, startNs, end });
+    const queue = this.#open.get(socket._handle);
+    const open = { exchange, url, startNs, end };
+    if (queue === undefined) this.#open.set(socket._handle, [open]);
+    else queue.push(open);
   }
 
   #finish({ request, socket }: Exchange): void {

@@ -81,7 +81,12 @@ export class Entries {
     const values = this.#values;
     // Set first, because a new file that starts here gets this time.
     this.#recorder.clock.time = values[at + fields.time]!;
-    this.#writer.write(values[at + fields.kind]! | 0, values[at + fields.task]!, values[at + fields.site]! | 0, at > 0 && this.#isDropped(at - width));
+    this.#writer.write(
+      values[at + fields.kind]! | 0,
+      values[at + fields.task]!,
+      values[at + fields.site]! | 0,
+      at > 0 && this.#isDropped(at - width),
+    );
   }
 }
 
