@@ -43,10 +43,8 @@ export interface Verdict {
   readonly unexpected: readonly string[];
 }
 
-export async function checkProgram(program: string, node: string = process.execPath, level: LevelOption = 'full'): Promise<Verdict> {
-  const findings = (await findingsOf(program, node, level)).filter(
-    ({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`),
-  );
+export async function checkProgram(program: string, node: string = process.execPath): Promise<Verdict> {
+  const findings = (await findingsOf(program, node)).filter(({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`));
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
   const found = expected.filter((pattern) => actual.slice(0, Math.max(3, expected.length)).some((text) => matches(text, pattern)));

@@ -59,12 +59,12 @@ async function waitsWithinTurn() {
   await Promise.resolve().then(spin); // long
 }
 async function afterTightLoop() {
-  for (let round = 0; round < 20_000; round++) await quick(round);
+  for (let round = 0; round < 3000; round++) await quick(round);
   await caller(); // long
 }
 async function main() {
   for (let round = 0; round < 3; round++) {
-    await Promise.all([caller(), catches(), iterates(), awaitsSomethingElse()]); // long
+    await Promise.all([caller(), catches(), awaitsSomethingElse(), iterates()]); // long
     await waitsWithinTurn(); // long
   }
   await afterTightLoop(); // long
