@@ -10,7 +10,8 @@ import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import type { SavedView, ViewHost } from './view/host.ts';
-import { showCompleteExcerpt, type ViewParts } from './view/showTrace.ts';
+import { showMarks } from './view/showMarks.ts';
+import { showCompleteExcerpt } from './view/showTrace.ts';
 import { startView } from './view/startView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
@@ -39,7 +40,7 @@ let view: Promise<View> | null = null;
 let saveTimer: ReturnType<typeof setTimeout> | undefined;
 
 interface View {
-  readonly parts: ViewParts;
+  readonly parts: Awaited<ReturnType<typeof startView>>;
   readonly showDebugState: ShowDebugState;
 }
 
@@ -105,6 +106,7 @@ async function open({ live, notes }: EditorMessage & { kind: 'opened' }): Promis
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
   const shown = await view
     ?.then(async ({ parts }) => {
+      if (target.kind === 'marks') return showMarks(parts.context, parts.notebook, target).then((total) => ({ at: total, total }));
       if (target.kind === 'bookmark') await showCompleteExcerpt(parts, target.bookmark.startNs);
       return parts.context.showTargets.show(target, step);
     })

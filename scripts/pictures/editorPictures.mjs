@@ -77,7 +77,17 @@ async function openEarlierRun(workbench, folder) {
   await workbench.timeline('.findings >> nth=0');
 }
 
+async function makeTestFail(workbench, folder) {
+  await workbench.page.setViewportSize(largeWindow);
+  cpSync('test/programs/flakyBank', join(folder, 'bank'), { recursive: true });
+  await workbench.open('bank.test.js');
+  await workbench.command('Trace Concurrency: Make This File Fail');
+  await workbench.timeline('.note-flags:has-text("Second: writeFile")');
+  await workbench.timeline('.note-flags:has-text("Second: readFile")');
+}
+
 export const editorPictures = {
+  explore: () => inEditor(makeTestFail),
   debugging: () => inEditor(stopAtBreakpoint),
   'walkthrough-run': () => inEditor(runProgram),
   'walkthrough-source': () => inEditor(goToSource),

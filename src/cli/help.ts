@@ -309,8 +309,9 @@ The recording options of "run", such as --level and --limit, also apply.`;
 
 export const mcpHelp: string = `Usage: trace-concurrency mcp [options]
 
-Starts a Model Context Protocol server on standard input and output. Its tool
-"record" runs any command that the client sends, with your permissions.
+Starts a Model Context Protocol server on standard input and output. Its tools
+"record" and "explore" run any command that the client sends, with your
+permissions.
 
 ${toolsAndOptions}
 `;

@@ -1,22 +1,22 @@
 // The handlers of the extension's commands.
 
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import * as vscode from 'vscode';
 import type { CommandHandler } from './commandHandler.ts';
 import { compareCommands } from './compare/compareCommands.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
+import { exploreCommands } from './explore/exploreCommands.ts';
 import { findingCommands } from './findings/findingCommands.ts';
 import { chooseNode } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
 import { pickProcess } from './programs/pickProcess.ts';
-import { currentFile } from './programs/program.ts';
+import { currentFile, programOfFile } from './programs/program.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
-import { readSettings } from './settings.ts';
 import { testAtCursor } from './tests/testAtCursor.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
@@ -31,6 +31,7 @@ export function commandHandlers(
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
     ...compareCommands(context, timelines, view),
+    ...exploreCommands(context, timelines),
     ...runCommands(dependencies, view),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     async runNpmScript(uri) {
@@ -72,13 +73,7 @@ function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
 
 async function runCurrentFile(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
   const file = await currentFile(uri);
-  if (file === null) return;
-  const folder = vscode.workspace.getWorkspaceFolder(file);
-  const args = [file.fsPath, ...readSettings(file).arguments];
-  await startRun(
-    { name: basename(file.fsPath), kind: 'program', args, cwd: folder?.uri.fsPath ?? dirname(file.fsPath), folder },
-    dependencies,
-  );
+  if (file !== null) await startRun(programOfFile(file), dependencies);
 }
 
 async function openTrace(): Promise<void> {

@@ -2,6 +2,7 @@
 
 import { tracesFolderName } from '../model/launch.ts';
 import { defaultLevel, type LevelOption, levelOptions } from '../model/levels.ts';
+import { defaultRuns } from '../model/schedule/report.ts';
 import type { LimitTexts } from './runs/limitArguments.ts';
 
 export interface Settings {
@@ -26,6 +27,10 @@ export interface Settings {
   readonly startPaused: boolean;
   /** Whether to record what programs print. */
   readonly recordOutput: boolean;
+  /** The number of schedules that a search for a failure tries. */
+  readonly exploreRuns: number;
+  /** Whether these schedules run in the project's folder instead of in copies. */
+  readonly exploreInPlace: boolean;
 }
 
 const defaultKeepRuns = 50;
@@ -47,6 +52,8 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     limits: { keep: text('keep'), limit: text('limit'), rate: text('rate') },
     startPaused: getValue('startPaused') === true,
     recordOutput: getValue('recordOutput') !== false,
+    exploreRuns: asCount(getValue('explore.runs')) || defaultRuns,
+    exploreInPlace: getValue('explore.inPlace') === true,
   };
 }
 

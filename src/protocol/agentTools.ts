@@ -1,5 +1,7 @@
 // The tools for coding agents, as the MCP server and the extension offer them. A test compares package.json with this table.
 
+import { defaultRuns } from '../model/schedule/report.ts';
+
 /** The subset of JSON Schema that the tools use. */
 export type Parameter = { readonly description: string } & (
   | { readonly type: 'string' }
@@ -13,6 +15,7 @@ export interface ToolInputs {
   readonly explain_wait: { readonly trace?: string; readonly target: string };
   readonly find_concurrent: { readonly trace?: string; readonly target: string };
   readonly compare: { readonly traceA: string; readonly traceB: string };
+  readonly explore: ToolInputs['record'] & { readonly runs?: number; readonly seed?: number; readonly jobs?: number };
 }
 
 export type ToolName = keyof ToolInputs;
@@ -27,7 +30,15 @@ interface AgentTool<Input> {
 }
 
 export const defaultTimeoutSeconds = 30;
+export const defaultExploreSeconds = 120;
 
+const command: Parameter = {
+  type: 'array',
+  items: { type: 'string' },
+  minItems: 1,
+  description: 'A JavaScript or TypeScript file, or a command, with its arguments: ["src/app.ts"] or ["npm", "test"]. No shell is used.',
+};
+const cwd: Parameter = { type: 'string', description: 'The folder to run it in. Default: the project folder.' };
 const trace: Parameter = { type: 'string', description: 'Path of a .ctrace file. Default: the latest trace.' };
 const target: Parameter = {
   type: 'string',
@@ -40,14 +51,8 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
     description:
       'Runs a Node.js program or test, unmodified, and records its async calls, threads and processes. Use it when code hangs, does not exit, is slow, is flaky or fails asynchronously. Returns the path of the trace, findings with their source lines, and the end of the output. At the time limit, it stops the program and reports what was waiting.',
     properties: {
-      command: {
-        type: 'array',
-        items: { type: 'string' },
-        minItems: 1,
-        description:
-          'A JavaScript or TypeScript file, or a command, with its arguments: ["src/app.ts"] or ["npm", "test"]. No shell is used.',
-      },
-      cwd: { type: 'string', description: 'The folder to run it in. Default: the project folder.' },
+      command,
+      cwd,
       timeoutSeconds: { type: 'integer', minimum: 1, maximum: 600, description: `The time limit. Default: ${defaultTimeoutSeconds}.` },
     },
     required: ['command'],
@@ -87,6 +92,36 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
     },
     required: ['traceA', 'traceB'],
     isReadOnly: true,
+  },
+  explore: {
+    title: 'Make a Flaky Test Fail',
+    description:
+      'Runs a Node.js test or program many times, unmodified, with its timers and I/O callbacks in other orders that Node.js could produce. Use it to reproduce a flaky test or a race: it returns the two events whose order decides, with their source lines, a command that replays the failure, and traces of a failing and a passing run. After a fix, call it again with more runs to check that no schedule fails. Select a single test if you can.',
+    properties: {
+      command,
+      cwd,
+      runs: { type: 'integer', minimum: 1, maximum: 100_000, description: `The number of schedules to try. Default: ${defaultRuns}.` },
+      seed: {
+        type: 'integer',
+        minimum: 0,
+        maximum: 1_000_000_000,
+        description: 'The first seed. Each schedule uses the next. Default: 0.',
+      },
+      jobs: {
+        type: 'integer',
+        minimum: 1,
+        maximum: 64,
+        description: 'The number of runs at a time. Use 1 if they share a port or a database. Default: one per processor, at most 8.',
+      },
+      timeoutSeconds: {
+        type: 'integer',
+        minimum: 1,
+        maximum: 3600,
+        description: `The time limit of the whole search. Default: ${defaultExploreSeconds}.`,
+      },
+    },
+    required: ['command'],
+    isReadOnly: false,
   },
 };
 

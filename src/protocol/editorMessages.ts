@@ -53,7 +53,9 @@ export type EditorMessage =
 export type ShowTarget =
   | { readonly kind: 'finding'; readonly id: string }
   | { readonly kind: 'source'; readonly range: SourceRange }
-  | { readonly kind: 'bookmark'; readonly bookmark: Bookmark };
+  | { readonly kind: 'bookmark'; readonly bookmark: Bookmark }
+  /** The order of two performance marks, by the start of their names. */
+  | { readonly kind: 'marks'; readonly prefixes: readonly [string, string] };
 
 const isOrdinal = integer(1);
 

@@ -14,7 +14,7 @@ import { openThreadLog } from './threadLog.ts';
 
 const folder = process.env[schedulerVariable];
 // A process can outlive its run.
-if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) prepare(folder);
+if (folder !== undefined && !isInternalThread && !onlyStartsTests() && existsSync(join(folder, contractFileName))) prepare(folder);
 
 function prepare(folder: string): void {
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
@@ -41,6 +41,11 @@ function prepare(folder: string): void {
     scripts: new Scripts(project, onScript),
   };
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
+}
+
+/** `node --test` runs each file in a child process by default. It then has no inspector, which the scheduler needs. */
+function onlyStartsTests(): boolean {
+  return process.execArgv.includes('--test') && !/test-isolation[= ]none/.test(`${process.execArgv.join(' ')} ${process.env.NODE_OPTIONS}`);
 }
 
 function loadInternalsOrExit(folder: string): Internals {

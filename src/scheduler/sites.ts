@@ -120,9 +120,9 @@ export class Sites {
     return script;
   }
 
-  /** Without the column, which differs in a traced run. */
+  /** Without the column, which differs in a traced run, and without the folder of a package, which differs between machines. */
   #lineOf(frame: NodeJS.CallSite): string {
-    return `${this.#scriptOf(frame)!.path}:${frame.getLineNumber()}`;
+    return `${this.#scriptOf(frame)!.path.replace(/^.*\/node_modules\//, '')}:${frame.getLineNumber()}`;
   }
 
   #locate(frame: NodeJS.CallSite | undefined): SourceLocation | null {

@@ -10,8 +10,10 @@ interface ShowResult {
   readonly total: number;
 }
 
+export type ItemTarget = Exclude<ShowTarget, { kind: 'marks' }>;
+
 export interface ShowTargets {
-  show(target: ShowTarget, step: 1 | -1): Promise<ShowResult>;
+  show(target: ItemTarget, step: 1 | -1): Promise<ShowResult>;
 }
 
 /** Limit for stepping through the items of a source line. */
@@ -27,7 +29,7 @@ export function createShowTargets(
   let last = '';
   let at = 0;
 
-  async function find(target: ShowTarget): Promise<{ readonly total: number; readonly selections: readonly Selection[] }> {
+  async function find(target: ItemTarget): Promise<{ readonly total: number; readonly selections: readonly Selection[] }> {
     if (target.kind === 'source') return source.findBySource(target.range, maxTargets);
     if (target.kind === 'bookmark') {
       const row = await source.findBookmark(target.bookmark);

@@ -1,6 +1,7 @@
 // Starts the view of a trace: creates its parts and connects them.
 
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import type { Notebook } from '../notes/notebook.ts';
 import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
@@ -27,14 +28,18 @@ import { addViewTools, canLookCloser } from './viewTools.ts';
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
  * Rejects if the trace can't be read.
  */
-export async function startView(root: HTMLElement, source: TimelineSource, host: ViewHost): Promise<ViewParts> {
+export async function startView(
+  root: HTMLElement,
+  source: TimelineSource,
+  host: ViewHost,
+): Promise<ViewParts & { readonly notebook: Notebook }> {
   const opening = openView(source, host);
-  const parts = buildView(root, source, host, () => tools);
+  const parts: ViewParts = buildView(root, source, host, () => tools);
   showOpenedTrace(parts, await opening);
-  const tools: ViewTools = addViewTools(parts);
+  const tools = addViewTools(parts);
   const { rowControl, onError } = parts.context;
   matchMedia(lowView).addEventListener('change', ({ matches }) => void rowControl.setCompact(matches).catch(onError));
-  return parts;
+  return { ...parts, notebook: tools.notebook };
 }
 
 /** Builds the page without data. */

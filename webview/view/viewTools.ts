@@ -5,19 +5,21 @@ import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { Measuring } from '../measure/measuring.ts';
 import { connectNotes } from '../notes/connectNotes.ts';
+import type { Notebook } from '../notes/notebook.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
 import { showShareDialog } from '../share/shareDialog.ts';
 import { captureSharedView, showSharedView } from '../share/sharedView.ts';
 import type { ViewTools } from './commands/runCommand.ts';
 import type { ViewParts } from './showTrace.ts';
 
-export function addViewTools(parts: ViewParts): ViewTools {
+export function addViewTools(parts: ViewParts): ViewTools & { readonly notebook: Notebook } {
   const { context, area } = parts;
   const { host, onError } = context;
   const measuring = new Measuring(context, area);
   const { notebook, add, undoDelete } = connectNotes(parts);
   host.sharing.onView((view) => void showSharedView(parts, notebook, view).catch(onError));
   return {
+    notebook,
     measure: () => void measuring.setPoint().catch(onError),
     clearRuler: () => measuring.clear(),
     addNote: () => void add().catch(onError),

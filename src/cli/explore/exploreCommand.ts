@@ -24,7 +24,6 @@ export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'schedu
   readonly onProgress: (progress: ExplorationProgress) => void;
 }
 
-export const defaultRuns = 100;
 const firstLimitMs = 120_000;
 const minLimitMs = 10_000;
 const maxDefaultJobs = 8;

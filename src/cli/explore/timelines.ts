@@ -5,7 +5,7 @@ import type { ExplainedFailure } from '../../explore/exploration.ts';
 import type { Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
-import type { FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
+import { type FoundFailure, orderMarks, type StoryEvent } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { translateText } from '../../text/translate.ts';
 import { timelinePage } from '../htmlExport.ts';
@@ -36,7 +36,7 @@ async function record(command: ScheduledCommand, run: Run, order: readonly Story
   const marks = order.map(({ thread, step, text }, index) => ({
     thread,
     step,
-    text: `${index === 0 ? 'First' : 'Second'}: ${translateText(text)}`,
+    text: `${orderMarks[index]}${translateText(text)}`,
   }));
   const { ended } = await command.replay(run.schedule, { trace, marks });
   if (ended === run.ended) return trace;

@@ -1,11 +1,11 @@
 // `trace-concurrency explore`: runs a command under many schedules until it fails, and explains the failure.
 
-import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
+import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
-import { defaultRuns, type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
+import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import { exploreHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';

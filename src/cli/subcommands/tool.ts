@@ -19,24 +19,25 @@ const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingOpt
 export const toolSubcommand: Subcommand = { help: toolHelp, options, stopsAtPositional: false, run: printAnswer };
 export const mcpSubcommand: Subcommand = { help: mcpHelp, options, stopsAtPositional: false, run: serve };
 
-async function printAnswer(parsed: ParsedOptions, { preload }: Installation): Promise<void> {
+async function printAnswer(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const [name, json = '{}', ...more] = parsed.positionals;
   if (!isToolName(name) || more.length > 0) throw new UsageError(`expected one of ${toolNames.join(', ')}, and its input as JSON`);
-  process.stdout.write(`${await runTool(name, json, readToolOptions(parsed, preload))}\n`);
+  process.stdout.write(`${await runTool(name, json, readToolOptions(parsed, installation))}\n`);
 }
 
-function serve(parsed: ParsedOptions, { commandLine, preload, version }: Installation): Promise<void> {
+function serve(parsed: ParsedOptions, installation: Installation): Promise<void> {
+  const { commandLine, version } = installation;
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${parsed.positionals.join(' ')}`);
   // Reports invalid options now, instead of in each call.
-  readToolOptions(parsed, preload);
+  readToolOptions(parsed, installation);
   const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
   const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
   return serveMcp(process.stdin, process.stdout, version(), (name, input, signal) => callTool(launch, name, input, signal));
 }
 
-function readToolOptions(parsed: ParsedOptions, preload: string): ToolOptions {
+function readToolOptions(parsed: ParsedOptions, installation: Installation): ToolOptions {
   const tracesFolder = resolve(parsed.values.get('traces') ?? tracesFolderName);
   // Unknown rules are accepted, so that a mistake in the editor's settings does not disable the tools.
   const ignoredRules = parsed.values.get('ignore')?.split(/\s*,\s*/) ?? [];
-  return { tracesFolder, ignoredRules, preload, ...readRecordingOptions(parsed) };
+  return { tracesFolder, ignoredRules, installation, preload: installation.preload, ...readRecordingOptions(parsed) };
 }

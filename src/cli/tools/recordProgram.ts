@@ -8,10 +8,12 @@ import { takeLifeline, withTimeLimit } from '../../host/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/runTraced.ts';
 import { maskUrls } from '../../model/secrets.ts';
 import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
+import type { Installation } from '../installation.ts';
 import { visible } from '../markdownText.ts';
 import { fitList, shorten } from '../tokenBudget.ts';
 
 export interface ToolOptions extends Omit<RunRequest, 'kind' | 'command' | 'cwd' | 'environment'> {
+  readonly installation: Installation;
   readonly tracesFolder: string;
   readonly ignoredRules: readonly string[];
 }
@@ -30,17 +32,13 @@ const maxLineTokens = 300;
 
 /** @throws HostError if the program can't be started, or left no trace */
 export async function recordProgram(input: ToolInputs['record'], options: ToolOptions): Promise<Recording> {
-  const { command, cwd = '.', timeoutSeconds = defaultTimeoutSeconds } = input;
-  if (!statSync(cwd, { throwIfNoEntry: false })?.isDirectory()) throw new HostError('INPUT_MISSING', `${cwd}: expected a folder`);
+  const { timeoutSeconds = defaultTimeoutSeconds } = input;
+  const command = commandOf(input);
   const lifeline = withTimeLimit(await takeLifeline(process.env), timeoutSeconds * 1000);
   let output = '';
   const { trace, failure, stillRunning } = await runTraced({
     ...options,
-    kind: /\.[cm]?[jt]sx?$/.test(command[0]) ? 'program' : 'command',
-    command,
-    cwd: resolve(cwd),
-    environment: process.env,
-    node: process.execPath,
+    ...command,
     lifeline,
     onOutput: (text) => {
       output = (output + text).slice(-keptCharacters);
@@ -50,8 +48,18 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, output: outputBlock(output) };
 }
 
+/** @throws HostError if the folder does not exist */
+export function commandOf({
+  command,
+  cwd = '.',
+}: ToolInputs['record']): Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node'> {
+  if (!statSync(cwd, { throwIfNoEntry: false })?.isDirectory()) throw new HostError('INPUT_MISSING', `${cwd}: expected a folder`);
+  const kind = /\.[cm]?[jt]sx?$/.test(command[0]) ? 'program' : 'command';
+  return { kind, command, cwd: resolve(cwd), environment: process.env, node: process.execPath };
+}
+
 /** Indented instead of fenced, so that no output can end the block. */
-function outputBlock(output: string): string {
+export function outputBlock(output: string): string {
   const lines = stripVTControlCharacters(output)
     .replaceAll('\t', '  ')
     .split(/[\r\n]/);

@@ -17,7 +17,7 @@ export function registerAgentTools(context: vscode.ExtensionContext): vscode.Dis
 
 function createTool(name: ToolName, extensionPath: string): vscode.LanguageModelTool<Input> {
   return {
-    prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(input) }),
+    prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(name, input) }),
     async invoke({ input }, token) {
       const controller = new AbortController();
       token.onCancellationRequested(() => controller.abort());
@@ -30,10 +30,11 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
 }
 
 /** Shows the input as JSON, in which an argument can't end the code block or hide a part of the command. */
-function confirmationOf({ command, cwd = '.' }: Input): vscode.LanguageModelToolConfirmationMessages {
+function confirmationOf(name: ToolName, { command, cwd = '.' }: Input): vscode.LanguageModelToolConfirmationMessages {
   const folder = resolve(toolFolder()?.uri.fsPath ?? '', cwd);
   const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}`.replaceAll(/[\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd');
-  return { title: vscode.l10n.t('Run and record this command?'), message: new vscode.MarkdownString().appendCodeblock(code, 'yaml') };
+  const title = name === 'explore' ? vscode.l10n.t('Run this command many times?') : vscode.l10n.t('Run and record this command?');
+  return { title, message: new vscode.MarkdownString().appendCodeblock(code, 'yaml') };
 }
 
 /** Node.js is searched only when the server starts. */

@@ -7,8 +7,12 @@ import { findWorkspaceFile, pathOf } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
 import { realPath } from '../workspacePath.ts';
 
-/** Opens `location` beside the timeline. A trace is untrusted, so files outside the workspace are opened only after confirmation. */
-export async function revealSource(location: SourceLocation, timelineColumn: vscode.ViewColumn | undefined): Promise<void> {
+/** Opens `location` in `column`, or else beside the timeline. A trace is untrusted, so files outside the workspace are opened only after confirmation. */
+export async function revealSource(
+  location: SourceLocation,
+  timelineColumn: vscode.ViewColumn | undefined,
+  column?: vscode.ViewColumn,
+): Promise<void> {
   const path = pathOf(location.file);
   if (path === null) {
     void vscode.window.showWarningMessage(vscode.l10n.t('{0} is built into Node.js and has no source file to open.', location.file));
@@ -19,7 +23,7 @@ export async function revealSource(location: SourceLocation, timelineColumn: vsc
   const at = new vscode.Position(location.line - 1, location.column - 1);
   try {
     const editor = await vscode.window.showTextDocument(uri, {
-      viewColumn: columnBeside(timelineColumn),
+      viewColumn: column ?? columnBeside(timelineColumn),
       selection: new vscode.Range(at, at),
     });
     editor.revealRange(new vscode.Range(at, at), vscode.TextEditorRevealType.InCenterIfOutsideViewport);

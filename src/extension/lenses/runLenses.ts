@@ -1,7 +1,8 @@
-// The code lens “Run with Timeline” above the entry point of a program.
+// The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
 
 import * as vscode from 'vscode';
 import { settingsSection } from '../settings.ts';
+import { findTestLines } from '../tests/findTestLines.ts';
 import { findEntry } from './findEntry.ts';
 import { isPackageTarget } from './packageTargets.ts';
 
@@ -27,15 +28,22 @@ export function registerRunLenses(): vscode.Disposable {
 function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
   if (!vscode.workspace.isTrusted || notPrograms.test(document.uri.fsPath)) return [];
   if (vscode.workspace.getConfiguration(settingsSection, document.uri).get('codeLens') === false) return [];
-  const line = entryOf(document);
-  if (line === null) return [];
-  const command: vscode.Command = {
-    command: `${settingsSection}.runCurrentFile`,
-    title: `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`,
-    tooltip: vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline'),
-    arguments: [document.uri],
-  };
-  return [new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command)];
+  const { uri } = document;
+  const text = document.getText();
+  const tests = text.length > maxTextLength ? [] : findTestLines(text);
+  const tooltip = vscode.l10n.t('Run it with its timers and I/O in other orders, until it fails');
+  const testTitle = `$(arrow-swap) ${vscode.l10n.t('Make This Test Fail')}`;
+  const testLenses = tests.filter(({ isAsync }) => isAsync).map(({ line }) => lensAt(line, 'makeTestFail', testTitle, tooltip, uri, line));
+  const entry = entryOf(document);
+  if (entry === null) return testLenses;
+  const runTooltip = vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline');
+  const run = lensAt(entry, 'runCurrentFile', `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`, runTooltip, uri);
+  if (tests.length > 0) return [run, ...testLenses];
+  return [run, lensAt(entry, 'makeFileFail', `$(arrow-swap) ${vscode.l10n.t('Make This Program Fail')}`, tooltip, uri)];
+}
+
+function lensAt(line: number, id: string, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {
+  return new vscode.CodeLens(new vscode.Range(line, 0, line, 0), { command: `${settingsSection}.${id}`, title, tooltip, arguments: args });
 }
 
 function entryOf(document: vscode.TextDocument): number | null {

@@ -2,7 +2,19 @@
 
 import * as vscode from 'vscode';
 import { settingsSection } from '../settings.ts';
-import { findNode, type NoNode } from './findNode.ts';
+import { type FoundNode, findNode, type NoNode } from './findNode.ts';
+
+/** Shows a message and resolves to null if the workspace is not trusted, or if there is no supported Node.js. */
+export async function findNodeToRun(configured: string): Promise<FoundNode | null> {
+  if (!vscode.workspace.isTrusted) {
+    void vscode.window.showWarningMessage(vscode.l10n.t('Programs can only be run in a trusted workspace.'));
+    return null;
+  }
+  const node = await findNode(configured);
+  if (!('tried' in node)) return node;
+  void showNodeNotFound(node);
+  return null;
+}
 
 /** Shows an error that lists the executables tried, and offers to choose or download another one. */
 export async function showNodeNotFound({ wanted, tried }: NoNode): Promise<void> {

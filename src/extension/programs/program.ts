@@ -1,8 +1,9 @@
 // A program to trace: a source file, an npm script or a running process.
 
-import { basename, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { RunManifest } from '../../model/launch.ts';
+import { readSettings } from '../settings.ts';
 
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */
@@ -26,6 +27,13 @@ export function programOf(manifest: RunManifest): Program {
     cwd,
     folder: vscode.workspace.getWorkspaceFolder(vscode.Uri.file(cwd)),
   };
+}
+
+/** A source file, with the arguments from the settings. */
+export function programOfFile(file: vscode.Uri): Program {
+  const folder = vscode.workspace.getWorkspaceFolder(file);
+  const args = [file.fsPath, ...readSettings(file).arguments];
+  return { name: basename(file.fsPath), kind: 'program', args, cwd: folder?.uri.fsPath ?? dirname(file.fsPath), folder };
 }
 
 const sourceName = /\.[cm]?[jt]sx?$/;

@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import { timePrefix } from '../../host/tracesFolder.ts';
 import { liveWriters } from '../../host/writers.ts';
 import { cleanText } from '../../model/cleanText.ts';
 import { isDetached, type RunManifest, unknownSignal } from '../../model/launch.ts';
@@ -116,6 +117,8 @@ export function nameOf({ file, manifest }: ListedRun): string {
   const name = cleanText(basename(file, '.ctrace'));
   const [command, ...rest] = manifest?.command ?? [];
   if (command === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
+  // The two runs of an exploration have the same command.
+  if (/-(failing|passing)$/.test(name)) return name.replace(timePrefix, '');
   return [basename(command), ...rest].join(' ');
 }
 

@@ -9,8 +9,7 @@ import type { OpenedTraces } from '../editor/openedTraces.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
-import { showNodeNotFound } from '../programs/chooseNode.ts';
-import { findNode } from '../programs/findNode.ts';
+import { findNodeToRun } from '../programs/chooseNode.ts';
 import type { Program } from '../programs/program.ts';
 import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
 import { completeStep } from '../walkthrough.ts';
@@ -32,13 +31,9 @@ export interface RunDependencies {
 /** Resolves when the program has started, or after showing an error. */
 export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
   const { context, log } = dependencies;
-  if (!vscode.workspace.isTrusted) {
-    void vscode.window.showWarningMessage(vscode.l10n.t('Programs can only be run in a trusted workspace.'));
-    return;
-  }
   const settings = readSettings(program.folder?.uri);
-  const node = await findNode(settings.node);
-  if ('tried' in node) return showNodeNotFound(node);
+  const node = await findNodeToRun(settings.node);
+  if (node === null) return;
   const file = chooseTracePath(program, context);
   const dist = join(context.extensionPath, 'dist');
   const { environment, level, startPaused, recordOutput } = settings;
@@ -82,7 +77,7 @@ async function showInvalidLimit(name: keyof LimitTexts, text: string): Promise<v
 }
 
 /** Chooses a path in the traces folder. If that can't be written, shows a warning and uses the extension's storage. */
-function chooseTracePath(program: Program, context: vscode.ExtensionContext): string {
+export function chooseTracePath(program: Program, context: vscode.ExtensionContext): string {
   const folder = program.folder === undefined ? join(program.cwd, tracesFolderName) : tracesFolderOf(program.folder);
   // Masked, because the last argument can be a secret.
   const name = maskCommand(program.args).at(program.kind === 'program' ? 0 : -1) ?? program.name;

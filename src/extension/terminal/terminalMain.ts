@@ -17,6 +17,7 @@ let isClosing = false;
 let hasEnded = false;
 
 function report(content: RunReport): void {
+  if (run.report === null) return;
   writeFileSync(`${run.report}.part`, JSON.stringify(content));
   renameSync(`${run.report}.part`, run.report);
 }

@@ -6,8 +6,8 @@ import type { RunningProcess } from '../../host/processes.ts';
 export interface TerminalRun {
   /** Process id of the extension host. The run ends when this process exits. */
   readonly parentPid: number;
-  /** The file that {@link RunReport}s are written to. */
-  readonly report: string;
+  /** The file that {@link RunReport}s are written to; null if none are needed. */
+  readonly report: string | null;
   /** Arguments of the command line. */
   readonly args: readonly string[];
   /** Printed when the program has ended. `{0}` is replaced by the exit code or the signal. */

@@ -1,4 +1,4 @@
-// The program of the command "Run Test at Cursor with Timeline".
+// The program that runs the test at a line, or at the cursor.
 
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
@@ -13,12 +13,17 @@ export async function testAtCursor(dist: string): Promise<Program | undefined> {
   const editor = vscode.window.activeTextEditor;
   const file = await currentFile(editor?.document.uri);
   if (editor === undefined || file === null) return undefined;
-  const source = editor.document.getText();
+  return testAt(dist, file, editor.selection.active.line);
+}
+
+/** Like {@link testAtCursor}. `line` starts at 0, and is null for the whole file. */
+export async function testAt(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
+  const source = (await vscode.workspace.openTextDocument(file)).getText();
   // Loaded on demand, because the parser would slow down the activation.
   const bundle = join(dist, 'transform.cjs');
   const { findTest } = createRequire(bundle)(bundle) as { readonly findTest: FindTest };
   // The runner reports syntax errors.
-  const test = valueOrNull(() => findTest(source, file.fsPath, editor.selection.active.line + 1));
+  const test = line === null ? null : valueOrNull(() => findTest(source, file.fsPath, line + 1));
   const command = testCommand(file.fsPath, source, test);
   const fileName = basename(file.fsPath);
   if (command === null) {

@@ -5,9 +5,11 @@ import { dirname, join, relative, sep } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { TestLocation } from '../../model/testLocation.ts';
 
+export type RunnerName = 'vitest' | 'jest' | 'mocha' | '@playwright/test' | 'node:test';
+
 interface Runner {
   /** The name of its package. */
-  readonly name: string;
+  readonly name: RunnerName;
   /** What its test files import. */
   readonly module: string;
   /** The script in its package; null if it is a part of Node.js. */
@@ -41,6 +43,7 @@ export interface TestCommand {
 }
 
 interface Manifest {
+  readonly type?: unknown;
   readonly scripts?: { readonly test?: unknown };
   readonly dependencies?: object;
   readonly devDependencies?: object;
@@ -48,12 +51,7 @@ interface Manifest {
 
 /** Returns null if the runner is unknown or not installed. */
 export function testCommand(file: string, source: string, test: TestLocation | null): TestCommand | null {
-  const folders = foldersAbove(file);
-  const packages = folders.filter((folder) => existsSync(join(folder, 'package.json')));
-  const manifests = packages.map(
-    (folder): Manifest => valueOrNull(() => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))) ?? {},
-  );
-  const runner = runners.find(({ module }) => imports(source, module)) ?? manifests.map(runnerOf).find(Boolean);
+  const { folders, packages, manifests, runner } = readProject(file, source);
   if (runner === undefined) return null;
   const cwd = packages[0] ?? dirname(file);
   const { name, script } = runner;
@@ -62,6 +60,22 @@ export function testCommand(file: string, source: string, test: TestLocation | n
   const nodeOptions = String(manifests[0]?.scripts?.test).match(/--experimental-(?:vm-modules|test-module-mocks)/g) ?? [];
   const path = `./${relative(cwd, file).replaceAll(sep, '/')}`;
   return { args: ['node', ...nodeOptions, ...installed.slice(0, 1), ...runner.args(path, test)], cwd };
+}
+
+/** `runner` is null if it is unknown. */
+export function describeProject(file: string, source: string): { readonly runner: RunnerName | null; readonly isModulePackage: boolean } {
+  const { manifests, runner } = readProject(file, source);
+  return { runner: runner?.name ?? null, isModulePackage: manifests[0]?.type === 'module' };
+}
+
+function readProject(file: string, source: string) {
+  const folders = foldersAbove(file);
+  const packages = folders.filter((folder) => existsSync(join(folder, 'package.json')));
+  const manifests = packages.map(
+    (folder): Manifest => valueOrNull(() => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))) ?? {},
+  );
+  const runner = runners.find(({ module }) => imports(source, module)) ?? manifests.map(runnerOf).find(Boolean);
+  return { folders, packages, manifests, runner };
 }
 
 function imports(source: string, module: string): boolean {

@@ -4,6 +4,11 @@ import type { SourceLocation } from '../sourceLocation.ts';
 import type { TranslatableText } from '../translatableText.ts';
 import type { StepId } from './schedule.ts';
 
+export const defaultRuns = 100;
+
+/** In the traces of a failure, the two events whose order decides have performance marks that start with these texts. */
+export const orderMarks = ['First: ', 'Second: '] as const;
+
 export interface StoryEvent {
   readonly thread: string;
   readonly step: StepId;

@@ -1,6 +1,6 @@
 // `trace-concurrency mcp`, called by the client of the official SDK.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
@@ -21,6 +21,12 @@ writeFileSync('part', String(process.pid));
 renameSync('part', 'pid');
 console.log('started');`;
 
+const flakyProgram = `import { stat } from 'node:fs/promises';
+let stats;
+const load = async () => { stats = await stat('.'); };
+void load();
+setTimeout(() => { if (!stats) throw new Error('too late'); }, 20);`;
+
 async function connect(program: string, ...options: readonly string[]) {
   const folder = makeFolder({ 'app.mjs': program });
   const client = new Client({ name: 'test', version: '1' });
@@ -36,10 +42,10 @@ async function connect(program: string, ...options: readonly string[]) {
   return { folder, client, transport, call };
 }
 
-it('lists its tools, of which only record is not read-only', async () => {
+it('lists its tools, of which only those that run a command are not read-only', async () => {
   const { tools } = await (await connect('')).client.listTools();
   expect(tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint])).toEqual(
-    toolNames.map((name) => [name, name !== 'record']),
+    toolNames.map((name) => [name, name !== 'record' && name !== 'explore']),
   );
 });
 
@@ -86,6 +92,20 @@ it.each(['the call is canceled', 'the server is killed'])('stops the program and
   await expect(answer).rejects.toThrow();
   await vi.waitFor(() => expect(traces(folder)).toEqual([expect.stringMatching(/\.ctrace$/)]), timeout);
   expect(isRunning(pid)).toBe(false);
+});
+
+it('explores a program until it fails, and finds no failure after the fix', async () => {
+  const { folder, call } = await connect(flakyProgram);
+  const found = await call('explore', { command: ['app.mjs'], timeoutSeconds: 600 });
+  expect(found).toMatch(/It fails when .*app.mjs:\d.* before .*app.mjs:\d/);
+  expect(found).toMatch(/End of the output:.*Error: too late/s);
+  writeFileSync(join(folder, 'app.mjs'), flakyProgram.replace('void load', 'await load'));
+  expect(await call('explore', { command: ['app.mjs'], runs: 5, timeoutSeconds: 600 })).toContain('No failure in 5 schedules');
+});
+
+it('stops an exploration at the time limit, and says so', async () => {
+  const { call } = await connect('for (;;);');
+  expect(await call('explore', { command: ['app.mjs'], timeoutSeconds: 1 })).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
 });
 
 it('answers invalid messages with errors, and exits when its input ends', async () => {

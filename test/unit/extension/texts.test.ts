@@ -16,7 +16,17 @@ const readTexts = (file: string): Translations => JSON.parse(readFileSync(join(r
 const languages = ['es', 'pt-br'];
 
 /** Components with translated texts: the extension uses `vscode.l10n.t`, the others use `t` and related functions. */
-const components = ['src/analysis', 'src/extension', 'src/viewmodel', 'src/layout', 'src/text', 'src/protocol', 'webview'];
+const components = [
+  'src/analysis',
+  'src/explore',
+  'src/model/schedule',
+  'src/extension',
+  'src/viewmodel',
+  'src/layout',
+  'src/text',
+  'src/protocol',
+  'webview',
+];
 const text = String.raw`'((?:[^'\\]|\\.)+)'`;
 const calls = [
   new RegExp(String.raw`l10n\.t\(\s*${text}`, 'g'),

@@ -3,11 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../src/analysis/finding.ts';
 import { translatableText } from '../../../../src/model/translatableText.ts';
-import type { ShowTarget } from '../../../../src/protocol/editorMessages.ts';
 import type { Selection, TimelineSource } from '../../../../src/protocol/timelineSource.ts';
-import { createShowTargets, type ShowTargets } from '../../../../webview/view/showTargets.ts';
+import { createShowTargets, type ItemTarget, type ShowTargets } from '../../../../webview/view/showTargets.ts';
 
-const line: ShowTarget = { kind: 'source', range: { files: ['/a.ts'], line: 1, body: null } };
+const line: ItemTarget = { kind: 'source', range: { files: ['/a.ts'], line: 1, body: null } };
 const selections: readonly Selection[] = [3, 5, 8].map((index) => ({ kind: 'task', index }));
 const finding: Finding = {
   rule: 'uncaught-exception',
@@ -58,7 +57,7 @@ describe('createShowTargets', () => {
     expect(selected.map(({ index }) => index)).toEqual([3, 5, 7, 3]);
   });
 
-  it.each<ShowTarget>([
+  it.each<ItemTarget>([
     { kind: 'finding', id: 'another' },
     { kind: 'source', range: { files: [], line: 2, body: null } },
   ])('returns 0 of 0 and keeps the selection when nothing matches %j', async (target) => {

@@ -1,0 +1,35 @@
+// An exploration in the editor: what it runs, with which options, and its result.
+
+import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
+import type { Program } from '../programs/program.ts';
+
+export interface ExploredProgram extends Program {
+  /** Absolute path of the test file or the program. */
+  readonly file: string;
+}
+
+export interface ExploreOptions {
+  readonly program: ExploredProgram;
+  readonly runs: number;
+  readonly seed: number;
+  readonly isInPlace: boolean;
+  readonly environment: Readonly<Record<string, string>>;
+  /** Path of the Node.js executable. */
+  readonly node: string;
+}
+
+export interface Exploration extends ExploreOptions {
+  readonly report: ExplorationReport;
+}
+
+export interface FailedExploration extends ExploreOptions {
+  readonly failure: FoundFailure;
+}
+
+/** The number of schedules for "Try More". */
+export const moreRuns = 1000;
+
+/** The arguments of the command line that replay a failure. They contain the command, because the file has its secrets masked. */
+export function replayArguments({ failure, node, program }: FailedExploration, ...options: readonly string[]): readonly string[] {
+  return ['replay', failure.file, '--node', node, ...options, '--', ...(program.kind === 'program' ? [node] : []), ...program.args];
+}

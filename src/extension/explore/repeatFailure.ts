@@ -1,0 +1,69 @@
+// Replays a failure in a terminal or under the debugger.
+
+import { join, sep } from 'node:path';
+import * as vscode from 'vscode';
+import { findWorkspaceFile } from '../findings/workspaceFile.ts';
+import type { TerminalRun } from '../terminal/terminalRun.ts';
+import { type FailedExploration, replayArguments } from './exploration.ts';
+
+export async function replayFailure(failed: FailedExploration, dist: string): Promise<void> {
+  const { program, node, environment, isInPlace } = failed;
+  await vscode.workspace.saveAll();
+  const run: TerminalRun = {
+    parentPid: process.pid,
+    report: null,
+    args: replayArguments(failed, ...(isInPlace ? ['--in-place'] : [])),
+    closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
+  };
+  const terminal = vscode.window.createTerminal({
+    name: vscode.l10n.t('{0} (replay)', program.name),
+    iconPath: new vscode.ThemeIcon('debug-restart'),
+    shellPath: node,
+    shellArgs: [join(dist, 'terminalMain.cjs'), JSON.stringify(run)],
+    cwd: program.cwd,
+    env: environment,
+    isTransient: true,
+  });
+  terminal.show(true);
+}
+
+export async function debugFailure(failed: FailedExploration, dist: string): Promise<void> {
+  const { program, node, environment } = failed;
+  const name = vscode.l10n.t('{0} (replay)', program.name);
+  const breakpoints = breakpointsFor(failed);
+  vscode.debug.addBreakpoints(breakpoints);
+  const ending = vscode.debug.onDidTerminateDebugSession(({ configuration, parentSession }) => {
+    if (parentSession === undefined && configuration.name === name) cleanUp();
+  });
+  const cleanUp = (): void => {
+    ending.dispose();
+    vscode.debug.removeBreakpoints(breakpoints);
+  };
+  const isStarted = await vscode.debug.startDebugging(program.folder, {
+    type: 'node',
+    request: 'launch',
+    name,
+    runtimeExecutable: node,
+    program: join(dist, 'cli.cjs'),
+    args: replayArguments(failed, '--debug'),
+    cwd: program.cwd,
+    env: environment,
+    // The command line prints the output of the program, so the console of the program would repeat it.
+    outputCapture: 'std',
+    // Lets the command line end the program and delete its logs.
+    killBehavior: 'polite',
+    skipFiles: ['<node_internals>/**', `${dist.replaceAll(sep, '/')}/**`],
+    traceConcurrency: false,
+  });
+  if (!isStarted) cleanUp();
+}
+
+/** Without a breakpoint, the session would end at once. So unless the user has one, it stops at the lines of the two events. */
+function breakpointsFor({ failure }: FailedExploration): readonly vscode.Breakpoint[] {
+  if (vscode.debug.breakpoints.some(({ enabled }) => enabled)) return [];
+  const places = new Map(failure.story.order?.flatMap(({ place }) => (place === null ? [] : [[`${place.file}:${place.line}`, place]])));
+  return [...places.values()].flatMap(({ file, line }) => {
+    const uri = findWorkspaceFile(file);
+    return uri === null ? [] : [new vscode.SourceBreakpoint(new vscode.Location(uri, new vscode.Position(line - 1, 0)))];
+  });
+}

@@ -1,0 +1,129 @@
+// The HTML page for the result of an exploration. It has no script: its links and buttons run commands.
+
+import { stripVTControlCharacters } from 'node:util';
+import type { ExplorationReport, FailureStory, FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t, translateCount, translateText } from '../../text/translate.ts';
+import { moreRuns } from './exploration.ts';
+import { resultStyle } from './resultStyle.ts';
+
+/** The page can run no other commands. */
+export const resultCommands = [
+  'debugFailure',
+  'replayFailure',
+  'writeRegressionTest',
+  'exploreAgain',
+  'exploreMore',
+  'showFailureTimelines',
+  'compareFailure',
+  'showFailureSource',
+] as const;
+
+export type ResultCommand = (typeof resultCommands)[number];
+
+/** The argument of `showFailureSource` is an index in this list. */
+export function eventsOf({ order, delays }: FailureStory): readonly StoryEvent[] {
+  return [...(order ?? []), ...delays];
+}
+
+/** @param name - of the test or program */
+export function resultPage(name: string, report: ExplorationReport, language: string): string {
+  return `<!doctype html>
+<html lang="${language}">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<style>${resultStyle}</style>
+${[text('h1', name), ...bodyOf(report)].join('\n')}
+</html>`;
+}
+
+function bodyOf(report: ExplorationReport): readonly string[] {
+  const schedules = translateCount(report.runs, 'schedule', 'schedules');
+  const duration = formatDuration(report.durationMs * 1e6);
+  const again = button('exploreAgain', t('Search Again'));
+  switch (report.kind) {
+    case 'failure':
+      return [text('p', t('Found a failure in {0} ({1}).', schedules, duration), 'bad'), ...failureParts(report.failure, again)];
+    case 'alwaysFails': {
+      const reason = report.passesUnscheduled
+        ? t('It passes without the scheduler. It may depend on real time, such as the times of files or the duration of a computation.')
+        : t('It also fails without the scheduler, so the order is probably not the reason.');
+      const headline = text('p', t('It always fails: {0} ({1}).', schedules, duration), 'bad');
+      return [headline, text('pre', report.error), ...(report.isCanceled ? [] : [text('p', reason)]), again, output(report.output)];
+    }
+    case 'noFailure':
+      return [
+        ...noFailureParts(report, schedules, duration),
+        button('exploreMore', t('Try {0} More', formatCount(moreRuns)), 'primary'),
+        again,
+      ];
+  }
+}
+
+function noFailureParts(report: ExplorationReport & { kind: 'noFailure' }, schedules: string, duration: string): readonly string[] {
+  const { error, unconfirmed, orders, runs, isCanceled } = report;
+  const canceled = isCanceled ? [text('p', t('The search was canceled.'))] : [];
+  if (error !== null) {
+    const advice = t(
+      '{0} of them failed, but not again in the same order. Something else varies, such as a shared port, another process or node:crypto.',
+      formatCount(unconfirmed),
+    );
+    return [
+      ...canceled,
+      text('p', t('No repeatable failure in {0} ({1}).', schedules, duration), 'bad'),
+      text('p', advice),
+      text('pre', error),
+    ];
+  }
+  const meaning =
+    orders === 1 && runs > 2
+      ? t('No timers or I/O overlap in it, so there was no other order to try.')
+      : t('Different orders among them: {0}. An order that was not tried can still fail.', formatCount(orders));
+  return [...canceled, text('p', t('No failure in {0} ({1}).', schedules, duration), isCanceled ? '' : 'good'), text('p', meaning)];
+}
+
+function failureParts({ error, story, timelines, output: printed }: FoundFailure, again: string): readonly string[] {
+  const list = (tag: 'ol' | 'ul', events: readonly StoryEvent[]): string =>
+    `<${tag}>${events.map((event) => `<li>${eventLink(event, eventsOf(story).indexOf(event))}</li>`).join('')}</${tag}>`;
+  const links = [
+    ...(timelines === null ? [] : [link('showFailureTimelines', t('Show Timelines'))]),
+    ...(timelines?.passing ? [link('compareFailure', t('Compare with the Passing Run'))] : []),
+  ];
+  return [
+    text('pre', error),
+    ...(story.order === null
+      ? [text('p', translateText(story.sentence))]
+      : [text('h2', t('It fails in this order:')), list('ol', story.order)]),
+    ...(story.delays.length === 0 ? [] : [text('h2', t('This is enough to cause it:')), list('ul', story.delays)]),
+    button('debugFailure', t('Debug This Failure'), 'primary'),
+    button('replayFailure', t('Replay')),
+    button('writeRegressionTest', t('Write a Regression Test')),
+    again,
+    ...links.map((each) => `<p>${each}</p>`),
+    output(printed),
+  ];
+}
+
+function eventLink({ text: clause, place }: StoryEvent, index: number): string {
+  return place === null ? escapeHtml(translateText(clause)) : link('showFailureSource', translateText(clause), [index]);
+}
+
+function link(command: ResultCommand, label: string, args: readonly number[] = []): string {
+  return `<a href="command:traceConcurrency.${command}?${encodeURIComponent(JSON.stringify(args))}">${escapeHtml(label)}</a>`;
+}
+
+function button(command: ResultCommand, label: string, style = ''): string {
+  return `<a class="button ${style}" href="command:traceConcurrency.${command}">${escapeHtml(label)}</a>`;
+}
+
+function output(printed: string): string {
+  return printed.trim() === '' ? '' : `<details>${text('summary', t('Output'))}${text('pre', stripVTControlCharacters(printed))}</details>`;
+}
+
+function text(tag: string, content: string, style = ''): string {
+  return `<${tag} class="${style}">${escapeHtml(content)}</${tag}>`;
+}
+
+function escapeHtml(content: string): string {
+  return content.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

@@ -1,0 +1,52 @@
+// The parts of Make This Test Fail that need no editor: where lenses go, the result page, and what a committed schedule reveals.
+
+import { describe, expect, it } from 'vitest';
+import { portableSchedule } from '../../../src/extension/explore/portableSchedule.ts';
+import { resultPage } from '../../../src/extension/explore/resultPage.ts';
+import { findTestLines } from '../../../src/extension/tests/findTestLines.ts';
+import type { ExplorationOutcome } from '../../../src/model/schedule/report.ts';
+import type { ScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
+
+it('finds the lines of tests, and which of them wait for something', () => {
+  const source = `it('adds', () => {});
+  test.only(
+    'loads', () => load().then(check));
+/a/.test('a');
+test(value);
+it.each([1])('saves %i', async () => {});`;
+  expect(findTestLines(source)).toEqual([
+    { line: 0, isAsync: false },
+    { line: 1, isAsync: true },
+    { line: 5, isAsync: true },
+  ]);
+});
+
+describe('the result page', () => {
+  const pageOf = (outcome: ExplorationOutcome, isCanceled = false): string =>
+    resultPage('<b>name', { ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled }, 'en');
+
+  it('does not let a name, an error or output become a link', () => {
+    const link = '<a href="command:traceConcurrency.debugFailure">';
+    const page = pageOf({ kind: 'alwaysFails', error: link, output: link, passesUnscheduled: false });
+    expect(page.match(/<(a|b)\b[^>]*>/g)).toEqual([expect.stringContaining('exploreAgain')]);
+  });
+
+  it('shows success only if the search was complete and no run failed', () => {
+    const passed = { kind: 'noFailure', unconfirmed: 0, error: null } as const;
+    const pages = [pageOf(passed), pageOf(passed, true), pageOf({ ...passed, unconfirmed: 2, error: 'EADDRINUSE' })];
+    expect(pages.map((page) => page.includes('class="good"'))).toEqual([true, false, false]);
+  });
+});
+
+it.each([
+  ['/home/ann lee', "ENOENT: open '/home/ann lee/notes.txt' in /home/ann lee/shop/data, file:///tmp/ann/a.js"],
+  ['C:\\Users\\ann', "ENOENT: open 'C:\\Users\\ann\\notes.txt' in D:\\ann\\a.js"],
+])('removes the name of the user from a schedule in %s', (home, error) => {
+  const at = (file: string) => ({ file: `${home.replaceAll('\\', '/')}/${file}`, line: 1, column: 1 });
+  const sites = { a: { api: 'stat', call: at('node_modules/store/index.js'), userCode: at('shared.js'), isBackground: false } };
+  const threads = [{ name: 'a-1', epochMs: 0, sites, steps: [], delays: {} }];
+  const file = { cwd: `${home}/shop`, command: [`${home}/shop/a.js`], failure: { error, signature: '' }, threads };
+  const text = JSON.stringify(portableSchedule(file as unknown as ScheduleFile, ['node', './a.js'], home));
+  expect(text).not.toMatch(/ann|lee/);
+  expect(text).toMatch(/notes\.txt.*\.\/node_modules\/store\/index\.js/);
+});
