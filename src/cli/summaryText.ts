@@ -20,10 +20,10 @@ import { printable } from './printable.ts';
 import { fillLines, formatLocation, indent, type TextStyle, wrap } from './style.ts';
 import { type Column, tableLines } from './table.ts';
 
-const levelLines: Readonly<Record<TraceLevel, readonly string[]>> = {
+const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
   full: [],
-  watch: ['recording level: watch; short calls and waits are not counted, and some problems can be found only with --level full'],
-  mixed: ['only part of the run has full detail; elsewhere, short calls and waits are not counted (--level full records all)'],
+  watch: ['Level watch omits short calls and waits, so some problems are found only with --level full.'],
+  mixed: ['Only part of the run has full detail, so some problems are found only with --level full.'],
 };
 
 const maxThreadRows = 8;
@@ -61,7 +61,6 @@ function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly
     formatQuantity(tasks, 'task'),
     formatQuantity(events, 'event'),
     formatQuantity(messages, 'message'),
-    ...levelLines[summary.level],
   ];
   const { ended, trigger } = summary;
   return [
@@ -208,9 +207,14 @@ export function missingSection(texts: readonly string[], { colors, width }: Text
 }
 
 /** What is missing from a trace, one text each. */
-export function missingTexts({ gaps, lost, lostAtMost }: Pick<Summary, 'gaps' | 'lost' | 'lostAtMost'>): readonly string[] {
+export function missingTexts({
+  level,
+  gaps,
+  lost,
+  lostAtMost,
+}: Pick<Summary, 'level' | 'gaps' | 'lost' | 'lostAtMost'>): readonly string[] {
   // If the number is exact, the gaps contain it.
-  return lost === lostAtMost ? gaps : [...gaps, `up to ${formatQuantity(lostAtMost, 'record')} lost`];
+  return [...gaps, ...(lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`]), ...levelTexts[level]];
 }
 
 function section(

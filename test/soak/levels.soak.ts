@@ -2,8 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { record } from '../e2e/support/record.ts';
-import { type Ending, programs, run } from '../e2e/support/runs.ts';
+import { type Ending, programs, run, runTraced } from '../e2e/support/runs.ts';
 import { corpus, corpusFolder, findingsOf } from '../support/ruleCorpus.ts';
 import type { SoakResult } from './soak.ts';
 
@@ -23,7 +22,7 @@ async function checkTransparency(folder: string): Promise<SoakResult> {
     const args = [...(/^\/\/ options: (.*)/.exec(readFileSync(join(cwd, name), 'utf8'))?.[1]?.split(' ') ?? []), name];
     const expected = comparable(name, await run(node, args, { cwd }));
     for (const mode of ['mapped', 'buffered']) {
-      const traced = await record(['--level', 'watch', '--write-mode', mode, '--', node, ...args], { node, cwd });
+      const traced = await runTraced(['--level', 'watch', '--write-mode', mode, '--', node, ...args], { node, cwd });
       if (comparable(name, traced) !== expected) different.push(`${name} (${mode})`);
     }
   }

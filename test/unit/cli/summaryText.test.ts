@@ -91,7 +91,7 @@ describe('summaryLines', () => {
 
   it('does not repeat the number of lost records if a gap contains it', () => {
     const gaps = ['Thread 2: 70 records were lost because the disk was full.'];
-    expect(missingTexts({ gaps, lost: 70, lostAtMost: 70 })).toEqual(gaps);
+    expect(missingTexts({ level: 'full', gaps, lost: 70, lostAtMost: 70 })).toEqual(gaps);
   });
 
   it('omits empty sections', () => {
@@ -112,7 +112,7 @@ describe('summaryLines', () => {
   it('names the watch recording level', () => {
     const lines = summaryLines({ ...summary, level: 'watch' }, style);
     expect(lines[1]).toBe('1 machine · 2 processes · 1 thread · 1,318 tasks · 12,043 events · 412 messages');
-    expect(lines[2]).toMatch(/^recording level: watch; /);
+    expect(lines.join('\n')).toContain('  Level watch omits short calls and waits');
   });
 
   it('omits the size of messages when it is unknown', () => {
