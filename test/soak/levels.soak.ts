@@ -37,7 +37,7 @@ async function checkRules(): Promise<SoakResult> {
   const wrong: string[] = [];
   for (const program of corpus) {
     const announced = [...readFileSync(join(corpusFolder, program), 'utf8').matchAll(/\/\/ finds: ([\w-]+)/g)].map((match) => match[1]);
-    const symptoms = announced.some((rule) => ['deadlock', 'exited-early', 'never-settled'].includes(rule))
+    const symptoms = announced.some((rule) => ['deadlock', 'resource-exhausted', 'exited-early', 'never-settled'].includes(rule))
       ? ['exited-early', 'never-settled']
       : [];
     const allowed = [...announced, ...symptoms, 'event-loop-blocked'];

@@ -59,6 +59,8 @@ function startOfWait(trace: Trace, block: SliceIndex): Point | null {
   const previous = slices.previous[block];
   if (previous >= 0) return { block: blockOf(trace, previous), atNs: slices.endNs.at(previous) };
   const task = slices.task[block];
+  // At level `watch`, the callback that has called a function has no records.
+  if (tasks.parent[task] < 0 && trace.header.level !== 'full' && taskKinds[tasks.kind[task]] !== 'io') return null;
   const createdNs = Math.min(tasks.createdNs.at(task), slices.startNs.at(block));
   return tasks.parent[task] < 0 ? pointOfThread(trace, tasks.thread[task], createdNs) : pointOfTask(trace, tasks.parent[task], createdNs);
 }

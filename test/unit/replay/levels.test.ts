@@ -1,6 +1,7 @@
 // Replay of a recording at level `watch`, and of the changes between the levels.
 
 import { expect, it } from 'vitest';
+import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
@@ -73,4 +74,15 @@ it('timers and returned promises that are pending at the change to level watch h
   });
   expect(tasksToText(trace).match(/(?:async function|timer) \S+ \w+/g)).toEqual(['async function 1–4 unknown', 'timer 2–4 unknown']);
   expect(trace.header.level).toBe('mixed');
+});
+
+it('at level watch, the code that ran last is not the cause of a call from a callback', () => {
+  const trace = traceOf((records) => {
+    awaitCall(records);
+    records.turnEnd(6_000);
+    records.enter(8_000, sites.g);
+    records.exit(8_500, 9);
+  });
+  const last = trace.slices.count - 1;
+  expect(findCauses(trace, { block: last, atNs: 8_500 })).toMatchObject({ end: 'unknown', block: last });
 });
