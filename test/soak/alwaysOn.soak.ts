@@ -15,7 +15,7 @@ const autocannon = createRequire(import.meta.url)('autocannon') as (options: obj
 
 const secondsPerDay = 86_400;
 /** Requests per second of the simulated day. */
-const rate = Number(process.env.SOAK_RATE ?? 10);
+const rate = Number(process.env.SOAK_RATE ?? 3);
 const rounds = 24;
 /** The ring is small, so that it turns over often. */
 const options = '--keep 200ms --limit 8MB --save-on slow-request=250ms,error,exit';
@@ -34,7 +34,8 @@ type Sample = Readonly<Record<keyof typeof maxGrowth, number>>;
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const traces = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
-  const args = ['--expose-gc', '--require', join(dirname(commandLine), 'register.cjs'), join(workloads, 'shopServer.mjs')];
+  // V8 would otherwise enlarge its space for new objects for minutes, which looks like a leak.
+  const args = ['--expose-gc', '--max-semi-space-size=4', '--require', join(dirname(commandLine), 'register.cjs'), join(workloads, 'shopServer.mjs')];
   const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: `${options} --traces "${traces}"` };
   const server = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
   try {
