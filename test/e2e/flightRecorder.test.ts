@@ -1,6 +1,7 @@
 // The flight recorder: triggers save traces of a server, with the launcher and with `trace-concurrency/register`.
 
-import { existsSync, readdirSync, utimesSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, utimesSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
@@ -152,4 +153,9 @@ describe('a program under "run --save-on"', () => {
     expect((await launcher.ended).stderr.match(/Saved because GET \/slow took/g)).toHaveLength(1);
     expect(loadTrace(join(cwd, '.trace-concurrency/last.ctrace')).trace.header.trigger?.kind).toBe('exit');
   });
+});
+
+it('the npm package has a command that a shell can start, and exports register', () => {
+  expect(readFileSync(commandLine, 'utf8').split('\n', 1)).toEqual(['#!/usr/bin/env node']);
+  expect(createRequire(import.meta.url).resolve('trace-concurrency/register')).toMatch(/dist.register\.cjs$/);
 });

@@ -35,7 +35,13 @@ type Sample = Readonly<Record<keyof typeof maxGrowth, number>>;
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const traces = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   // V8 would otherwise enlarge its space for new objects for minutes, which looks like a leak.
-  const args = ['--expose-gc', '--max-semi-space-size=4', '--require', join(dirname(commandLine), 'register.cjs'), join(workloads, 'shopServer.mjs')];
+  const args = [
+    '--expose-gc',
+    '--max-semi-space-size=4',
+    '--require',
+    join(dirname(commandLine), 'register.cjs'),
+    join(workloads, 'shopServer.mjs'),
+  ];
   const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: `${options} --traces "${traces}"` };
   const server = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
   try {
