@@ -19,7 +19,7 @@ const files = {
   'server.cjs': `
     const { setTimeout: sleep } = require('node:timers/promises');
     function block() {
-      for (const end = Date.now() + 400; Date.now() < end; );
+      for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ) for (let i = 0; i < 1e6; i++);
     }
     const server = require('node:http').createServer(async ({ url }, response) => {
       if (url === '/slow') await sleep(300);
