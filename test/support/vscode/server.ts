@@ -122,6 +122,7 @@ function builtInFolderOf(home: string): string {
 function linkNeededExtensions(folder: string): void {
   mkdirSync(folder);
   for (const name of neededExtensions) symlinkSync(join(modules, 'code-server/lib/vscode/extensions', name), join(folder, name));
+  symlinkSync(join(root, 'test/fixtures/testController'), join(folder, 'testController'));
 }
 
 /** Registers an empty language pack, because VS Code ignores a display language without one. */

@@ -1,0 +1,91 @@
+// Make This Test Fail: from the code lens to the story, the timelines, the debugger and the proof of a fix.
+
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { programs } from '../e2e/support/runs.ts';
+import { configure, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 10 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+let workbench: Workbench;
+useSharedWorkbench((shared) => {
+  workbench = shared;
+});
+
+it('Make This Test Fail explains a race, shows both runs, debugs and replays the failure, and confirms the fix', async () => {
+  const { page } = workbench;
+  const folder = join(workspace, 'bank');
+  cpSync(join(programs, 'flakyBank'), folder, { recursive: true });
+  await configure(workbench, { 'traceConcurrency.explore.runs': 10 });
+  await workbench.open('bank.test.js');
+  await page.locator('.codelens-decoration a', { hasText: 'Make This Test Fail' }).click();
+  const result = await workbench.timeline('text=It fails in this order');
+  expect(await result.locator('ol a').allInnerTexts()).toEqual([
+    'readFile (bank.js:4) reads the file',
+    'writeFile (bank.js:5) writes the file',
+  ]);
+
+  const notes = async (): Promise<readonly string[]> =>
+    Promise.all((await workbench.timelines()).map((timeline) => timeline.locator('.note-flags').innerText()));
+  await expect
+    .poll(async () => (await notes()).map((text) => /Second: \w+/.exec(text)?.[0]).sort())
+    .toEqual(['Second: readFile', 'Second: writeFile']);
+  await workbench.takeScreenshot('explore-failure');
+  await result.locator('ol a').last().click();
+  await page.locator('.part.statusbar').getByText('Ln 5, Col').waitFor();
+
+  await result.getByText('Compare with the Passing Run').click();
+  await page.locator('.part.panel').getByText('B: bank.test-failing').waitFor();
+  await workbench.takeScreenshot('explore-comparison');
+  await page.getByRole('button', { name: 'Close Comparison' }).click();
+  await result.getByText('Replay', { exact: true }).click();
+  await page.locator('.terminal-wrapper', { hasText: 'The same failure, in the same order' }).waitFor();
+  await result.getByText('Write a Regression Test').click();
+  await workbench.waitForNotification('bank.regression.schedule.json');
+  expect(existsSync(join(folder, 'bank.regression.test.js'))).toBe(true);
+  await workbench.takeScreenshot('explore-regression-test');
+
+  await result.getByText('Debug This Failure').click();
+  await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
+  await workbench.takeScreenshot('explore-debugging');
+  // Each of the two deposits stops at both lines.
+  await waitFor(async () => {
+    if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
+    await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
+    return false;
+  }, 'the failure in the debug console');
+
+  const test = join(folder, 'bank.test.js');
+  writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));
+  await workbench.command('Trace Concurrency: Search for a Failure Again');
+  const fixed = await workbench.timeline('text=No failure in 10 schedules');
+  await fixed.getByText('Try 1,000 More').click();
+  const progress = await workbench.waitForNotification(/tried \d+ of 1,000 schedules/);
+  await workbench.takeScreenshot('explore-no-failure');
+  await progress.getByRole('button', { name: 'Cancel' }).click();
+  await workbench.timeline('text=The search was canceled');
+  await workbench.command('Trace Concurrency: Close Failure Search');
+  await waitFor(async () => fixed.isDetached(), 'the view to close');
+});
+
+it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
+  const { page } = workbench;
+  await resetWindow(workbench);
+  const tests = "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
+  writeFileSync(join(workspace, 'listed.test.cjs'), tests);
+  await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
+  await workbench.open('listed.test.cjs');
+  await page.locator('.view-line', { hasText: 'broken' }).click();
+  await workbench.command('Add Test Item at Cursor');
+  expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
+  await page.locator('.view-line', { hasText: 'passes' }).click();
+  await workbench.command('Testing: Focus on Test Explorer View');
+  await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
+  const result = await workbench.timeline('text=It always fails');
+  expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
+  await workbench.takeScreenshot('explore-always-fails');
+  await workbench.command('Trace Concurrency: Close Failure Search');
+});
