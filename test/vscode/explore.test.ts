@@ -84,7 +84,7 @@ it('Make This Test Fail is in the menus of a test that another extension lists, 
   await page.locator('.view-line', { hasText: 'passes' }).click();
   await workbench.command('Testing: Focus on Test Explorer View');
   await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
-  const result = await workbench.timeline('text=It always fails');
+  const result = await workbench.timeline('text=It failed every time');
   expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
   await workbench.takeScreenshot('explore-always-fails');
   await workbench.command('Trace Concurrency: Close Failure Search');

@@ -7,7 +7,7 @@ import { clampWindow } from '../state/timeWindow.ts';
 import type { ViewContext } from './viewContext.ts';
 
 const maxCandidates = 1000;
-const minMarginNs = 1e6;
+const singleMarkMarginNs = 10e6;
 
 /** Resolves to the number of marks that it has found. A run can end before the second one. */
 export async function showMarks(context: ViewContext, notebook: Notebook, { prefixes }: ShowTarget & { kind: 'marks' }): Promise<number> {
@@ -18,7 +18,7 @@ export async function showMarks(context: ViewContext, notebook: Notebook, { pref
   for (const { text, fromNs } of marks) notebook.replace(null, { timeNs: fromNs, text, item: null });
   const times = marks.map(({ fromNs }) => fromNs);
   const [fromNs, toNs] = [Math.min(...times), Math.max(...times)];
-  const marginNs = Math.max(toNs - fromNs, minMarginNs);
+  const marginNs = toNs - fromNs || singleMarkMarginNs;
   // The text of a note is to the right of its time.
   navigation.show(clampWindow({ fromNs: fromNs - marginNs / 4, toNs: toNs + marginNs }, navigation.bounds));
   if (marks[0].row >= 0) navigation.scrollToRow(marks[0].row);
