@@ -14,6 +14,6 @@ const projects: Readonly<Record<string, FlakyProject>> = {
 };
 
 export async function* soak(): AsyncGenerator<SoakResult> {
-  const packages = ensureRunners('previous');
+  const packages = ensureRunners('current');
   for (const [name, project] of Object.entries(projects)) yield await attempt(name, () => checkRegressionTest({ ...project, packages }));
 }

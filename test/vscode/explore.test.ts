@@ -74,7 +74,8 @@ it('Make This Test Fail explains a race, shows both runs, debugs and replays the
 it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
   const { page } = workbench;
   await resetWindow(workbench);
-  const tests = "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
+  const tests =
+    "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
   writeFileSync(join(workspace, 'listed.test.cjs'), tests);
   await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
   await workbench.open('listed.test.cjs');

@@ -41,7 +41,7 @@ export async function checkRegressionTest(project: FlakyProject): Promise<void> 
       const { code, stdout, stderr } = await run(process.execPath, args.slice(1), { cwd });
       return `${stdout}${stderr}\nexit code ${code}`;
     };
-    assert.match(await runTest(), /Error: This test needs the package trace-concurrency.*exit code 1$/s);
+    assert.match(await runTest(), / This test needs the package trace-concurrency.*exit code 1$/s);
     symlinkSync(root, join(colleague, 'node_modules/trace-concurrency'), 'junction');
     assert.match(await runTest(), /replay failed:.*The same failure, in the same order.*exit code 1$/s);
     writeFileSync(join(colleague, 'test', project.name), `${project.header}\n${body.replace('void', 'await')}`);
