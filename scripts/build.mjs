@@ -11,6 +11,7 @@ const bundles = {
   cli: 'src/cli/main.ts',
   preload: 'src/tracer/preload.ts',
   scheduler: 'src/scheduler/preload.ts',
+  tracer: 'src/tracer/startTracing.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
   enter: 'src/host/auto/enter.ts',

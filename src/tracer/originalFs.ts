@@ -1,6 +1,6 @@
 // The functions of node:fs, captured at startup, because the program may replace them.
 
-import * as fs from 'node:fs';
+const fs: typeof import('node:fs') = process.getBuiltinModule('node:fs');
 
 export const closeSync: typeof fs.closeSync = fs.closeSync;
 export const mkdirSync: typeof fs.mkdirSync = fs.mkdirSync;

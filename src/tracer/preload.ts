@@ -1,12 +1,19 @@
-// The preload: starts tracing before the first line of the program runs.
+// The preload: loads the tracer, and starts it before the first line of the program runs.
 
-import { startTracing } from './startTracing.ts';
+import { join } from 'node:path';
+import { loadCachedBundle } from './loading/codeCache.ts';
+import { moduleScope } from './loading/moduleScope.ts';
 import { takeLaunch } from './takeLaunch.ts';
 
 const launch = takeLaunch();
 if (launch !== undefined) {
   try {
-    startTracing(launch);
+    // Both bundles have the same name in stacks, so that one rule hides the frames of both.
+    const tracer = loadCachedBundle(join(__dirname, 'tracer.cjs'), __filename, launch.contract.cache);
+    const recorder = (tracer.exports as typeof import('./startTracing.ts')).startTracing(launch, moduleScope);
+    // Saved now, because a server may never end by itself, and again with the functions that load modules and end a thread.
+    tracer.save();
+    recorder.afterEnd = tracer.save;
   } catch {
     // The program runs untraced. The launcher notices that no segment was written.
   }

@@ -33,6 +33,8 @@ export class Recorder extends TaskRecorder {
    * `--abort-on-uncaught-exception`.
    */
   removePromiseHooks: () => void = () => {};
+  /** Called after that, for work of the tracer that can wait until the program is done. */
+  afterEnd: () => void = () => {};
 
   /** Requests a closer look. Set by watch/installLevels.ts. */
   lookCloser: (reason: LookReason) => void = () => {};
@@ -213,6 +215,7 @@ export class Recorder extends TaskRecorder {
     this.#hasEnded = true;
     this.#segments.end(this.clock.time, exitCode);
     this.removePromiseHooks();
+    this.afterEnd();
   }
 
   protected override makeRoom(textBytes: number): void {

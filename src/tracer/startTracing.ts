@@ -18,6 +18,7 @@ import { createFullProbes } from './fullProbes.ts';
 import { installGcSpans } from './gcSpans.ts';
 import { applyIgnoredNodeOptions } from './ignoredNodeOptions.ts';
 import { installLoading, type Loading } from './loading/installLoading.ts';
+import type { ModuleScope } from './loading/moduleScope.ts';
 import { LoopCounters } from './loopCounters.ts';
 import { installMessages } from './messages/installMessages.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
@@ -50,7 +51,7 @@ import { installWorkerThreads } from './workerThreads.ts';
  */
 const reusedReadingNs = 50_000;
 
-export function startTracing(launch: Launch): void {
+export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
   const clock = new Clock(BigInt(contract.origin), contract.isDebugged ? nativeElapsedMs : undefined);
@@ -104,7 +105,7 @@ export function startTracing(launch: Launch): void {
           hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
         });
 
-  loading = attempt('functions', () => load(recorder, levels, contract, note));
+  loading = attempt('functions', () => load(recorder, levels, contract, scope));
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
   const full = createFullProbes(recorder, promises, suspended);
@@ -166,6 +167,7 @@ export function startTracing(launch: Launch): void {
   if (levels === undefined)
     attempt('promises', () => installPromiseHooks(debugging?.extendHooks(promises.hooks) ?? promises.hooks, recorder));
   attempt('loaded functions', () => installAttached(contract, recorder, resources, loading));
+  return recorder;
 }
 
 /** Used if shared memory can't be traced. */
@@ -185,7 +187,7 @@ function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacle
   };
 }
 
-function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchContract, note: (text: string) => void): Loading {
+function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchContract, scope: ModuleScope): Loading {
   const bundles = dirname(contract.preload);
   return installLoading({
     transformer: join(bundles, 'transform.cjs'),
@@ -198,7 +200,8 @@ function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchCo
       levels?.addSites(first, sites);
       return first;
     },
-    note,
+    scope,
+    note: (text) => recorder.note(text),
     withoutRecording: (body) => recorder.withoutRecording(body),
     suppressRecording: () => recorder.suppressRecording(),
   });

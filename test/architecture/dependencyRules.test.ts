@@ -77,8 +77,8 @@ describe('contents of the bundles', () => {
     return inputs.filter((path) => !allowed.test(path));
   }
 
-  it('the preload bundle contains only tracer, model and node:*', () => {
-    expect(findForbidden(inputsOf('preload'), /^(src\/tracer\/|src\/model\/|node:)/)).toEqual([]);
+  it.each(['preload', 'tracer'])('the %s bundle contains only tracer, model and node:*', (bundle) => {
+    expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/model\/|node:)/)).toEqual([]);
   });
 
   it('the transform bundle contains only transform, model and the parsers', () => {

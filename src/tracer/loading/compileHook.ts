@@ -2,8 +2,8 @@
 //
 // The method is patched only when such a compiler is loaded, because the patch is visible in the stacks of all required modules.
 
-import Module from 'node:module';
 import { runtimeGlobal } from '../../model/launch.ts';
+import { Module } from '../nodeModules.ts';
 import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 

@@ -4,8 +4,8 @@
 
 import { extname, join } from 'node:path';
 import type { Instrumentation } from '../../model/edits.ts';
-import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from '../originalFs.ts';
+import { readFileSync, writeFileSync } from '../originalFs.ts';
+import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 
 export type SourceFormat = 'module' | 'commonjs' | 'unambiguous';
@@ -34,7 +34,7 @@ export function cacheTransform(transform: Transform, folder: string, version: st
     const cachedResult = readEntry(file);
     if (cachedResult !== undefined) return cachedResult;
     const transformed = transform(request);
-    writeEntry(folder, file, transformed);
+    writeCacheFile(file, (temporary) => writeFileSync(temporary, encodeEntry(JSON.stringify(transformed)), newCacheFile));
     return transformed;
   };
 }
@@ -42,7 +42,7 @@ export function cacheTransform(transform: Transform, folder: string, version: st
 /** An entry is a checksum, a line break and JSON. Returns undefined if there is none that can be used. */
 function readEntry(file: string): Transformed | undefined {
   try {
-    const text = readOwnFile(file);
+    const text = readCacheFile(file, (descriptor) => readFileSync(descriptor, 'utf8'));
     const json = text.slice(text.indexOf('\n') + 1);
     return text === encodeEntry(json) ? (JSON.parse(json) as Transformed) : undefined;
   } catch {
@@ -52,32 +52,4 @@ function readEntry(file: string): Transformed | undefined {
 
 function encodeEntry(json: string): string {
   return `${contentKey(json)}\n${json}`;
-}
-
-const writableByOthers = 0o022;
-
-/** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
-function readOwnFile(file: string): string {
-  const descriptor = openSync(file, 'r');
-  try {
-    const { uid, mode } = fstatUnobserved(descriptor);
-    // Windows has no user ids. There, the folder's access control list protects the files.
-    const isOwn = process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0);
-    if (!isOwn) throw new Error('Other users can write this file.');
-    return readFileSync(descriptor, 'utf8');
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-/** Writes a temporary file and renames it, so that other processes never read an incomplete entry. */
-function writeEntry(folder: string, file: string, transformed: Transformed): void {
-  try {
-    const temporary = `${file}.${process.pid}-${process.hrtime.bigint()}`;
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeFileSync(temporary, encodeEntry(JSON.stringify(transformed)), { flag: 'wx', mode: 0o600 });
-    renameSync(temporary, file);
-  } catch {
-    // Without an entry, the next run transforms the file again.
-  }
 }

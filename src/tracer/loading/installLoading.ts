@@ -1,9 +1,10 @@
 // Instruments modules while they are loaded, and hides the instrumentation in stacks, error excerpts and function texts.
 
-import Module, { createRequire } from 'node:module';
+import { createRequire } from 'node:module';
 import type { ColumnEdits } from '../../model/columnEdits.ts';
 import type { JsxOptions } from '../../model/jsxOptions.ts';
 import type { Site } from '../../model/wire/records.ts';
+import { Module } from '../nodeModules.ts';
 import { statSync } from '../originalFs.ts';
 import type { RegisterPatch } from '../patchMethod.ts';
 import type { EnableHook } from '../programHooks.ts';
@@ -31,6 +32,7 @@ import { type CompilerOptions, formatOf, jsxOptions } from './jsx.ts';
 import { LoadedSources } from './loadedSources.ts';
 import { createLoadHook, isUserFile } from './loadHook.ts';
 import { LoadTriggers } from './loadTriggers.ts';
+import type { ModuleScope } from './moduleScope.ts';
 import { registerOutermostHooks } from './outermostHooks.ts';
 import { ImportResolution, installRequireResolution, type ResolveAsTypeScript } from './resolution.ts';
 import { skipInstrumentation, watchCoverage } from './skipInstrumentation.ts';
@@ -49,6 +51,7 @@ export interface LoadingDependencies {
   /** Absolute path of the folder that caches edit lists. */
   readonly cache: string;
   readonly isDebugged?: boolean;
+  readonly scope: ModuleScope;
   /** @returns the first site's id */
   defineSourceFile(path: string, sites: readonly Site[]): number;
   /** Adds a note to the trace about something that is not recorded. */
@@ -138,7 +141,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     if (!isUserFile(path)) return undefined;
     return tryInstrument({ source, path, url: path, format: 'commonjs', typescript: false, isJavaScript: true })?.code;
   });
-  const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording);
+  const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
   unsettled.watchHooks(registerPatch);
   const beforeLoad = (url: string): void => {
     triggers.beforeLoad(url);
@@ -163,6 +166,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     installUtilCallSites(files, hookFrames, tracerFile, registerPatch);
   }
   installEvaluated({
+    scope: dependencies.scope,
     triggers,
     registerPatch,
     instrument: (request) => tryInstrument(request)?.code,

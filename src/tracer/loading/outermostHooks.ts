@@ -1,7 +1,8 @@
 // Keeps the tracer's load hook the outermost one, so that it receives the output of compilers in the program's hooks.
 // Stacks are mapped in reverse: first the tracer undoes its edits, then Node applies the compiler's inline source map.
 
-import Module, { type RegisterHooksOptions, registerHooks } from 'node:module';
+import { type RegisterHooksOptions, registerHooks } from 'node:module';
+import { Module } from '../nodeModules.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 
 /** @param onProgramHooks - called when the program registers hooks */

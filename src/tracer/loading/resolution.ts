@@ -3,9 +3,10 @@
 // Resolve hooks are visible in the stacks of Node's errors. So for `require` the tracer patches Node's file lookup instead,
 // and for `import` it registers a hook only when a file with such a specifier is loaded.
 
-import Module, { builtinModules, registerHooks } from 'node:module';
+import { builtinModules, registerHooks } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { Module } from '../nodeModules.ts';
 import { statSync } from '../originalFs.ts';
 import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 

@@ -3,7 +3,7 @@
 import { compileFunction } from 'node:vm';
 import { readFileSync } from '../originalFs.ts';
 
-type Body = (exports: object, require: NodeJS.Require, module: { exports: unknown }) => void;
+export type BundleBody = (exports: object, require: NodeJS.Require, module: { exports: unknown }) => void;
 
 const compile = compileFunction;
 const builtin = process.getBuiltinModule.bind(process);
@@ -13,7 +13,11 @@ const builtin = process.getBuiltinModule.bind(process);
  * @returns the file's exports
  */
 export function loadTracerBundle(path: string): unknown {
-  const body = compile(readFileSync(path, 'utf8'), ['exports', 'require', 'module'], { filename: path }) as Body;
+  return runBundle(compile(readFileSync(path, 'utf8'), ['exports', 'require', 'module'], { filename: path }) as BundleBody);
+}
+
+/** @returns the bundle's exports */
+export function runBundle(body: BundleBody): unknown {
   const module = { exports: {} };
   body(module.exports, builtin as NodeJS.Require, module);
   return module.exports;

@@ -3,14 +3,15 @@
 // Node prints it in C++, from the instrumented source, when the event loop is empty and no exit code is set. So the tracer
 // prints the warning first, and sets the exit code that Node would set.
 
-import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
+import { Module } from '../nodeModules.ts';
 import { realpathSync, writeSync } from '../originalFs.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
 import { excerptAt } from './fatalExcerpt.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
+import type { ModuleScope } from './moduleScope.ts';
 
 const nextTick = process.nextTick.bind(process);
 /** Without warnings, Node only sets the exit code. */
@@ -27,6 +28,7 @@ interface UnsettledAwait {
 
 export class UnsettledAwaits {
   readonly #files: LoadedSources;
+  readonly #scope: ModuleScope;
   readonly #suppressRecording: () => () => void;
   /**
    * For each site where top-level code has suspended, the ordinal of its last suspension. Entries are never deleted: in a
@@ -38,7 +40,8 @@ export class UnsettledAwaits {
   readonly #urls = new Set<string>();
 
   /** @param suppressRecording - stops recording until the returned function is called */
-  constructor(files: LoadedSources, suppressRecording: () => () => void) {
+  constructor(files: LoadedSources, suppressRecording: () => () => void, scope: ModuleScope) {
+    this.#scope = scope;
     this.#files = files;
     this.#suppressRecording = suppressRecording;
   }
@@ -92,7 +95,10 @@ export class UnsettledAwaits {
       if (!this.#urls.has(entry)) return;
       const latest = this.#latestSites();
       const resumeRecording = this.#suppressRecording();
-      const settled = findSettled([entry, ...Array.from(latest.keys(), ({ url }) => url)].filter((url) => this.#urls.has(url)));
+      const settled = findSettled(
+        [entry, ...Array.from(latest.keys(), ({ url }) => url)].filter((url) => this.#urls.has(url)),
+        this.#scope,
+      );
       afterMicrotasks(() => {
         guarded(() => this.#printWarning(findUnsettled(entry, latest, settled)));
         resumeRecording();
@@ -137,11 +143,11 @@ function afterMicrotasks(action: () => void): void {
  * Finds the modules that have finished evaluation. They must have been loaded before, so that `import` doesn't run them.
  * @returns a set that is filled in the following microtasks
  */
-function findSettled(urls: readonly string[]): ReadonlySet<string> {
+function findSettled(urls: readonly string[], scope: ModuleScope): ReadonlySet<string> {
   const settled = new Set<string>();
   for (const url of urls) {
     const settle = (): void => void settled.add(url);
-    import(url).then(settle, settle);
+    scope.import(url).then(settle, settle);
   }
   return settled;
 }

@@ -1,9 +1,8 @@
 // Installs the recording of messages for all transports: ports, broadcast channels, sockets, pipes and IPC channels.
 
-import childProcess from 'node:child_process';
-import workerThreads from 'node:worker_threads';
 import type { StdioStream } from '../../model/nodePorts.ts';
 import type { AsyncResources } from '../asyncResources.ts';
+import { childProcess, workerThreads } from '../nodeModules.ts';
 import { guarded, type RegisterPatch } from '../patchMethod.ts';
 import { installBroadcast } from './installBroadcast.ts';
 import { installDatagrams } from './installDatagrams.ts';

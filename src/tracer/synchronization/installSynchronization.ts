@@ -1,7 +1,7 @@
 // Installs the recording of synchronization: shared memory, `Atomics`, aborts, and files that are read, written and watched.
 
-import workerThreads from 'node:worker_threads';
 import type { AsyncResources } from '../asyncResources.ts';
+import { workerThreads } from '../nodeModules.ts';
 import { guarded, type RegisterPatch } from '../patchMethod.ts';
 import type { Promises } from '../promises.ts';
 import type { Recorder } from '../recorder.ts';

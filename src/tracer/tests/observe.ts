@@ -1,7 +1,7 @@
 // Observes the internals of a test runner without changing what it does.
 
-import Module from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { Module } from '../nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
 
 /** Does nothing if the property is already observed. */

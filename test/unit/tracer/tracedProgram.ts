@@ -43,7 +43,12 @@ process.once('exit', () => rmSync(built, { recursive: true, force: true }));
 function buildPreload(): string {
   if (!existsSync(preload)) {
     buildSync({
-      entryPoints: { preload: 'src/tracer/preload.ts', transform: 'src/transform/transform.ts', resolve: 'src/resolve/resolve.ts' },
+      entryPoints: {
+        preload: 'src/tracer/preload.ts',
+        tracer: 'src/tracer/startTracing.ts',
+        transform: 'src/transform/transform.ts',
+        resolve: 'src/resolve/resolve.ts',
+      },
       absWorkingDir: resolve(import.meta.dirname, '../../..'),
       outdir: built,
       outExtension: { '.js': '.cjs' },

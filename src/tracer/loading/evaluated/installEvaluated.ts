@@ -3,11 +3,12 @@
 // Other programs don't get these patches. They would put the probes into the program's own contexts, and change the file that
 // `import()` resolves from in the result of `new AsyncFunction`.
 
-import vm from 'node:vm';
 import { runtimeGlobal } from '../../../model/launch.ts';
+import { vm } from '../../nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../../patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
+import type { ModuleScope } from '../moduleScope.ts';
 import { installAsyncFunctionHook } from './asyncFunctionHook.ts';
 import { type InstrumentEvaluated, toRequest } from './evaluatedSource.ts';
 import { installVmHook } from './vmHook.ts';
@@ -16,6 +17,7 @@ import { installVmHook } from './vmHook.ts';
 type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
 
 export interface EvaluatedDependencies {
+  readonly scope: ModuleScope;
   readonly triggers: LoadTriggers;
   readonly registerPatch: RegisterPatch;
   instrument(request: InstrumentRequest): string | undefined;
@@ -45,7 +47,7 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
     });
     return code;
   };
-  triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, registerPatch));
+  triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, dependencies.scope, registerPatch));
   triggers.add(usesVm, () => {
     installVmHook({ instrument, registerPatch, prepareContext: createContextPreparer(dependencies) });
     patchMethod(vm, 'createContext', registerPatch, (_self, _args, proceed) => {

@@ -2,7 +2,8 @@
 //
 // Cached data is dropped for instrumented code, because it was compiled from other source.
 
-import vm from 'node:vm';
+import type { CompileFunctionOptions, SourceTextModuleOptions } from 'node:vm';
+import { vm } from '../../nodeModules.ts';
 import { mimicOriginal, type RegisterPatch, replaceFunction } from '../../patchMethod.ts';
 import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.ts';
 
@@ -43,7 +44,7 @@ function patchScript({ instrument, registerPatch, prepareContext }: VmHookDepend
 function patchCompileFunction({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
   replaceFunction(vm, 'compileFunction', registerPatch, (original) => ({
     apply(_target, self: unknown, args: unknown[]) {
-      const options = args[2] as vm.CompileFunctionOptions | undefined;
+      const options = args[2] as CompileFunctionOptions | undefined;
       const code = instrument(args[0], options?.filename, 'commonjs');
       if (code === undefined) return Reflect.apply(original, self, args);
       prepareContext(options?.parsingContext);
@@ -54,7 +55,7 @@ function patchCompileFunction({ instrument, registerPatch, prepareContext }: VmH
 
 function patchSourceTextModule({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {
   patchBaseClass(vm.SourceTextModule, registerPatch, (args, construct) => {
-    const options = args[0] as vm.SourceTextModuleOptions & { readonly sourceText: unknown };
+    const options = args[0] as SourceTextModuleOptions & { readonly sourceText: unknown };
     const code = instrument(options.sourceText, options.identifier, 'module');
     if (code === undefined) return construct(args);
     prepareContext(options.context);

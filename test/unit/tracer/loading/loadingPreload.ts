@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import * as threads from 'node:worker_threads';
 import { runtimeGlobal } from '../../../../src/model/launch.ts';
 import { installLoading } from '../../../../src/tracer/loading/installLoading.ts';
+import { moduleScope } from '../../../../src/tracer/loading/moduleScope.ts';
 
 const folder = process.env['LOADING_TEST_FOLDER']!;
 const report = process.env['LOADING_TEST_REPORT'];
@@ -41,6 +42,7 @@ if (!Reflect.get(threads, 'isInternalThread'))
     transformer: join(folder, 'transform.cjs'),
     resolver: join(folder, 'resolve.cjs'),
     cache: join(folder, 'cache'),
+    scope: moduleScope,
     defineSourceFile(path, sites) {
       sources.push({ path, sites });
       const first = nextSite;

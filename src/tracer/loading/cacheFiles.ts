@@ -1,0 +1,36 @@
+// Reads and writes the files of the cache folder. The program executes their contents, so no other user may be able to write them.
+
+import { dirname } from 'node:path';
+import { fstatUnobserved } from '../fstatUnobserved.ts';
+import { closeSync, mkdirSync, openSync, renameSync } from '../originalFs.ts';
+
+const writableByOthers = 0o022;
+
+/** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
+export function readCacheFile<T>(file: string, read: (descriptor: number) => T): T {
+  const descriptor = openSync(file, 'r');
+  try {
+    const { uid, mode } = fstatUnobserved(descriptor);
+    // Windows has no user ids. There, the folder's access control list protects the files.
+    const isOwn = process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0);
+    if (!isOwn) throw new Error('Other users can write this file.');
+    return read(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** How to create a file of the cache. */
+export const newCacheFile = { flag: 'wx', mode: 0o600 } as const;
+
+/** Lets `write` create a temporary file, and renames it, so that other processes never read an incomplete one. Never throws. */
+export function writeCacheFile(file: string, write: (temporary: string) => void): void {
+  try {
+    const temporary = `${file}.${process.pid}-${process.hrtime.bigint()}`;
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    write(temporary);
+    renameSync(temporary, file);
+  } catch {
+    // Without the file, the next run does the work again.
+  }
+}

@@ -1,0 +1,60 @@
+// The cache of the tracer's compiled code.
+
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { loadCachedBundle } from '../../../../src/tracer/loading/codeCache.ts';
+
+let folder: string;
+let bundle: string;
+let entry: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'code-cache-'));
+  bundle = join(folder, 'bundle.cjs');
+  writeFileSync(bundle, 'module.exports = "cached text";');
+  loadCachedBundle(bundle, bundle, join(folder, 'cache')).save();
+  entry = join(folder, 'cache', readdirSync(join(folder, 'cache'))[0]!);
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** An entry that was not used is replaced by a new file. */
+function load(): { readonly exports: unknown; readonly isCached: boolean } {
+  const before = statSync(entry).ino;
+  const { exports, save } = loadCachedBundle(bundle, bundle, join(folder, 'cache'));
+  save();
+  return { exports, isCached: statSync(entry).ino === before };
+}
+
+it('the second start uses the cached code', () => {
+  expect(load()).toEqual({ exports: 'cached text', isCached: true });
+});
+
+it('cached code is not used for another source of the same length', () => {
+  writeFileSync(bundle, 'module.exports = "edited text";');
+  expect(load()).toEqual({ exports: 'edited text', isCached: false });
+});
+
+/** The offset of the exported text in the code, which follows the source. */
+const findCachedText = (bytes: Buffer): number => bytes.indexOf('cached text', statSync(bundle).size);
+
+it.each([
+  ['a changed byte', (bytes: Buffer) => Buffer.from(bytes).fill('C', findCachedText(bytes), findCachedText(bytes) + 1)],
+  ['a missing end', (bytes: Buffer) => bytes.subarray(0, -8)],
+  ['no content', () => ''],
+])('an entry with %s is replaced, not executed', (_damage, damage) => {
+  writeFileSync(entry, damage(readFileSync(entry)));
+  expect([load(), load()]).toEqual([false, true].map((isCached) => ({ exports: 'cached text', isCached })));
+});
+
+it('an entry that other users can write is not executed', () => {
+  chmodSync(entry, 0o666);
+  expect(load().isCached).toBe(false);
+});
+
+it('the bundle loads if the cache folder cannot be created', () => {
+  const { exports, save } = loadCachedBundle(bundle, bundle, join(bundle, 'cache'));
+  save();
+  expect(exports).toBe('cached text');
+});
