@@ -40,6 +40,9 @@ const maxNameUnits = 1 << 18;
 /** Replaces the names of further types. */
 const commonName = 'AsyncResource';
 
+/** Minimum interval between two checks of the recording policy. A busy server starts a callback every few microseconds. */
+const checkIntervalNs = 100_000;
+
 interface ResourceType {
   readonly nameId: number;
   readonly listeners: readonly ResourceInit[];
@@ -74,6 +77,8 @@ export class RecordedResources implements AsyncResources {
   /** Async id of the tracer's inspector session, if it has one. */
   #sessionId = -1;
   #depth = 0;
+  /** When the recording policy was last checked. */
+  #checkedAt = Number.NEGATIVE_INFINITY;
   readonly #includesPromises = getSymbolProperty(this.#hook, 'kNoPromiseHook') !== true;
   /** Wrappers around the callbacks of the program's own async hooks. */
   readonly #filters = new WeakSet<object>();
@@ -225,18 +230,27 @@ export class RecordedResources implements AsyncResources {
     const lastActive = clock.time;
     const isKnownTick = this.#ticks.take(asyncId);
     // A known tick was queued before the last callback ended, so the event loop has not waited in between.
-    let time = isKnownTick ? clock.now(ranSinceReading.microtasks) : clock.read();
+    if (isKnownTick) clock.now(ranSinceReading.microtasks);
+    else clock.read();
     clock.ran = ranSinceReading.program;
-    if (this.#depth++ === 0) {
-      this.#stallDetector.startTurn(lastActive, time);
-      recorder.startTurn(time);
-      recorder.requestFlush();
-      // Read again, because these calls sometimes take 0.1 ms.
-      if (!isKnownTick) time = clock.read();
-    }
+    if (this.#depth++ === 0) this.#startTurn(lastActive, isKnownTick);
     recorder.begin().at(clock).asyncBeforeNow(asyncId);
+    if (isKnownTick) return;
+    const { time } = clock;
     if (asyncId < this.#firstSeenId && !this.#earlierIds.has(asyncId)) this.#meetEarlier(asyncId);
     if (this.#watched.size !== 0) this.#watched.get(asyncId)?.(time);
+  }
+
+  #startTurn(lastActive: number, isKnownTick: boolean): void {
+    const recorder = this.#recorder;
+    const { time } = recorder.clock;
+    this.#stallDetector.startTurn(lastActive, time);
+    recorder.requestFlush();
+    if (time - this.#checkedAt < checkIntervalNs) return;
+    this.#checkedAt = time;
+    recorder.startTurn(time);
+    // Read again, because these calls sometimes take 0.1 ms.
+    if (!isKnownTick) recorder.clock.read();
   }
 
   #meetEarlier(asyncId: number): void {

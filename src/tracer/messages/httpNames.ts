@@ -153,7 +153,7 @@ function outgoingMessage(stream: Stream): OutgoingMessage | undefined {
 
 /** Routers such as Express remove the matched part from `url`, and keep the complete one in `originalUrl`. */
 function urlOf(request: IncomingRequest | undefined): string | undefined {
-  const original = dataProperty(request, 'originalUrl');
+  const original = request !== undefined && 'originalUrl' in request ? dataProperty(request, 'originalUrl') : undefined;
   return typeof original === 'string' ? original : request?.url;
 }
 

@@ -37,5 +37,5 @@ let ownerSymbol: symbol | undefined;
 /** The `Socket` object to which a handle belongs. */
 export function ownerOf(handle: object): unknown {
   ownerSymbol ??= Object.getOwnPropertySymbols(handle).find(({ description }) => description === 'owner_symbol');
-  return ownerSymbol === undefined ? undefined : Reflect.get(handle, ownerSymbol);
+  return ownerSymbol === undefined ? undefined : (handle as Record<symbol, unknown>)[ownerSymbol];
 }
