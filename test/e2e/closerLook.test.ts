@@ -134,3 +134,18 @@ it.each(switchings)(
     expect(collectFindings(trace).filter(({ rule }) => rule !== 'event-loop-blocked')).toEqual([]);
   },
 );
+
+it('a connection that outlasts changes of the level has no message that arrives after the next one was sent', async () => {
+  const run = startDirectly(nodes[0].path, join(programs, 'levels/keepAlive.mjs'), { level: 'watch' });
+  let changes = 0;
+  const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 170);
+  const lines = linesOf(await run.trace.finally(() => clearInterval(timer)));
+
+  const times = new Map(lines.filter((line) => line.type === 'event').map(({ id, timeNs }) => [id, Number(timeNs)]));
+  const messages = lines
+    .filter((line) => line.type === 'message' && line.send !== null && line.receive !== null)
+    .map(({ name, send, receive }) => ({ name, sentNs: times.get(send)!, receivedNs: times.get(receive)! }))
+    .sort((a, b) => a.sentNs - b.sentNs);
+  expect([spansOf(lines, 'look').length > 1, messages.length > 100]).toEqual([true, true]);
+  expect(messages.filter(({ receivedNs }, index) => receivedNs > messages[index + 1]?.sentNs)).toEqual([]);
+});
