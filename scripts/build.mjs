@@ -8,7 +8,8 @@ import { packTemplates } from './packTemplates.mjs';
 
 /** The bundles that run in Node. test/architecture checks their dependencies from the metafiles in build/meta. */
 const bundles = {
-  cli: 'src/cli/main.ts',
+  cli: 'src/cli/start.ts',
+  commandLine: 'src/cli/main.ts',
   preload: 'src/tracer/preload.ts',
   scheduler: 'src/scheduler/preload.ts',
   tracer: 'src/tracer/startTracing.ts',

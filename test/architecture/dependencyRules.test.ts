@@ -90,7 +90,7 @@ describe('contents of the bundles', () => {
     ).toEqual([]);
   });
 
-  it.each(['timelineWorker', 'compareWorker', 'terminalMain', 'cli'])(
+  it.each(['timelineWorker', 'compareWorker', 'terminalMain', 'cli', 'commandLine'])(
     'the %s bundle, which runs outside the extension host, does not import vscode',
     (name) => {
       expect(inputsOf(name)).not.toContain('vscode');
