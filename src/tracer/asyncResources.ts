@@ -20,7 +20,7 @@ export type EarlierResource = (asyncId: number, resource: object) => void;
 export interface AsyncResources {
   /** While this is false, no listener is called, and {@link lastAsyncId} does not change. */
   readonly isEnabled: boolean;
-  /** How often the hook was disabled. */
+  /** Increases when the hook is disabled, and when it is enabled again. */
   readonly interruptions: number;
   /** Async id of the newest resource that the tracer did not create itself. */
   readonly lastAsyncId: number;
@@ -95,7 +95,10 @@ export class RecordedResources implements AsyncResources {
   enable(hasProgramHooks: boolean): void {
     if (this.isEnabled) return;
     this.isEnabled = true;
-    this.#firstSeenId = this.interruptions > 0 ? Number.POSITIVE_INFINITY : 0;
+    if (this.interruptions > 0) {
+      this.interruptions++;
+      this.#firstSeenId = Number.POSITIVE_INFINITY;
+    }
     if (this.#includesPromises && !hasProgramHooks) withoutPromiseTracking(() => this.#hook.enable());
     else this.#hook.enable();
   }
