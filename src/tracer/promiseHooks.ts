@@ -21,3 +21,20 @@ export function installPromiseHooks({ init, settled, before, after }: PromiseHoo
     for (let index = 0; index < stops.length; index++) stops[index]?.();
   };
 }
+
+/**
+ * Enables a hook without promise tracking in Node.js versions that don't support `trackPromises: false`. These track every
+ * promise as soon as a hook is enabled: each promise gets an async id, which the program can see after an `await`. They do so
+ * through the public `promiseHooks.createHook`, which is disabled during the call. Hooks that the program enables later still
+ * track promises.
+ */
+export function withoutPromiseTracking(enable: () => void): void {
+  const { promiseHooks } = process.getBuiltinModule('node:v8');
+  const { createHook: original } = promiseHooks;
+  promiseHooks.createHook = () => () => {};
+  try {
+    enable();
+  } finally {
+    promiseHooks.createHook = original;
+  }
+}
