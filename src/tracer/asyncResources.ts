@@ -5,13 +5,12 @@ import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
 import { getSymbolProperty, guarded } from './patchMethod.ts';
 import { PendingTicks } from './pendingTicks.ts';
+import { withoutPromiseTracking } from './promiseHooks.ts';
 import type { Recorder } from './recorder.ts';
+import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
 import type { StallDetector } from './stallDetector.ts';
 
 const { types } = util;
-
-/** Called inside the `init` hook, before user code. Must be fast and must not throw. `site`: of the creating call; 0 if unknown. */
-export type ResourceInit = (asyncId: number, type: string, resource: object, trigger: number, site: number) => void;
 
 export type BeforeCallback = (timeNs: number) => void;
 
@@ -35,26 +34,13 @@ export interface AsyncResources {
   unwatch(asyncId: number): void;
 }
 
-/** Maximum length of all names of types in UTF-16 units. Each file of the thread repeats them, and programs can create any number. */
-const maxNameUnits = 1 << 18;
-/** Replaces the names of further types. */
-const commonName = 'AsyncResource';
-
 /** Minimum interval between two checks of the recording policy. A busy server starts a callback every few microseconds. */
 const checkIntervalNs = 100_000;
-
-interface ResourceType {
-  readonly nameId: number;
-  readonly listeners: readonly ResourceInit[];
-}
 
 export class RecordedResources implements AsyncResources {
   readonly #recorder: Recorder;
   readonly #stallDetector: StallDetector;
-  readonly #types = new Map<string, ResourceType>();
-  #nameUnits = 0;
-  /** The type with the {@link commonName}, once it is needed. */
-  #commonType: ResourceType | undefined;
+  readonly #types: ResourceTypeTable;
   /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
   lastAsyncId = 0;
@@ -66,7 +52,6 @@ export class RecordedResources implements AsyncResources {
   /** The earlier resources that {@link #onEarlier} was called with since then. */
   readonly #earlierIds = new Set<number>();
   #onEarlier: EarlierResource = () => {};
-  readonly #listeners = new Map<string, ResourceInit[]>();
   readonly #watched = new Map<number, BeforeCallback>();
   /** Async ids of resources that the tracer created while {@link Recorder.isSuppressed} was set. */
   readonly #suppressedIds = new Set<number>();
@@ -86,6 +71,7 @@ export class RecordedResources implements AsyncResources {
   constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
     this.#stallDetector = stallDetector;
+    this.#types = new ResourceTypeTable(recorder);
   }
 
   /**
@@ -164,7 +150,7 @@ export class RecordedResources implements AsyncResources {
 
   /** Must be called before {@link enable}. */
   onInit(types: readonly string[], listener: ResourceInit): void {
-    for (const type of types) this.#listeners.set(type, [...(this.#listeners.get(type) ?? []), listener]);
+    for (const type of types) this.#types.listen(type, listener);
   }
 
   onEarlier(listener: EarlierResource): void {
@@ -196,28 +182,13 @@ export class RecordedResources implements AsyncResources {
       return;
     }
     this.lastAsyncId = asyncId;
-    const { nameId, listeners } = this.#types.get(type) ?? this.#addType(type);
+    const { nameId, listeners } = this.#types.get(type);
     const { clock, creationSite } = recorder;
     clock.read();
     recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
     if (type === 'TickObject') this.#ticks.add(asyncId);
     // No `for…of`, because the program may have replaced the array iterator.
     for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
-  }
-
-  #addType(type: string): ResourceType {
-    if (this.#nameUnits + type.length > maxNameUnits && !this.#listeners.has(type)) return this.#useCommonType();
-    this.#nameUnits += type.length;
-    const added = { nameId: this.#recorder.intern(type), listeners: this.#listeners.get(type) ?? [] };
-    this.#types.set(type, added);
-    return added;
-  }
-
-  #useCommonType(): ResourceType {
-    if (this.#commonType !== undefined) return this.#commonType;
-    this.#commonType = { nameId: this.#recorder.intern(commonName), listeners: [] };
-    this.#recorder.note(`Some async resources have the name ${commonName}, because the program has given them too many different names.`);
-    return this.#commonType;
   }
 
   #isHidden(asyncId: number): boolean {
@@ -269,23 +240,6 @@ export class RecordedResources implements AsyncResources {
     clock.read();
     this.#recorder.begin().at(clock).asyncAfterNow(asyncId);
     if (this.#depth > 0 && --this.#depth === 0) clock.ran = ranSinceReading.microtasks;
-  }
-}
-
-/**
- * Enables a hook without promise tracking in Node.js versions that don't support `trackPromises: false`. These track every
- * promise as soon as a hook is enabled: each promise gets an async id, which the program can see after an `await`. They do so
- * through the public `promiseHooks.createHook`, which is disabled during the call. Hooks that the program enables later still
- * track promises.
- */
-function withoutPromiseTracking(enable: () => void): void {
-  const { promiseHooks } = process.getBuiltinModule('node:v8');
-  const { createHook: original } = promiseHooks;
-  promiseHooks.createHook = () => () => {};
-  try {
-    enable();
-  } finally {
-    promiseHooks.createHook = original;
   }
 }
 

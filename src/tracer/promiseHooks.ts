@@ -1,4 +1,4 @@
-// Installs V8's promise hooks, until the recording ends or changes to level `watch`.
+// Installs the tracer's promise hooks, and keeps Node.js from installing its own for the tracer's async hook.
 
 import { promiseHooks } from 'node:v8';
 import type { Recorder } from './recorder.ts';
