@@ -8,7 +8,8 @@ const required = "const store = require('store');";
 const imported = "import store from 'store';";
 
 const projects: Readonly<Record<string, FlakyProject>> = {
-  Mocha: { name: 'store.js', header: required, manifest: { scripts: { test: 'mocha' } } },
+  // With `spec`, the explored command loads the regression test too.
+  Mocha: { name: 'store.js', header: required, manifest: { scripts: { test: 'mocha' }, mocha: { spec: 'test' } } },
   Vitest: { name: 'store.test.ts', header: `import { it } from 'vitest'; ${imported}`, manifest: {} },
   Jest: { name: 'store.spec.js', header: required, manifest: { scripts: { test: 'jest' } } },
 };
