@@ -213,7 +213,8 @@ another machine, pass the command, which then runs in the current folder.
                  Breakpoints change neither the order nor any timeout
   --trace FILE   Also record the run, and write its trace to FILE
   --in-place     Run in the folder itself, instead of a copy
-  --timeout 20s  A run that takes longer has failed. Default: as in "explore"
+  --timeout 20s  A run that takes longer has failed. Default: 15 s more than
+                 in "explore"
   --node PATH    Use this Node.js, as for "run"
 
 Exits with code 1 if the command failed, and with 0 if it passed.

@@ -5,6 +5,7 @@ import { type Divergence, findDivergence } from '../../explore/divergence.ts';
 import { judge, type Run } from '../../explore/run.ts';
 import { findExploredCommand, readFailure } from '../../host/explore/savedFailure.ts';
 import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { externalPatienceMs } from '../../model/schedule/contract.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
@@ -34,7 +35,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const request = { ...chooseCommand(parsed, file), environment: process.env, node: values.get('node'), preload, scheduler };
   const signal = await watchCancelation();
   const command = new ScheduledCommand({ ...request, isInPlace: isDebugged || flags.has('in-place'), signal });
-  command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs, maxMs));
+  command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs + externalPatienceMs, maxMs));
   const options = {
     onOutput: times === null ? (text: string) => process.stdout.write(text) : undefined,
     debuggedThread: isDebugged ? file.thread : null,

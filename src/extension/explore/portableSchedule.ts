@@ -5,6 +5,9 @@ import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { maskUrls } from '../../model/secrets.ts';
 import { baseName, type SourceLocation } from '../../model/sourceLocation.ts';
 
+/** Another machine may be much slower. */
+const minLimitMs = 60_000;
+
 /** The folders of an absolute path or a file URL, in a message. */
 const folders = /(?<![\w.:/\\-])(?:file:\/\/|[A-Za-z]:)?(?:[\\/]+[^\s'"`\\/]+)+[\\/]+/g;
 
@@ -21,6 +24,7 @@ export function portableSchedule(file: ScheduleFile, command: readonly string[],
     cwd: '.',
     command,
     isProgram: false,
+    limitMs: Math.max(file.limitMs, minLimitMs),
     failure: { ...file.failure, error: clean(file.failure.error) },
     threads: file.threads.map((thread) => ({
       ...thread,

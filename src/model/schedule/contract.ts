@@ -34,6 +34,9 @@ export function replayFileName(thread: string): string {
   return `${thread}.json`;
 }
 
+/** How long a replay waits for a step that another thread may cause, before it continues without it. */
+export const externalPatienceMs = 15_000;
+
 /** Contains the reason, if a version of Node.js lacks what the scheduler needs. */
 export const unsupportedFileName = 'unsupported.txt';
 

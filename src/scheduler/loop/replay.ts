@@ -1,6 +1,7 @@
 // Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
 
 import { crc32 } from '../../model/crc32.ts';
+import { externalPatienceMs } from '../../model/schedule/contract.ts';
 import { isBackground, type Step, type ThreadSchedule } from '../../model/schedule/schedule.ts';
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
@@ -9,7 +10,6 @@ import type { LoopParts } from './phases.ts';
 
 /** Within one thread, only the operating system can be late. */
 const localPatienceMs = 500;
-const externalPatienceMs = 15_000;
 /** How long to wait for the rest of a chunk that is shorter than the recorded one. */
 const chunkPatienceMs = 500;
 const checkIntervalMs = 50;

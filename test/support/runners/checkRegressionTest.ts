@@ -47,7 +47,7 @@ export async function checkRegressionTest(project: FlakyProject): Promise<void> 
     writeFileSync(join(colleague, 'test', project.name), `${project.header}\n${body.replace('void', 'await')}`);
     assert.match(await runTest(), /exit code 0$/);
     // The replay doesn't notice this race, because it is on another line.
-    writeFileSync(join(colleague, 'test', project.name), `${project.header}\n\n\n${body}`);
+    writeFileSync(join(colleague, 'test', project.name), `${project.header}\nvoid 0;\nvoid 0;\n${body}`);
     assert.match(await runTest(), /explore failed:.*It fails when.*exit code 1$/s);
   } finally {
     rmSync(parent, { recursive: true, force: true });
