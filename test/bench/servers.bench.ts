@@ -18,7 +18,7 @@ import { startServer, type WarmServer } from './warmServer.ts';
 const root = join(import.meta.dirname, '../..');
 const rounds = Number(process.env.BENCH_ROUNDS ?? 21);
 const only = process.env.BENCH_ONLY?.split(',') ?? [];
-const warmUpRounds = 6;
+const warmUpRounds = 5;
 
 const variants = ['watch', 'closer look', 'full', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
 type Variant = (typeof variants)[number];
@@ -58,25 +58,26 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
     full: () => traced('full'),
     '--cpu-prof': () => [['--cpu-prof', `--cpu-prof-dir=${folder}`], process.env],
     OpenTelemetry: () => peer('openTelemetry.cjs'),
-    'dd-trace': () => peer('datadog.cjs', { ...datadog, DD_REMOTE_CONFIGURATION_ENABLED: 'false' }),
+    'dd-trace': () => peer('datadog.cjs', { ...datadog, DD_REMOTE_CONFIGURATION_ENABLED: 'false', DD_TRACE_STARTUP_LOGS: 'false' }),
   };
   return launches[variant]();
 }
 
-/** A look of 50 ms after each 950 ms in which the server had requests. A median would hide these, so its ratios are those of sums. */
+/** A look of 50 ms for each second in which the server has requests. A median would hide these, so its ratios are those of sums. */
 function withLooks(server: WarmServer, folder: string): WarmServer {
   let loadedMs = 0;
   return {
     ...server,
     async burst(requests) {
       const startMs = performance.now();
-      const look = setTimeout(() => {
-        loadedMs -= 1000;
+      const look = (): void => {
         lookCloser(folder, 50e6);
-      }, 1000 - loadedMs);
+        timer = setTimeout(look, 1000);
+      };
+      let timer = setTimeout(look, 1000 - loadedMs);
       const used = await server.burst(requests);
-      clearTimeout(look);
-      loadedMs += performance.now() - startMs;
+      clearTimeout(timer);
+      loadedMs = (loadedMs + performance.now() - startMs) % 1000;
       return used;
     },
   };

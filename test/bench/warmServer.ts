@@ -24,7 +24,8 @@ export async function startServer(nodeArguments: readonly string[], env: NodeJS.
     async burst(requests) {
       // New connections, because a server closes idle ones while the others are measured.
       const sockets = Array.from({ length: connections }, open);
-      await Promise.race([send(sockets, connections), failure]);
+      // Not measured: while a server was idle, its caches have become cold, and the tracer's budgets per second have filled up.
+      await Promise.race([send(sockets, requests / 2), failure]);
       const before = cpuNs(child.pid!);
       await Promise.race([send(sockets, requests), failure]);
       const used = cpuNs(child.pid!) - before;
