@@ -18,7 +18,9 @@ import { startServer, type WarmServer } from './warmServer.ts';
 const root = join(import.meta.dirname, '../..');
 const rounds = Number(process.env.BENCH_ROUNDS ?? 21);
 const only = process.env.BENCH_ONLY?.split(',') ?? [];
-const warmUpRounds = 5;
+const warmUpRounds = 10;
+/** V8 shrinks the heap of a process that is idle some seconds after its start, and then compiles much of its code again. */
+const settleMs = 12_000;
 
 const variants = ['watch', 'closer look', 'full', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
 type Variant = (typeof variants)[number];
@@ -87,6 +89,7 @@ function withLooks(server: WarmServer, folder: string): WarmServer {
 async function measureRounds(running: readonly WarmServer[], requests: number): Promise<readonly (readonly number[])[]> {
   const times = running.map((): number[] => []);
   for (let round = -warmUpRounds; round < rounds; round++) {
+    if (round === 2 - warmUpRounds) await new Promise((resolve) => setTimeout(resolve, settleMs));
     const order = [...running.keys()];
     for (const at of round % 2 === 0 ? order : order.reverse()) times[at].push(await running[at].burst(requests));
   }
