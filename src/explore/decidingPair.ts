@@ -1,6 +1,6 @@
 // Finds the two steps whose order decides between passing and failing.
 
-import { isBackground, type Step, type StepId, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { isBackground, type Step, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import type { Run } from './run.ts';
 
 export interface DecidingPair {
@@ -32,32 +32,32 @@ export function findDecidingPair(failingRun: Run, passingRun: Run, samples: read
     let count = 0;
     for (const [first, second] of swappedPairs(relevant(failing), relevant(passing))) {
       if (++count > maxCandidates) break;
-      if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.id, second.id) !== !hasFailed))
+      if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.lineage, second.lineage) !== !hasFailed))
         return { first, second, failing, passing };
     }
   }
   return null;
 }
 
-function positionsOf(steps: readonly Step[]): ReadonlyMap<StepId, number> {
-  return new Map(steps.map(({ id }, index) => [id, index]));
+function positionsOf(steps: readonly Step[]): ReadonlyMap<string, number> {
+  return new Map(steps.map(({ lineage }, index) => [lineage, index]));
 }
 
 /** A step that never ran counts as the later one. Undefined if neither ran. */
-function isBefore(positions: ReadonlyMap<StepId, number>, a: StepId, b: StepId): boolean | undefined {
-  const [first, second] = [a, b].map((id) => positions.get(id) ?? Number.POSITIVE_INFINITY);
+function isBefore(positions: ReadonlyMap<string, number>, a: string, b: string): boolean | undefined {
+  const [first, second] = [a, b].map((lineage) => positions.get(lineage) ?? Number.POSITIVE_INFINITY);
   return first === second ? undefined : first! < second!;
 }
 
 /** Pairs of a step that has only run in `a` so far, and one that has only run in `b`. */
 function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
-  const [onlyInA, onlyInB] = [new Map<StepId, Step>(), new Map<StepId, Step>()];
+  const [onlyInA, onlyInB] = [new Map<string, Step>(), new Map<string, Step>()];
   for (let index = 0; index < Math.max(a.length, b.length); index++) {
     const [ofA, ofB] = [a[index], b[index]];
-    if (ofA?.id === ofB?.id) continue;
-    if (ofA !== undefined && !onlyInB.delete(ofA.id)) onlyInA.set(ofA.id, ofA);
-    if (ofB !== undefined && !onlyInA.delete(ofB.id)) onlyInB.set(ofB.id, ofB);
-    if (ofA !== undefined && onlyInA.has(ofA.id)) for (const other of onlyInB.values()) yield [ofA, other];
-    if (ofB !== undefined && onlyInB.has(ofB.id)) for (const other of onlyInA.values()) if (other !== ofA) yield [other, ofB];
+    if (ofA?.lineage === ofB?.lineage) continue;
+    if (ofA !== undefined && !onlyInB.delete(ofA.lineage)) onlyInA.set(ofA.lineage, ofA);
+    if (ofB !== undefined && !onlyInA.delete(ofB.lineage)) onlyInB.set(ofB.lineage, ofB);
+    if (ofA !== undefined && onlyInA.has(ofA.lineage)) for (const other of onlyInB.values()) yield [ofA, other];
+    if (ofB !== undefined && onlyInB.has(ofB.lineage)) for (const other of onlyInA.values()) if (other !== ofA) yield [other, ofB];
   }
 }

@@ -3,19 +3,19 @@
 import type { StoryEvent } from '../model/schedule/report.ts';
 import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
-import { shortLocation } from '../model/sourceLocation.ts';
+import { type SourceLocation, shortLocation } from '../model/sourceLocation.ts';
 import { type TranslatableText, translatableText } from '../model/translatableText.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
 export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): StoryEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
-  return eventOf(thread, step.id, stepTraits[step.kind].clause(subject));
+  return { ...eventOf(thread, step.id, stepTraits[step.kind].clause(subject)), lineage: step.lineage };
 }
 
 export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): StoryEvent {
   const site = siteOf(thread, step);
-  return { thread: thread.name, step, text, place: site?.userCode ?? site?.call ?? null };
+  return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
 }
 
 /** `appendFile (persistence.js:200, called from db.test.js:12)` */
@@ -26,9 +26,18 @@ export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered
   const name = isNumbered
     ? translatableText('call {0} of {1}', { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) }, site.api)
     : site.api;
-  const call = shortLocation(site.call);
+  const call = withPackage(site.call);
   if (site.userCode === null || site.userCode.file === site.call.file) return translatableText('{0} ({1})', name, call);
-  return translatableText('{0} ({1}, called from {2})', name, call, shortLocation(site.userCode));
+  const userCode = shortLocation(site.userCode);
+  if (site.isIndirect) return translatableText('{0} ({1}, caused by {2})', name, call, userCode);
+  return translatableText('{0} ({1}, called from {2})', name, call, userCode);
+}
+
+/** `nedb/persistence.js:200` */
+function withPackage(location: SourceLocation): string {
+  const parts = location.file.split('/node_modules/');
+  const name = parts.length > 1 ? /^(@[^/]+\/)?[^/]+\//.exec(parts.at(-1)!)?.[0] : undefined;
+  return (name ?? '') + shortLocation(location);
 }
 
 export function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined): boolean {

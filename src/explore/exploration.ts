@@ -86,7 +86,7 @@ export class Exploration {
     const work = async (): Promise<void> => {
       while (changed.length === 0 && this.#mayContinue(started)) {
         const seed = this.#options.seed + started++;
-        const run = this.#count(await this.#run(planFor(seed, calm.schedule)));
+        const run = this.#count(await this.#run(planFor(seed, calm.schedule), false));
         if ((run.failure === null) !== (calm.failure === null)) changed.push({ seed, run });
       }
     };
@@ -101,14 +101,19 @@ export class Exploration {
     if (!haveSameOutcome(again, found)) return this.#keepIfReplayable(seed, found, calm);
     const undelayed = await this.#run({ seed: schedule.seed, delays: {} });
     if ((undelayed.failure === null) !== (calm.failure === null)) {
-      // With the same random numbers, only something outside the scheduler can have changed the outcome.
-      if (schedule.seed === calm.schedule.seed || !haveSameOutcome(await this.#run({ seed: calm.schedule.seed, delays: {} }), calm)) {
-        return this.#keepIfReplayable(seed, undelayed, calm);
-      }
+      if (!(await this.#isDecidedBySeed(undelayed, calm))) return this.#keepIfReplayable(seed, undelayed, calm);
       this.#explain = () => ({ seed, ...byOutcome(undelayed, calm), story: dependsOnRandom });
       return true;
     }
     await this.#shrink(seed, again, undelayed);
+    return true;
+  }
+
+  /** Otherwise something outside the scheduler has changed the outcome. */
+  async #isDecidedBySeed(...runs: readonly [Run, Run]): Promise<boolean> {
+    for (const run of [...runs, ...runs, ...runs]) {
+      if (!haveSameOutcome(await this.#run({ seed: run.schedule.seed, delays: {} }), run)) return false;
+    }
     return true;
   }
 
@@ -127,9 +132,10 @@ export class Exploration {
 
   async #keepIfReplayable(seed: number, found: Run, calm: Run): Promise<false> {
     const { failing, passing } = byOutcome(found, calm);
-    if (haveSameOutcome(this.#judge(await this.#runner.replay(failing.schedule)), failing)) {
+    const replayed = this.#judge(await this.#runner.replay(failing.schedule));
+    if (haveSameOutcome(replayed, failing)) {
       this.#unshrinkable++;
-      this.#explain ??= () => ({ seed, failing, passing, story: unknownOrder });
+      this.#explain ??= () => ({ seed, failing: replayed, passing, story: unknownOrder });
     } else {
       this.unconfirmed.push(failing);
       // The runs may have shared a port or a database.
@@ -138,8 +144,8 @@ export class Exploration {
     return false;
   }
 
-  async #run(plan: Plan): Promise<Run> {
-    return this.#judge(await this.#runner.run(plan));
+  async #run(plan: Plan, usesSourceMaps = true): Promise<Run> {
+    return this.#judge(await this.#runner.run(plan, usesSourceMaps));
   }
 
   #judge(run: ScheduledRun): Run {

@@ -4,7 +4,7 @@ import { cleanText } from '../model/cleanText.ts';
 import type { Plan } from '../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
 
-export interface Failure {
+interface Failure {
   /** One line for the user. */
   readonly error: string;
   /** Equal for runs that fail in the same way. */
@@ -18,15 +18,16 @@ export interface Run extends ScheduledRun {
 
 /** Runs the command. Several calls may be pending. */
 export interface Runner {
-  /** The promise is rejected if the exploration is canceled. */
-  run(plan: Plan): Promise<ScheduledRun>;
+  /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
+  run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun>;
   replay(schedule: Schedule): Promise<ScheduledRun>;
 }
 
 /** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */
-const errorLine = /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^expect\(.*\)\.|^thrown: |^error: [^|]|^'test timed out/;
+const errorLine =
+  /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert)[.(].*\)$|^thrown: |^error: [^|]|^'test timed out/;
 /** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
-const failedTestLine = /^(✖|not ok|FAIL|×|●|\d+\)) /;
+const failedTestLine = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
 const maxErrorLength = 200;
 
 /** The errors that a run prints although it passes, without their details. */

@@ -79,13 +79,15 @@ export class Shrinker {
     }
   }
 
-  /** One long delay is easier to understand than several that add up. */
+  /** One long delay is easier to understand than several that add up, or that partly cancel each other. */
   async #mergeDelays(): Promise<void> {
     const delays = this.#delays;
     if (delays.length === 1 || delays.length > maxDelaysToMerge) return;
-    const ms = delays.reduce((sum, delay) => sum + delay.ms, 0);
+    const sumMs = delays.reduce((sum, delay) => sum + delay.ms, 0);
     for (const delay of delays.filter((one) => !isPause(this.changed.schedule, one))) {
-      if ((await this.#try([{ ...delay, ms }])) === this.changed) return;
+      for (const ms of [sumMs, 2 * delay.ms - sumMs].filter((merged) => merged > 0)) {
+        if ((await this.#try([{ ...delay, ms }])) === this.changed) return;
+      }
     }
   }
 

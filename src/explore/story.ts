@@ -19,7 +19,11 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
   const pair = samples.length === 0 ? null : findDecidingPair(failing, passing, samples);
   if (pair === null) return { ...unknownOrder, delays };
   const isNumbered = isSameCall(siteOf(pair.failing, pair.first.id), siteOf(pair.passing, pair.second.id));
-  const order = [describeStep(pair.failing, pair.first, isNumbered), describeStep(pair.passing, pair.second, isNumbered)] as const;
+  // Calls are numbered as in the passing run.
+  const usualFirst = pair.passing.steps.find(({ lineage }) => lineage === pair.first.lineage);
+  const first =
+    usualFirst === undefined ? describeStep(pair.failing, pair.first, isNumbered) : describeStep(pair.passing, usualFirst, isNumbered);
+  const order = [first, describeStep(pair.passing, pair.second, isNumbered)] as const;
   return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order, delays };
 }
 

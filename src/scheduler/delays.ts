@@ -20,11 +20,17 @@ export class DelayPlan {
     this.#log = log;
   }
 
-  /** The time until the step can run, in virtual milliseconds. */
-  latencyOf(id: string, kind: StepKind, site: Site): number {
+  /** The time until the operation's step with this index can run, in virtual milliseconds. */
+  latencyOf(
+    { id, lineage, site }: { readonly id: string; readonly lineage: string; readonly site: Site },
+    index: number,
+    kind: StepKind,
+  ): number {
     if (stepTraits[kind].delay !== 'latency') return 0;
     // No two are equal, so that a growing delay swaps one pair of steps at a time.
-    return usualLatencyMs * (0.5 + hashText(id) / 2 ** 32) + this.#delayOf(id, site, Number.POSITIVE_INFINITY);
+    return (
+      usualLatencyMs * (0.5 + hashText(`${lineage}#${index}`) / 2 ** 32) + this.#delayOf(`${id}#${index}`, site, Number.POSITIVE_INFINITY)
+    );
   }
 
   /** How long the thread pauses before the step. */

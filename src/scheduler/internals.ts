@@ -6,7 +6,7 @@ import { openSession, request } from './inspect.ts';
 export type Method = (this: never, ...args: never[]) => unknown;
 export type Methods = Record<string, unknown>;
 
-export interface TimerList {
+interface TimerList {
   /** In the milliseconds of `getLibuvNow`. */
   readonly expiry: number;
   /** The first timer, or the list itself if it is empty. */

@@ -1,5 +1,6 @@
 // Operations, such as a read, a socket or a timer, and their callbacks that are held back until their turn.
 
+import { hashText } from '../model/schedule/random.ts';
 import type { StepId } from '../model/schedule/schedule.ts';
 import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
 import type { DelayPlan } from './delays.ts';
@@ -9,6 +10,7 @@ import { realMs, type VirtualTime } from './virtualTime.ts';
 export interface Operation {
   readonly id: string;
   readonly site: Site;
+  readonly lineage: string;
   /** The cause of its next step. */
   cause: StepId | undefined;
   stepCount: number;
@@ -23,6 +25,14 @@ export interface Operation {
   ports?: Operation[];
   /** Set if another process or thread causes its callbacks: both clocks at its last one. */
   lastContact?: { readonly atMs: number; readonly atRealMs: number };
+}
+
+export interface RunningStep {
+  readonly id: StepId;
+  readonly lineage: string;
+  readonly site: Site;
+  /** How many operations it has started. */
+  operationCount: number;
 }
 
 export interface Arrival {
@@ -58,8 +68,12 @@ export class Operations {
     this.#onArrival = onArrival;
   }
 
-  create(site: Site, cause: StepId | undefined): Operation {
-    return { id: `${site.key}.${++site.count}`, site, cause, stepCount: 0, held: [] };
+  create(site: Site, cause: RunningStep | undefined): Operation {
+    const id = `${site.key}.${++site.count}`;
+    // What starts background steps varies from run to run.
+    const isOwn = cause !== undefined && !cause.site.isBackground && !site.isBackground;
+    const lineage = hashText(isOwn ? `${cause.lineage} ${++cause.operationCount} ${site.key}` : id).toString(36);
+    return { id, site, lineage, cause: cause?.id, stepCount: 0, held: [] };
   }
 
   /** Another process or thread causes the callbacks of this operation, in real time. */
@@ -69,8 +83,8 @@ export class Operations {
   }
 
   hold(operation: Operation, arrival: Arrival): void {
-    const { id, site, held, stepCount } = operation;
-    const latencyMs = this.#delays.latencyOf(`${id}#${stepCount + held.length}`, arrival.kind, site);
+    const { id, held, stepCount } = operation;
+    const latencyMs = this.#delays.latencyOf(operation, stepCount + held.length, arrival.kind);
     held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#arrivalMs(operation) + latencyMs) });
     this.inPool.delete(operation);
     this.#waiting.set(id, operation);

@@ -29,17 +29,13 @@ function prepare(folder: string): void {
     startScheduling(thread, openThreadLog(internals, folder, identity), isInTool);
   };
   const onScript = (path: string): void => {
-    if (!isStarted && isEntryToUserCode(path)) start(path);
+    if (isStarted || !isEntryToUserCode(path)) return;
+    start(path);
+    if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
-  const thread: Thread = {
-    folder,
-    contract,
-    internals,
-    project,
-    parent,
-    clocks: new Clocks(internals),
-    scripts: new Scripts(project, onScript),
-  };
+  const scripts = new Scripts(project);
+  const thread: Thread = { folder, contract, internals, project, parent, clocks: new Clocks(internals), scripts };
+  if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
 }
 
@@ -52,7 +48,10 @@ function loadInternalsOrExit(folder: string): Internals {
   try {
     return loadInternals();
   } catch (error) {
-    writeFileSync(join(folder, unsupportedFileName), `Node.js ${process.versions.node} can't be scheduled: ${(error as Error).message}`);
+    writeFileSync(
+      join(folder, unsupportedFileName),
+      `Node.js ${process.versions.node} can't be scheduled: ${error instanceof Error ? error.message : error}`,
+    );
     process.exit(1);
   }
 }

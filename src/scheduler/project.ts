@@ -30,7 +30,7 @@ export class Project {
 
 /** All of these take the result of {@link Project.pathOf}. */
 export function isPackage(path: string): boolean {
-  return path.includes('/node_modules/');
+  return path.includes('/node_modules/') || path.includes('/.yarn/');
 }
 
 export function isTestRunner(path: string): boolean {

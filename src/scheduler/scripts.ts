@@ -1,17 +1,20 @@
 // Watches the scripts that V8 compiles, whichever loader or test runner passes them on, and keeps their source maps.
 
 import { readFileSync } from 'node:fs';
-import type { Debugger } from 'node:inspector';
+import type { Debugger, Session } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { SourceLocation } from '../model/sourceLocation.ts';
+import { findVitestMap } from '../model/vitestSourceMap.ts';
 import { openSession, request } from './inspect.ts';
 import { isPackage, type Project } from './project.ts';
+import { wrapMethod } from './wrapMethod.ts';
 
 interface MappedScript {
   readonly url: string;
-  readonly mapUrl: string;
+  /** Returns JSON. */
+  readonly readMap: () => string;
   /** Stack frames are shifted by this, but the map is not. */
   readonly startLine: number;
   map?: SourceMap;
@@ -19,15 +22,29 @@ interface MappedScript {
 
 export class Scripts {
   readonly #project: Project;
-  readonly #session = openSession();
   readonly #mapped = new Map<string, MappedScript>();
+  #session: Session | undefined;
+  #newestContext: WeakRef<object> | undefined;
 
-  /** @param onScript - called with the project path of each script, before it runs */
-  constructor(project: Project, onScript: (path: string) => void) {
+  constructor(project: Project) {
     this.#project = project;
+  }
+
+  /** @param onScript - called with the project path of each script outside packages, before it runs */
+  watch(onScript: (path: string) => void): void {
+    this.#session = openSession();
     this.#session.on('Debugger.scriptParsed', ({ params }) => this.#add(params, onScript));
+    wrapMethod(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
+      this.#newestContext = new WeakRef(Reflect.apply(createContext, self, args) as object);
+      return this.#newestContext.deref();
+    });
     request(this.#session, 'Debugger.enable');
     request(this.#session, 'Debugger.setSkipAllPauses', { skip: true });
+  }
+
+  /** Must not be called from `onScript`. */
+  stopWatching(): void {
+    this.#session?.disconnect();
   }
 
   /** Returns `location` if it has no source map. */
@@ -36,7 +53,7 @@ export class Scripts {
     if (script === undefined) return location;
     try {
       const folder = dirname(toPath(script.url));
-      script.map ??= new SourceMap(JSON.parse(readMap(script.mapUrl, folder)));
+      script.map ??= new SourceMap(JSON.parse(script.readMap()));
       const entry = script.map.findEntry(location.line - 1 - script.startLine, location.column - 1);
       if (!('originalSource' in entry)) return location;
       const file = this.#project.pathOf(resolve(folder, toPath(entry.originalSource)));
@@ -50,7 +67,10 @@ export class Scripts {
   #add({ url, sourceMapURL = '', startLine }: Debugger.ScriptParsedEventDataType, onScript: (path: string) => void): void {
     if (!url.startsWith('file:///') && !isAbsolute(url)) return;
     const path = this.#project.pathOf(url);
-    if (sourceMapURL !== '' && !isPackage(path)) this.#mapped.set(path, { url, mapUrl: sourceMapURL, startLine });
+    if (isPackage(path)) return;
+    const ofVitest = findVitestMap(this.#newestContext?.deref(), toPath(url)) ?? findVitestMap(globalThis, toPath(url));
+    const read = (): string => ofVitest ?? readMap(sourceMapURL, dirname(toPath(url)));
+    if (sourceMapURL !== '' || ofVitest !== undefined) this.#mapped.set(path, { url, readMap: read, startLine });
     onScript(path);
   }
 }

@@ -13,6 +13,8 @@ export interface Site extends OperationSite {
   readonly key: string;
   /** The key of the site whose code has called Node.js. It differs from `key` for the operations that Node.js continues with. */
   readonly origin: string;
+  /** The line of `userCode` in the running script, which may differ from that in its source. */
+  readonly userLine: string | undefined;
   /** The number of operations so far. */
   count: number;
 }
@@ -33,7 +35,7 @@ const ownFolder = dirname(__filename);
 /** Neither do those that only run callbacks. */
 const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
 const { captureStackTrace } = Error;
-const unknownSite: OperationSite = { api: '', call: null, userCode: null, isBackground: true };
+const unknownSite: OperationSite = { api: '', call: null, userCode: null, isIndirect: false, isBackground: true };
 
 export class Sites {
   readonly #internals: Internals;
@@ -53,27 +55,36 @@ export class Sites {
   /** @param running - the site of the running step, which applies if the stack has only frames of Node.js */
   current(type: string, running: Site | undefined): Site {
     const { api, call, userCode, isBackground } = this.#findCaller();
+    if (call === undefined && running === undefined && !isBackground && type !== 'Timeout' && type !== 'Immediate') {
+      // Between steps, Node.js continues what user code has started. It only starts timers for itself.
+      return this.derive(`${type} of the program`, undefined, false);
+    }
     if (call === undefined) return this.derive(type, isBackground ? undefined : running);
-    const name = `${type} ${this.#lineOf(call)} ${userCode === undefined ? '' : this.#lineOf(userCode)}`;
+    const userLine = userCode === undefined ? undefined : this.#lineOf(userCode);
+    // Packages with callbacks call Node.js without user code on the stack.
+    const cause = userLine === undefined && running?.isBackground === false ? running : undefined;
+    const name = `${type} ${this.#lineOf(call)} ${userLine ?? `after ${cause?.userLine}`}`;
     const known = this.#sites.get(name);
     if (known !== undefined) return known;
     const location = this.#locate(call)!;
     // After its first `await`, a function of Node.js may continue in an internal one.
     const isContinued = call.isAsync() && running?.call?.file === location.file && running.call.line === location.line;
     const apiName = isContinued ? running.api : (nameOf(api) ?? type);
-    return this.#add(name, undefined, { api: apiName, call: location, userCode: this.#locate(userCode), isBackground });
+    const ofUser =
+      cause === undefined ? { userCode: this.#locate(userCode), isIndirect: false } : { userCode: cause.userCode, isIndirect: true };
+    return this.#add(name, { userLine: userLine ?? cause?.userLine }, { api: apiName, call: location, ...ofUser, isBackground });
   }
 
   /** A site for what Node.js starts on behalf of `parent`. */
   derive(type: string, parent: Site | undefined, isBackground: boolean = parent?.isBackground ?? true): Site {
     const name = `${type} ${parent?.origin ?? ''}`;
-    const { api, call, userCode } = parent ?? unknownSite;
-    return this.#sites.get(name) ?? this.#add(name, parent?.origin, { api: api || type, call, userCode, isBackground });
+    const { api, call, userCode, isIndirect } = parent ?? unknownSite;
+    return this.#sites.get(name) ?? this.#add(name, parent ?? {}, { api: api || type, call, userCode, isIndirect, isBackground });
   }
 
-  #add(name: string, origin: string | undefined, description: OperationSite): Site {
+  #add(name: string, { origin, userLine }: Partial<Site>, description: OperationSite): Site {
     const key = hashText(name).toString(36);
-    const site = { ...description, key, origin: origin ?? key, count: 0 };
+    const site = { ...description, key, origin: origin ?? key, userLine, count: 0 };
     this.#sites.set(name, site);
     this.#log.write(['site', key, description]);
     return site;
@@ -145,6 +156,6 @@ function kindOf(path: string): ScriptKind {
 
 /** `Object.readFile` is `readFile`. */
 function nameOf(frame: NodeJS.CallSite | undefined): string | undefined {
-  const name = frame?.getFunctionName() ?? frame?.getMethodName();
+  const name = frame?.getMethodName() ?? frame?.getFunctionName();
   return name?.slice(name.lastIndexOf('.') + 1);
 }

@@ -21,6 +21,7 @@ import type { Project } from './project.ts';
 import type { Scripts } from './scripts.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
+import { FileTimes } from './sources/fileTimes.ts';
 import { countSynchronousWaits, informChildren, type Parent } from './sources/otherThreads.ts';
 import { Ports } from './sources/ports.ts';
 import { Resources } from './sources/resources.ts';
@@ -62,6 +63,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
   const ports = new Ports(operations, resources);
+  new FileTimes(internals, () => clocks.now());
   new ThreadPool(internals, parts, resources).install();
   informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: clocks.now() - realDateNow() }));
   countSynchronousWaits(internals, parts, () => replay?.returnMs);
@@ -93,7 +95,7 @@ function createParts({ contract, internals }: Thread, log: ThreadLog, sites: Sit
   const time = new VirtualTime();
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, delays, notify);
-  const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ step, text }) => [step, text]));
+  const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));
   const steps = new Steps({ time, log, sites, operations, marks });
   return { time, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
 }

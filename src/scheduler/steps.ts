@@ -1,10 +1,11 @@
 // Runs steps and logs them, and knows which one is running.
 
+import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
 import { crc32 } from '../model/crc32.ts';
-import { maxSteps, type Step, type StepId } from '../model/schedule/schedule.ts';
+import { maxSteps, type Step } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
-import { nextStepId, type Operation, type Operations } from './operations.ts';
+import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
 import type { Site, Sites } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
 import type { VirtualTime } from './virtualTime.ts';
@@ -14,13 +15,13 @@ interface StepsParts {
   readonly log: ThreadLog;
   readonly sites: Sites;
   readonly operations: Operations;
-  /** Texts for `performance.mark`, by step. */
-  readonly marks: ReadonlyMap<StepId, string>;
+  /** Texts for `performance.mark`, by the lineage of a step. */
+  readonly marks: ReadonlyMap<string, string>;
 }
 
 export class Steps {
   /** Undefined between steps. */
-  running: { readonly id: StepId; readonly site: Site } | undefined;
+  running: RunningStep | undefined;
   onStep: ((step: Step, site: Site) => void) | undefined;
   readonly #parts: StepsParts;
   #count = 0;
@@ -32,7 +33,7 @@ export class Steps {
   /** Creates an operation at the site of the current stack. */
   startOperation(type: string): Operation {
     const { sites, operations } = this.#parts;
-    return operations.create(sites.current(type, this.running?.site), this.running?.id);
+    return operations.create(sites.current(type, this.running?.site), this.running);
   }
 
   /** Call this before the code of the operation's next step runs. */
@@ -40,20 +41,29 @@ export class Steps {
     const { time, log, marks } = this.#parts;
     const { cause, site } = operation;
     const id = nextStepId(operation);
-    const step: Step = { id, kind, atMs: time.nowMs, ...(cause && { cause }), ...(bytes && { data: [bytes.length, crc32(bytes)] }) };
+    const lineage = `${operation.lineage}#${operation.stepCount}`;
+    const step: Step = {
+      id,
+      lineage,
+      kind,
+      atMs: time.nowMs,
+      ...(cause && { cause }),
+      ...(bytes && { data: [bytes.length, crc32(bytes)] }),
+    };
     operation.stepCount++;
     operation.cause = id;
-    this.running = { id, site };
+    this.running = { id, lineage, site, operationCount: 0 };
     if (++this.#count <= maxSteps) log.write(['step', step]);
     this.onStep?.(step, site);
-    if (marks.has(id)) performance.mark(marks.get(id)!);
+    // In a scope of its own, or a timeline would attribute it to the previous callback.
+    if (marks.has(lineage)) new AsyncResource('scheduler').runInAsyncScope(() => performance.mark(marks.get(lineage)!));
   }
 
   /** A synchronous wait has returned. The running step continues. */
   logReturn(): void {
     const { sites, operations } = this.#parts;
     const { running } = this;
-    this.begin(operations.create(sites.derive('wait', undefined), running?.id), 'return');
+    this.begin(operations.create(sites.derive('wait', undefined), running), 'return');
     this.running = running;
   }
 

@@ -7,7 +7,7 @@ import { hashText } from '../model/schedule/random.ts';
 import type { Internals } from './internals.ts';
 
 /** The native functions, which neither the program's mocks nor the tracer see. */
-export interface NativeFiles {
+interface NativeFiles {
   open(path: string, flags: number, mode: number): number;
   writeString(descriptor: number, text: string, position: null, encoding: string, request: undefined, context: object): number;
 }
@@ -20,11 +20,12 @@ export interface ThreadLog {
 
 /** @param identity - what distinguishes this thread from the others of the run. @throws the Node.js system error */
 export function openThreadLog({ binding }: Internals, folder: string, identity: string): ThreadLog {
-  const { open, writeString } = binding('fs') as unknown as NativeFiles;
+  const files = binding('fs') as unknown as NativeFiles;
+  const writeString = files.writeString.bind(files);
   for (let ordinal = 1; ; ordinal++) {
     const name = `${hashText(identity).toString(36)}-${ordinal}`;
     try {
-      const descriptor = open(join(folder, name + logExtension), constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
+      const descriptor = files.open(join(folder, name + logExtension), constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
       return { name, write: (line) => writeString(descriptor, `${stringify(line)}\n`, null, 'utf8', undefined, {}) };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;

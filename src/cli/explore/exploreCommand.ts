@@ -58,11 +58,11 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
   command.limitMs = limitMs ?? firstLimitMs;
   return {
     replay: (schedule) => command.replay(schedule),
-    async run(plan) {
-      if (!isFirst) return command.run(plan);
+    async run(plan, usesSourceMaps) {
+      if (!isFirst) return command.run(plan, usesSourceMaps);
       isFirst = false;
       const startMs = performance.now();
-      const run = await command.run(plan);
+      const run = await command.run(plan, usesSourceMaps);
       command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
       if (run.schedule.threads.length > 0) return run;
       const lastLine = run.output.trim().split('\n').at(-1)!.slice(0, 200);

@@ -33,9 +33,9 @@ export async function recordTimelines(
 
 /** A trace with another outcome would show what did not happen, so it is deleted. */
 async function record(command: ScheduledCommand, run: Run, order: readonly StoryEvent[], trace: string): Promise<string | null> {
-  const marks = order.map(({ thread, step, text }, index) => ({
+  const marks = order.map(({ thread, lineage, text }, index) => ({
     thread,
-    step,
+    lineage,
     text: `${orderMarks[index]}${translateText(text)}`,
   }));
   const { ended } = await command.replay(run.schedule, { trace, marks });

@@ -11,8 +11,8 @@ import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
+import { replayHelp } from '../explore/help.ts';
 import { maxMs, readCount, readMs } from '../explore/optionValues.ts';
-import { replayHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { ParsedOptions } from '../options.ts';
 import { printable } from '../printable.ts';
@@ -66,7 +66,7 @@ function chooseCommand({ positionals, hasSeparator }: ParsedOptions, file: Sched
   if (own !== undefined) return { kind: file.isProgram ? 'program' : 'command', command: [own, ...args], cwd: file.cwd };
   const command = [...(file.isProgram ? ['node'] : []), ...file.command].join(' ').slice(0, 300);
   throw new UsageError(
-    `this file was not written on this machine, so its command does not run unseen. If you trust it, add: -- ${command}`,
+    `expected the command, because this file is from another machine, or secrets were removed from it. If you trust it, add: -- ${command}`,
   );
 }
 

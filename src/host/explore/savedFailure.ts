@@ -33,7 +33,8 @@ export function saveFailure(path: string, failure: Omit<ScheduleFile, 'version' 
   const file: ScheduleFile = { version: scheduleFileVersion, runId: makeRunId(), ...failure, command: maskCommand(failure.command) };
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = historyFolder();
-  if (history !== null) rememberRun(history, file);
+  // A masked command would not work.
+  if (history !== null && String(file.command) === String(failure.command)) rememberRun(history, file);
 }
 
 /** @throws HostError INPUT_MISSING, TraceFormatError */

@@ -22,7 +22,7 @@ export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'c
   readonly signal: AbortSignal;
 }
 
-export interface ReplayOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks'>> {
+interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps'>> {
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
   readonly trace?: string | undefined;
@@ -66,11 +66,11 @@ export class ScheduledCommand {
   }
 
   /** All three methods throw a HostError if the command can't be run, and the reason of the signal if it is aborted. */
-  run(plan: Plan): Promise<ScheduledRun> {
-    return this.#start(plan, [], {});
+  run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
+    return this.#start(plan, [], { usesSourceMaps });
   }
 
-  replay({ seed, threads }: Schedule, options: ReplayOptions = {}): Promise<ScheduledRun> {
+  replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<ScheduledRun> {
     return this.#start({ seed, delays: Object.fromEntries(threads.map(({ name, delays }) => [name, delays])) }, threads, options);
   }
 
@@ -84,15 +84,15 @@ export class ScheduledCommand {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  #start(plan: Plan | null, recorded: Schedule['threads'], options: ReplayOptions): Promise<ScheduledRun> {
+  #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
     const run = this.#runInSlot(plan, recorded, options).finally(() => this.#pending.delete(run));
     this.#pending.add(run);
     return run;
   }
 
-  async #runInSlot(plan: Plan | null, recorded: Schedule['threads'], options: ReplayOptions): Promise<ScheduledRun> {
+  async #runInSlot(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
     const slot = this.#free.pop() ?? this.#addSlot();
-    const { marks = [], debuggedThread = null, trace } = options;
+    const { marks = [], debuggedThread = null, usesSourceMaps = true, trace } = options;
     const root = slot.copy?.root ?? this.#cwd;
     let output = '';
     const onOutput = (text: string): void => {
@@ -103,7 +103,7 @@ export class ScheduledCommand {
       slot.copy?.reset();
       prepareLogs(
         slot.logs,
-        { root, plan: plan ?? { seed: 0, delays: {} }, isPaced: trace !== undefined, debuggedThread, marks },
+        { root, plan: plan ?? { seed: 0, delays: {} }, usesSourceMaps, isPaced: trace !== undefined, debuggedThread, marks },
         recorded,
       );
       const request = { ...this.#requestIn(slot, plan !== null), onOutput };

@@ -1,6 +1,6 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
-import type { Delays, OperationSite, Step, StepId } from './schedule.ts';
+import type { Delays, OperationSite, Step } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -21,12 +21,14 @@ export interface SchedulerContract {
   /** The folder of the project. Its files are user code, except for those in `node_modules`. */
   readonly root: string;
   readonly plan: Plan;
+  /** Whether the logs have the lines of the original sources, which slows down `await`. */
+  readonly usesSourceMaps: boolean;
   /** Whether waiting takes real time, so that a timeline shows it. */
   readonly isPaced: boolean;
   /** Under a debugger, a replay waits for other threads without a limit. This thread waits for the debugger, unless one is attached. */
   readonly debuggedThread: string | null;
   /** Steps that call `performance.mark`, for the timeline. */
-  readonly marks: readonly { readonly thread: string; readonly step: StepId; readonly text: string }[];
+  readonly marks: readonly { readonly thread: string; readonly lineage: string; readonly text: string }[];
 }
 
 /** A thread replays the `ThreadSchedule` in this file, if it exists. */

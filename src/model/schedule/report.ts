@@ -2,7 +2,6 @@
 
 import type { SourceLocation } from '../sourceLocation.ts';
 import type { TranslatableText } from '../translatableText.ts';
-import type { StepId } from './schedule.ts';
 
 export const defaultRuns = 100;
 
@@ -11,7 +10,8 @@ export const orderMarks = ['First: ', 'Second: '] as const;
 
 export interface StoryEvent {
   readonly thread: string;
-  readonly step: StepId;
+  /** Of its step; empty for a delay. */
+  readonly lineage: string;
   /** A clause such as "readFile (bank.js:6) completes". */
   readonly text: TranslatableText;
   /** In user code if possible; null if unknown. */

@@ -17,6 +17,8 @@ export interface OperationSite {
   readonly call: SourceLocation | null;
   /** The innermost user code that led to it. */
   readonly userCode: SourceLocation | null;
+  /** Whether `userCode` was not on the stack, but has started the chain of callbacks that led here. */
+  readonly isIndirect: boolean;
   /**
    * Whether it belongs to a test runner or to Node.js itself. Its steps are never delayed, and a replay doesn't wait for them, because
    * they vary with caches and with the speed of other processes.
@@ -27,6 +29,11 @@ export interface OperationSite {
 /** One callback of the event loop, with the microtasks that follow it. */
 export interface Step {
   readonly id: StepId;
+  /**
+   * A hash of the chain of its causes. If two calls of a function swap their order, their steps swap their ids, but keep their lineages.
+   * It changes with the order in which `Promise.all` is fulfilled, so delays and replays use the id.
+   */
+  readonly lineage: string;
   readonly kind: StepKind;
   /** Virtual milliseconds since the thread's user code started. */
   readonly atMs: number;

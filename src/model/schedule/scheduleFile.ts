@@ -74,6 +74,7 @@ const fields =
 const location = optional(fields({ file: text, line: number, column: number }), null);
 const step = fields({
   id: text,
+  lineage: text,
   kind: is('a kind of step', (value) => typeof value === 'string' && Object.hasOwn(stepTraits, value)),
   atMs: number,
   cause: optional(text),
@@ -88,7 +89,7 @@ const thread = fields({
   // It becomes the name of a file.
   name: is('the name of a thread', (value) => typeof value === 'string' && /^[a-z\d]{1,10}-\d{1,6}$/.test(value)),
   epochMs: number,
-  sites: each(object, fields({ api: text, call: location, userCode: location, isBackground: boolean })),
+  sites: each(object, fields({ api: text, call: location, userCode: location, isIndirect: boolean, isBackground: boolean })),
   steps: list(step),
   delays: each(object, number),
 });

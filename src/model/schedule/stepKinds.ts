@@ -41,7 +41,7 @@ export const stepTraits: Readonly<Record<StepKind, StepKindTraits>> = {
   effect: { delay: 'latency', isInput: false, clause: (operation) => translatableText('{0} takes effect', operation) },
   completion: { delay: 'latency', isInput: false, clause: (operation) => translatableText('{0} completes', operation) },
   /** Bytes, the end of a stream, or a datagram. */
-  data: { delay: 'latency', isInput: true, clause: (operation) => translatableText('data arrives for {0}', operation) },
+  data: { delay: 'latency', isInput: true, clause: (operation) => translatableText('data arrives on the connection of {0}', operation) },
   connection: { delay: 'latency', isInput: true, clause: (operation) => translatableText('{0} accepts a connection', operation) },
   message: { delay: 'latency', isInput: false, clause: (operation) => translatableText('a message arrives for {0}', operation) },
   /** A message between two ports of one thread, a signal, or the completion of a write. */
@@ -53,5 +53,5 @@ export const stepTraits: Readonly<Record<StepKind, StepKindTraits>> = {
   return: { delay: 'none', isInput: false, clause: (operation) => translatableText('{0} returns', operation) },
 };
 
-/** Longer pauses happen too, but would break every program that relies on the order of its timers. */
-export const maxPauseMs = 10;
+/** As on a busy machine. Longer pauses happen too, but would break almost every test that has a timer. */
+export const maxPauseMs = 100;

@@ -24,7 +24,12 @@ export class NativeLoop {
   constructor(internals: Internals) {
     this.#internals = internals;
     const { scheduleTimer, toggleTimerRef, toggleImmediateRef } = internals.timersBinding;
-    this.#native = { scheduleTimer, toggleTimerRef, toggleImmediateRef };
+    // Optimized code crashes if they are called on another object.
+    this.#native = {
+      scheduleTimer: scheduleTimer.bind(internals.timersBinding),
+      toggleTimerRef: toggleTimerRef.bind(internals.timersBinding),
+      toggleImmediateRef: toggleImmediateRef.bind(internals.timersBinding),
+    };
   }
 
   start({ decide, resumeImmediates, afterStep }: LoopCallbacks): void {

@@ -73,9 +73,10 @@ export class Phases implements Order {
   #waitForPoll(hasWaited: boolean): Decision | undefined {
     const { time, operations, timers } = this.#parts;
     const ready = operations.ready();
-    // As in libuv, the timeout of the poll is in whole milliseconds.
-    const timerMs = timers.nextDueMs + (time.nowMs % 1);
-    const dueMs = ready.reduce((earliest, { held }) => Math.min(earliest, held[0]!.dueMs), timers.hasReferencedImmediates ? 0 : timerMs);
+    const dueMs = ready.reduce(
+      (earliest, { held }) => Math.min(earliest, held[0]!.dueMs),
+      timers.hasReferencedImmediates ? 0 : timers.nextDueMs,
+    );
     if (dueMs === Number.POSITIVE_INFINITY) return idle;
     const keepsRunning = ready.length > 0 || timers.hasReferencedImmediates || timers.hasReferencedTimers;
     // Only a wait shows whether an open handle keeps the thread running.

@@ -24,6 +24,8 @@ export class Timers {
   /** The time of Node's timers at virtual time 0. */
   readonly #originMs: number;
   readonly #operations = new WeakMap<object, Operation>();
+  /** The fraction of a millisecond at which each timer was created. */
+  readonly #fractionsMs = new WeakMap<object, number>();
   /** By the id of the operation. Only kept for a replay. */
   #pending: Map<string, Timeout> | undefined;
 
@@ -45,6 +47,7 @@ export class Timers {
     this.#operations.set(resource, operation);
     this.#pending?.set(operation.id, resource as Timeout);
     this.#time.nowMs += this.#delays.pauseBefore(nextStepId(operation) + beforeStart, operation.site);
+    if (type === 'Timeout') this.#fractionsMs.set(resource, this.#time.nowMs % 1);
     this.#onCreate();
   }
 
@@ -67,9 +70,10 @@ export class Timers {
     return this.#internals.timersBinding.timeoutInfo[0]! > 0;
   }
 
-  /** When the next timer is due, in whole virtual milliseconds; infinite if there is none. */
+  /** When the next timer is due; infinite if there is none. Node.js counts whole milliseconds, but a timer doesn't fire early here. */
   get nextDueMs(): number {
-    return (this.#internals.timers.timerListQueue.peek()?.expiry ?? Number.POSITIVE_INFINITY) - this.#originMs;
+    const list = this.#internals.timers.timerListQueue.peek();
+    return list === undefined ? Number.POSITIVE_INFINITY : list.expiry - this.#originMs + (this.#fractionsMs.get(list._idlePrev) ?? 0);
   }
 
   /** The operation of the next timer; undefined if it was started before user code. */

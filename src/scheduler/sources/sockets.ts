@@ -31,6 +31,8 @@ export class Sockets {
     resources.onCreate((handle, { traits, operation }) => {
       if (traits.kind === 'data' && traits.source === 'peer') this.#unknown.set(handle, operation);
     });
+    // An HTTP server would read its sockets in native code, without a callback. It also reads through JavaScript, as it does for TLS.
+    wrapMethod((binding('http_parser').HTTPParser as Methods).prototype as object, 'consume', () => undefined);
     const [tcp, pipe] = [binding('tcp_wrap').TCP, binding('pipe_wrap').Pipe].map((type) => (type as Methods).prototype as object);
     for (const [prototype, name] of [
       [tcp, 'connect'],

@@ -2,6 +2,7 @@
 //
 // A file operation is a step of its own, during which nothing else runs. Otherwise the threads of the pool would decide its effect.
 
+import { AsyncResource } from 'node:async_hooks';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
@@ -43,7 +44,7 @@ export class ThreadPool {
           const start = (): unknown => Reflect.apply(call, self, args);
           // Native code checks descriptors, and its error must reach the caller.
           if (needsDescriptor && !isDescriptor(args[0])) return start();
-          return args.includes(files.kUsePromises) ? this.#promiseEffect(effect, start) : this.#callWithRequest(effect, args.at(-1), start);
+          return args.includes(files.kUsePromises) ? this.#promiseEffect(effect, start) : this.#callWithRequest(effect, args, start);
         });
       }
     }
@@ -53,15 +54,16 @@ export class ThreadPool {
     }
     for (const name of ['compile', 'instantiate']) {
       wrapMethod(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
-        this.#holdResult(this.#parts.steps.startOperation('WebAssembly'), Reflect.apply(compile, self, args)),
+        this.#holdResult(this.#parts.steps.startOperation('WebAssembly'), 'WebAssembly', Reflect.apply(compile, self, args)),
       );
     }
     this.#resources.onCreate((resource, known) => this.#wrapJob(resource, known));
   }
 
-  /** The last argument of a call with a callback is its request. Any other call is synchronous. */
-  #callWithRequest(name: string, last: unknown, start: () => unknown): unknown {
-    const request = typeof last === 'object' && last !== null ? this.#resources.get(last) : undefined;
+  /** A call with a callback has a request among its arguments. Any other call is synchronous. */
+  #callWithRequest(name: string, args: readonly unknown[], start: () => unknown): unknown {
+    const requests = args.map((value) => (typeof value === 'object' && value !== null ? this.#resources.get(value) : undefined));
+    const request = requests.find((known) => known !== undefined);
     return request === undefined ? start() : this.#holdEffect(request.operation, name, start);
   }
 
@@ -80,32 +82,43 @@ export class ThreadPool {
 
   #promiseEffect(name: string, start: () => unknown): Promise<unknown> {
     const operation = this.#parts.steps.startOperation(name);
-    return new NativePromise((resolve, reject) => {
-      this.#holdEffect(operation, name, () => this.#settleLater(operation, start, resolve, reject));
-    });
+    return this.#promiseLater(operation, 'FSREQPROMISE', (settleLater) => this.#holdEffect(operation, name, () => settleLater(start)));
   }
 
-  #holdResult(operation: Operation, result: unknown): Promise<unknown> {
+  #holdResult(operation: Operation, type: string, result: unknown): Promise<unknown> {
     this.#parts.operations.inPool.add(operation);
-    return new NativePromise((resolve, reject) => this.#settleLater(operation, () => result, resolve, reject));
+    return this.#promiseLater(operation, type, (settleLater) => settleLater(() => result));
   }
 
-  /** Native code settles these promises itself, so the program gets another one. */
-  #settleLater(operation: Operation, start: () => unknown, resolve: (value: unknown) => void, reject: (error: unknown) => void): void {
-    const hold = (settle: (result: unknown) => void) => (result: unknown) =>
-      this.#parts.operations.hold(operation, { kind: 'completion', run: () => settle(result) });
-    try {
-      Reflect.apply(then, start(), [hold(resolve), hold(reject)]);
-    } catch (error) {
-      hold(reject)(error);
-    }
+  /**
+   * Native code settles its promises itself, so the program gets another one. `begin` receives a function that holds the result of the
+   * native promise. As in Node.js, it is delivered within an async resource, which a timeline shows as the cause.
+   */
+  #promiseLater(operation: Operation, type: string, begin: (settleLater: (start: () => unknown) => void) => void): Promise<unknown> {
+    const scope = new AsyncResource(type, { requireManualDestroy: true });
+    const hold = (settle: (result: unknown) => void) => (result: unknown) => {
+      const run = (): void => {
+        scope.runInAsyncScope(settle, undefined, result);
+        scope.emitDestroy();
+      };
+      this.#parts.operations.hold(operation, { kind: 'completion', run });
+    };
+    return new NativePromise((resolve, reject) =>
+      begin((start) => {
+        try {
+          Reflect.apply(then, start(), [hold(resolve), hold(reject)]);
+        } catch (error) {
+          hold(reject)(error);
+        }
+      }),
+    );
   }
 
   /** `result`: of the call that has started it. */
   #startWork(resource: object, result: unknown): unknown {
     const operation = this.#resources.get(resource)?.operation;
     if (operation === undefined) return result;
-    if (result instanceof NativePromise) return this.#holdResult(operation, result);
+    if (result instanceof NativePromise) return this.#holdResult(operation, 'CRYPTOJOB', result);
     // Anything else is an error code, or the result of a synchronous job.
     if (!result) this.#parts.operations.inPool.add(operation);
     return result;

@@ -4,6 +4,7 @@
 // `import()` resolves from in the result of `new AsyncFunction`.
 
 import { runtimeGlobal } from '../../../model/launch.ts';
+import { findVitestMap } from '../../../model/vitestSourceMap.ts';
 import { vm } from '../../nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../../patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
@@ -23,12 +24,6 @@ export interface EvaluatedDependencies {
   instrument(request: InstrumentRequest): string | undefined;
   /** Called once for each context in which instrumented code runs. */
   hideInstrumentation(realm: Realm): void;
-}
-
-interface VitestGlobals {
-  readonly __vitest_worker__?: {
-    readonly evaluatedModules?: { getModuleById(id: unknown): { readonly meta?: { readonly sourceMap?: unknown } } | undefined };
-  };
 }
 
 const usesVm = /\/node_modules\/(?:vitest|vite-node|jest-runtime)\//;
@@ -72,10 +67,4 @@ function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDepen
       hideInstrumentation(globals);
     });
   };
-}
-
-/** Vitest 5 doesn't append the source map to the code. */
-function findVitestMap(globals: object | undefined, scriptName: unknown): string | undefined {
-  const map = (globals as VitestGlobals | undefined)?.__vitest_worker__?.evaluatedModules?.getModuleById(scriptName)?.meta?.sourceMap;
-  return typeof map === 'string' ? map : undefined;
 }

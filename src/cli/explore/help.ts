@@ -1,0 +1,53 @@
+// The help texts of `explore` and `replay`, at most 80 columns wide.
+
+export const exploreHelp = `Usage: trace-concurrency explore [options] program [args…]
+       trace-concurrency explore [options] -- command [args…]
+
+Runs a test or program many times, each time with its timers and I/O callbacks
+in another order that Node.js could produce. Stops at a failure, names the two
+events whose order decides, and saves the schedule for "replay".
+
+Each run has its own copy of the current folder. Select as few tests as you can:
+
+  trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
+
+Options (must come before the program)
+  --runs N       Try at most N schedules. Default: 100, or no limit with --for
+  --for 30s      Start no further schedule after this time
+  --seed S       Start with this seed, to try other schedules. Default: 0
+  --jobs N       Run N schedules at a time. Use 1 if the runs share a port or a
+                 database. Default: the number of processors, at most 8
+  --timeout 20s  A run that takes longer has failed. Default: ten times the
+                 duration of the first run, and at least 10 s
+  --in-place     Run in the current folder itself, one schedule at a time
+  --out FILE     Save the schedule in FILE. Default:
+                 .trace-concurrency/<time>-<program>.schedule.json
+  --no-timeline  Do not record the failing and the passing run
+  --json         Print one JSON object
+  --markdown     Print Markdown, for CI or a coding agent
+  --progress     Print the progress to stderr, even if that is not a terminal
+  --node PATH    Use this Node.js, as for "run"
+
+Ctrl+C stops the search and prints what is known so far.
+Exits with code 1 if the command failed, 0 if it didn't, and 130 if canceled.
+`;
+
+export const replayHelp = `Usage: trace-concurrency replay FILE [options] [-- command [args…]]
+
+Runs a command in the order that "explore" has saved in FILE. If the code has
+changed, it says at which step the run differs, and continues from there.
+
+Without a command, runs the one that you explored, in its folder. For a file
+from another machine, pass the command, which then runs in the current folder.
+
+  --times N      Repeat it N times, and print only the results
+  --debug        Wait for a debugger on port 9229, and run in the folder itself.
+                 Breakpoints change neither the order nor any timeout
+  --trace FILE   Also record the run, and write its trace to FILE
+  --in-place     Run in the folder itself, instead of a copy
+  --timeout 20s  A run that takes longer has failed. Default: 15 s more than
+                 in "explore"
+  --node PATH    Use this Node.js, as for "run"
+
+Exits with code 1 if the command failed, and with 0 if it passed.
+`;
