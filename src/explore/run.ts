@@ -25,7 +25,7 @@ export interface Runner {
 
 /** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */
 const errorLine =
-  /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert)[.(].*\)$|^thrown: |^error: [^|]|^'test timed out/;
+  /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert(\.\w+)?)\((received|[\w.]+\(\)\))|^thrown: |^error: [^|]|^'test timed out/;
 /** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
 const failedTestLine = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
 const maxErrorLength = 200;

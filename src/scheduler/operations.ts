@@ -5,7 +5,7 @@ import type { StepId } from '../model/schedule/schedule.ts';
 import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
 import type { DelayPlan } from './delays.ts';
 import type { Site } from './sites.ts';
-import { realMs, type VirtualTime } from './virtualTime.ts';
+import type { VirtualTime } from './virtualTime.ts';
 
 export interface Operation {
   readonly id: string;
@@ -23,8 +23,8 @@ export interface Operation {
   stream?: Operation | undefined;
   /** Of a worker: its ports, whose messages come before its exit. */
   ports?: Operation[];
-  /** Set if another process or thread causes its callbacks: both clocks at its last one. */
-  lastContact?: { readonly atMs: number; readonly atRealMs: number };
+  /** Whether another process or thread causes its callbacks. */
+  isExternal?: boolean;
 }
 
 export interface RunningStep {
@@ -78,14 +78,15 @@ export class Operations {
 
   /** Another process or thread causes the callbacks of this operation, in real time. */
   markExternal(operation: Operation): void {
-    operation.lastContact ??= { atMs: this.#time.nowMs, atRealMs: realMs() };
+    operation.isExternal = true;
     this.#time.stopSkipping();
   }
 
   hold(operation: Operation, arrival: Arrival): void {
     const { id, held, stepCount } = operation;
+    if (operation.isExternal || arrival.kind === 'message' || arrival.kind === 'connection') this.#time.endWait();
     const latencyMs = this.#delays.latencyOf(operation, stepCount + held.length, arrival.kind);
-    held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#arrivalMs(operation) + latencyMs) });
+    held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#time.nowMs + latencyMs) });
     this.inPool.delete(operation);
     this.#waiting.set(id, operation);
     this.#onArrival();
@@ -126,16 +127,6 @@ export class Operations {
     for (const request of this.#waiting.values()) {
       if (request.stream === operation) request.held[0] = { ...request.held[0]!, kind: 'close' };
     }
-  }
-
-  /** What another process does takes at least as long in virtual time as it really did. */
-  #arrivalMs(operation: Operation): number {
-    const { lastContact } = operation;
-    if (lastContact === undefined) return this.#time.nowMs;
-    const atRealMs = realMs();
-    const atMs = Math.max(this.#time.arrivalMs, lastContact.atMs + atRealMs - lastContact.atRealMs);
-    operation.lastContact = { atMs, atRealMs };
-    return atMs;
   }
 }
 

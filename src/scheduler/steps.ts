@@ -32,7 +32,8 @@ export class Steps {
 
   /** Creates an operation at the site of the current stack. */
   startOperation(type: string): Operation {
-    const { sites, operations } = this.#parts;
+    const { sites, operations, time } = this.#parts;
+    if (this.running === undefined) time.restartWait();
     return operations.create(sites.current(type, this.running?.site), this.running);
   }
 

@@ -32,6 +32,7 @@ export class VirtualTime {
   advanceTo(timeMs: number): void {
     this.nowMs = Math.max(this.nowMs + 2 * busyReadings * readingMs, timeMs);
     this.#readings = 0;
+    this.#waited.targetMs = this.nowMs;
   }
 
   /** From now on, waiting takes real time. Otherwise a timeout would expire before another process could answer. */
@@ -45,9 +46,16 @@ export class VirtualTime {
     return !this.#isReal;
   }
 
-  /** The virtual time that corresponds to this moment of a wait. */
-  get arrivalMs(): number {
-    return this.#isReal ? Math.max(this.nowMs, this.#countWaiting()) : this.nowMs;
+  /** Something has arrived from outside, so the time that the thread has waited for it has passed. */
+  endWait(): void {
+    if (this.#isReal) this.nowMs = Math.max(this.nowMs, this.#countWaiting());
+  }
+
+  /** An operation starts at `nowMs`, so the time that the thread has waited before does not count for it. */
+  restartWait(): void {
+    if (!this.#isReal) return;
+    this.#waited.targetMs = this.nowMs;
+    this.#countWaiting();
   }
 
   /** Returns how many real milliseconds must pass before virtual time may advance to `targetMs`. */

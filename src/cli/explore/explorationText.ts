@@ -51,16 +51,10 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
     case 'alwaysFails':
       return [
         [
-          { text: `It failed in all ${schedules} (${duration}).`, emphasis: 'bad' },
+          { text: `It failed every time, in ${schedules} (${duration}).`, emphasis: 'bad' },
           { text: report.error, isItem: true },
         ],
-        [
-          {
-            text: report.passesUnscheduled
-              ? passesUnscheduled
-              : 'It also fails without the scheduler, so the order is probably not the reason.',
-          },
-        ],
+        report.isCanceled ? [] : [{ text: report.passesUnscheduled ? passesUnscheduled : failsUnscheduled }],
       ];
     case 'noFailure': {
       const result = report.unconfirmed === 0 ? 'No failure' : 'No repeatable failure';
@@ -77,8 +71,8 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   }
 }
 
-const passesUnscheduled =
-  'It passes without the scheduler. It may depend on real time, such as the times of files or the duration of a computation.';
+const failsUnscheduled = 'It also fails without the scheduler, so the order is probably not the reason.';
+const passesUnscheduled = 'It passes without the scheduler. It may depend on real time, such as the duration of a computation.';
 
 function failureParagraphs({ error, story, file, timelines }: FoundFailure, headline: string): readonly Paragraph[] {
   const item = (label: string, { text, place }: StoryEvent): Line => ({ text: label + translateText(text), isItem: true, place });

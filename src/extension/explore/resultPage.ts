@@ -46,7 +46,7 @@ function bodyOf(report: ExplorationReport): readonly string[] {
       return [text('p', t('Found a failure in {0} ({1}).', schedules, duration), 'bad'), ...failureParts(report.failure, again)];
     case 'alwaysFails': {
       const reason = report.passesUnscheduled
-        ? t('It passes without the scheduler. It may depend on real time, such as the times of files or the duration of a computation.')
+        ? t('It passes without the scheduler. It may depend on real time, such as the duration of a computation.')
         : t('It also fails without the scheduler, so the order is probably not the reason.');
       const headline = text('p', t('It failed every time, in {0} ({1}).', schedules, duration), 'bad');
       return [headline, text('pre', report.error), ...(report.isCanceled ? [] : [text('p', reason)]), again, output(report.output)];

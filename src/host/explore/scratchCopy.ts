@@ -8,6 +8,7 @@ import {
   mkdirSync,
   readdirSync,
   readlinkSync,
+  realpathSync,
   rmSync,
   type Stats,
   symlinkSync,
@@ -29,6 +30,7 @@ export class ScratchCopy {
   /** For the temporary files of the run. */
   readonly temporary: string;
   readonly #source: string;
+  readonly #parent: string;
   /** The state of each copied file, to see whether a run has changed it. */
   readonly #copied = new Map<string, string>();
   #total = { files: 0, bytes: 0 };
@@ -44,6 +46,7 @@ export class ScratchCopy {
     const top = findTop(source);
     this.root = join(folder, 'copy', basename(top), relative(top, source));
     mkdirSync(this.root, { recursive: true });
+    this.#parent = realpathSync(dirname(this.root));
     for (let [from, to] = [source, this.root]; from !== top; [from, to] = [dirname(from), dirname(to)]) {
       const others = readdirSync(dirname(from)).filter((name) => name !== basename(from));
       for (const name of others) symlinkSync(join(dirname(from), name), join(dirname(to), name), 'junction');
@@ -53,7 +56,8 @@ export class ScratchCopy {
   /** Undoes what the last run has changed. @throws HostError OUTPUT_UNWRITABLE */
   reset(): void {
     try {
-      mkdirSync(this.temporary, { recursive: true });
+      if (realpathSync(dirname(this.root)) !== this.#parent) throw new Error('a run has replaced a folder above the copy by a link');
+      makeFolder(this.temporary);
       for (const name of readdirSync(this.temporary)) if (!caches.test(name)) remove(join(this.temporary, name));
       this.#total = { files: 0, bytes: 0 };
       this.#copyFolder(this.#source, this.root);
@@ -64,8 +68,7 @@ export class ScratchCopy {
   }
 
   #copyFolder(source: string, target: string): void {
-    if (lstatSync(target, { throwIfNoEntry: false })?.isDirectory() === false) remove(target);
-    mkdirSync(target, { recursive: true });
+    makeFolder(target);
     const names = new Set(readdirSync(source).filter((name) => name !== tracesFolderName));
     for (const name of readdirSync(target)) if (!names.has(name)) remove(join(target, name));
     for (const name of names) {
@@ -94,6 +97,12 @@ export class ScratchCopy {
 function stateOf(path: string): string {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   return stats === undefined ? '' : [stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join();
+}
+
+/** Replaces a link, because the next step deletes what the folder contains. */
+function makeFolder(path: string): void {
+  if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === false) remove(path);
+  mkdirSync(path, { recursive: true });
 }
 
 /** Removes links, not their targets. */

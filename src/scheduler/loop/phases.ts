@@ -77,10 +77,11 @@ export class Phases implements Order {
       (earliest, { held }) => Math.min(earliest, held[0]!.dueMs),
       timers.hasReferencedImmediates ? 0 : timers.nextDueMs,
     );
+    const realMs = time.waitFor(dueMs);
     if (dueMs === Number.POSITIVE_INFINITY) return idle;
     const keepsRunning = ready.length > 0 || timers.hasReferencedImmediates || timers.hasReferencedTimers;
     // Only a wait shows whether an open handle keeps the thread running.
-    const ms = Math.max(time.waitFor(dueMs), keepsRunning || hasWaited ? 0 : 1);
+    const ms = Math.max(realMs, keepsRunning || hasWaited ? 0 : 1);
     if (ms > 0) return { kind: 'wait', ms, keepsRunning };
     time.advanceTo(timers.hasReferencedImmediates ? time.nowMs + iterationMs : dueMs);
     this.#batch = ready

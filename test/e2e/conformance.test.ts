@@ -1,0 +1,24 @@
+// The scheduler produces only orders that Node.js could produce. `npm run soak -- conformance` tries thousands on all versions.
+
+import { expect, it } from 'vitest';
+import { allNodes, nodes } from '../support/nodes.ts';
+import { conformancePrograms, withConformanceProgram } from '../support/scheduledRuns.ts';
+
+/** These use the internals that differ most between versions. */
+const onAllNodes = ['phases.mjs', 'filePromises.mjs', 'tcpStreams.mjs'];
+const cases = conformancePrograms.flatMap((name) => (onAllNodes.includes(name) ? allNodes : nodes).map((node) => ({ name, ...node })));
+
+it.concurrent.each(cases)('$name keeps its promises on Node $version while many steps are delayed', async ({ name, path }) => {
+  const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 10 } };
+  const { ended, output, schedule } = await withConformanceProgram(name, path, (command) => command.run(plan, false));
+  expect({ ended, output }).toEqual({ ended: 0, output: '' });
+  expect(schedule.threads.flatMap(({ steps }) => steps)).not.toEqual([]);
+});
+
+it('a replay repeats what a child process and a worker say, and when', async () => {
+  await withConformanceProgram('parts/answers.mjs', process.execPath, async (command) => {
+    const recorded = await command.run({ seed: 1, delays: {}, random: { share: 0.5, minMs: 0.1, maxMs: 10 } }, false);
+    expect([recorded.schedule.threads.length, recorded.output.trim().split('\n').length]).toEqual([3, 15]);
+    for (let count = 0; count < 2; count++) expect((await command.replay(recorded.schedule)).output).toBe(recorded.output);
+  });
+});

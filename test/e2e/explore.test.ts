@@ -1,0 +1,121 @@
+// `explore` and `replay` on real programs. `npm run soak -- races exploreRunners` covers published packages and the other test runners.
+
+import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { isRunning } from '../../src/host/writers.ts';
+import type { ExplorationReport } from '../../src/model/schedule/report.ts';
+import { translateText } from '../../src/text/translate.ts';
+import { bankFiles, bankStory } from '../support/flakyBank.ts';
+import { commandLine, makeFolder, runCli, start } from '../unit/cli/commandLine.ts';
+import { exportLines } from './support/runs.ts';
+
+const cli = (cwd: string, env: NodeJS.ProcessEnv, ...args: readonly string[]): ReturnType<typeof start> =>
+  start(cwd, process.execPath, [commandLine, ...args], { ...process.env, ...env });
+
+it('makes a flaky test fail, names the two lines, records both orders, replays it, and shows that the fix works', async () => {
+  const folder = realpathSync(makeFolder(bankFiles));
+  const command = ['--', process.execPath, 'bank.test.ts'];
+  const explored = await runCli(folder, 'explore', '--json', ...command);
+  const report = JSON.parse(explored.stdout) as ExplorationReport;
+  if (report.kind !== 'failure') return expect.fail(explored.stdout);
+  const { error, story, timelines, file } = report.failure;
+  expect([explored.code, error, translateText(story.sentence)]).toEqual([1, expect.stringContaining('2 !== 3'), bankStory]);
+  expect(story.order?.map(({ place }) => place?.file)).toEqual([join(folder, 'bank.ts'), join(folder, 'bank.ts')]);
+  expect(story.delays).toHaveLength(1);
+  expect(readdirSync(folder).sort()).toEqual(['.trace-concurrency', 'bank.test.ts', 'bank.ts']);
+
+  const [failing, passing] = [timelines!.failing, timelines!.passing!].map(exportLines);
+  const marksIn = (lines: typeof failing): unknown => lines.flatMap(({ name }) => /^(First|Second): \w+/.exec(String(name))?.[0] ?? []);
+  expect([failing, passing].map(marksIn)).toEqual([
+    ['First: readFile', 'Second: writeFile'],
+    ['First: writeFile', 'Second: readFile'],
+  ]);
+  expect(failing).toContainEqual(
+    expect.objectContaining({ name: 'deposit', source: expect.objectContaining({ file: join(folder, 'bank.ts') }) }),
+  );
+
+  expect(await runCli(makeFolder(), 'replay', file, '--times', '3')).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^3 of 3: The same failure, in the same order/),
+  });
+  expect(await cli(folder, { LOCKED: '1' }, 'replay', file).ended).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/It passed.\nThe run differs from the recording at step \d+ of \d+.\n {2}Recorded: readFile \(bank.ts/),
+  });
+  expect(await cli(folder, { LOCKED: '1' }, 'explore', '--runs', String(report.runs), ...command).ended).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^No failure in \d+ schedules/),
+  });
+});
+
+it('finds a test that fails without delays and passes with one', async () => {
+  const folder = makeFolder({
+    'app.mjs': `import { stat } from 'node:fs/promises';
+let isReady = false;
+setTimeout(() => { isReady = true; }, 2);
+await stat('.');
+if (!isReady) throw new Error('not ready');`,
+  });
+  const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
+  expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
+});
+
+it('blames Math.random, and not the order, if that decides', async () => {
+  const folder = makeFolder({ 'app.mjs': 'if (Math.random() < 0.5) throw new Error("unlucky");' });
+  expect((await runCli(folder, 'explore', '--no-timeline', 'app.mjs')).stdout).toContain('the numbers that Math.random returns');
+});
+
+it('says so if a command fails in every order, for example by running into the time limit', async () => {
+  const folder = makeFolder({ 'app.mjs': 'if (process.env.NODE_OPTIONS) for (;;);' });
+  const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs').ended;
+  expect([code, stdout]).toEqual([
+    1,
+    expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
+  ]);
+});
+
+it('ends the processes of its runs and deletes their folders when it is canceled', async () => {
+  const [scratch, pids] = [makeFolder(), join(makeFolder(), 'pids')];
+  const folder = makeFolder({
+    'app.cjs': `const { pid } = require('node:child_process').spawn('sleep', ['1000']);
+require('node:fs').writeFileSync(${JSON.stringify(pids)}, JSON.stringify([process.pid, pid]));`,
+  });
+  const running = cli(folder, { TMPDIR: scratch }, 'explore', 'app.cjs');
+  await expect.poll(() => existsSync(pids) && readFileSync(pids, 'utf8')).toMatch(/]$/);
+  running.child.kill('SIGINT');
+  expect(await running.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/^Canceled/) });
+  await expect.poll(() => (JSON.parse(readFileSync(pids, 'utf8')) as number[]).filter(isRunning)).toEqual([]);
+  expect(readdirSync(scratch).filter((name) => name.startsWith('tc-'))).toEqual([]);
+});
+
+it.each([
+  [['--', 'true'], 2, 'expected the command to run JavaScript or TypeScript from'],
+  [['--', 'no-such-command'], 2, 'no-such-command: cannot be started'],
+  [['--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'], 125, "can't be scheduled: "],
+  [['--runs', '0', 'app.mjs'], 2, '--runs: expected a number greater than 0, found "0"'],
+])('explore %j does not start', async (args, code, message) => {
+  expect(await runCli(makeFolder({ 'app.mjs': '' }), 'explore', ...args)).toMatchObject({ code, stderr: expect.stringContaining(message) });
+});
+
+it('does not run the command in a file that this user has not written', async () => {
+  const folder = makeFolder();
+  const failure = { error: '', signature: '' };
+  const file = {
+    version: 1,
+    runId: 'x',
+    cwd: folder,
+    command: ['touch', 'ran'],
+    isProgram: false,
+    failure,
+    usualErrors: [],
+    limitMs: 1000,
+  };
+  writeFileSync(join(folder, 'foreign.schedule.json'), JSON.stringify({ ...file, thread: '', seed: 0, threads: [] }));
+  const { code, stderr } = await runCli(folder, 'replay', 'foreign.schedule.json', '--in-place');
+  expect([code, stderr, existsSync(join(folder, 'ran'))]).toEqual([
+    2,
+    expect.stringContaining('If you trust it, add: -- touch ran'),
+    false,
+  ]);
+});

@@ -1,0 +1,34 @@
+// Runs programs under the scheduler without the command line.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
+
+const root = join(import.meta.dirname, '../..');
+const conformanceFolder = join(root, 'test/programs/conformance');
+
+export const conformancePrograms: readonly string[] = readdirSync(conformanceFolder).filter((name) => name.endsWith('.mjs'));
+
+/** Passes the program to `use`, and cleans up afterwards. */
+export async function withConformanceProgram<Result>(
+  name: string,
+  node: string,
+  use: (command: ScheduledCommand) => Promise<Result>,
+): Promise<Result> {
+  const command = new ScheduledCommand({
+    kind: 'command',
+    command: [node, name],
+    cwd: conformanceFolder,
+    environment: process.env,
+    preload: join(root, 'dist/preload.cjs'),
+    scheduler: join(root, 'dist/scheduler.cjs'),
+    isInPlace: true,
+    signal: new AbortController().signal,
+  });
+  command.limitMs = 120_000;
+  try {
+    return await use(command);
+  } finally {
+    await command.dispose();
+  }
+}

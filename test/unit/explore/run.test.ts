@@ -1,0 +1,40 @@
+// How a run has failed, according to the output of each test runner.
+
+import { expect, it } from 'vitest';
+import { findUsualErrors, haveSameOutcome, judge, type Run } from '../../../src/explore/run.ts';
+
+const failWith = (output: string, usualOutput = ''): Run =>
+  judge({ ended: 1, output, schedule: { seed: 0, threads: [] } }, findUsualErrors(usualOutput));
+
+it.each([
+  [
+    'node:test',
+    '✖ adds (1.2ms)\n  AssertionError [ERR_ASSERTION]: Not equal:\n\n  2 !== 3\n',
+    'AssertionError [ERR_ASSERTION]: Not equal: 2 !== 3',
+  ],
+  ['TAP', "not ok 1 - adds\n  ---\n  error: 'no total'\n", "error: 'no total'"],
+  [
+    'Jest',
+    'FAIL ./a.test.ts\n  ● adds\n\n    expect(received).toBe(expected) // Object.is equality\n',
+    'expect(received).toBe(expected) // Object.is equality',
+  ],
+  ['Vitest', ' FAIL  a.test.ts > adds\n\u001b[31mError: Test timed out in 5000ms.\u001b[39m\n', 'Error: Test timed out in 5000ms.'],
+  ['a runner that only names the test', 'FAIL ./a.test.ts\n  ● adds\n\n    no total\n', '● adds'],
+  ['a silent program', '', 'Exit code 1'],
+])('finds the error in the output of %s', (_runner, output, error) => {
+  expect(failWith(output).failure?.error).toBe(error);
+});
+
+it('ignores an error that the program prints even if it passes', () => {
+  expect(failWith('Error: retry 7\nTypeError: no total', 'Error: retry 2').failure?.error).toBe('TypeError: no total');
+});
+
+it('treats failures as equal if only numbers, paths and values differ, but not if the test or the error does', () => {
+  const failure = failWith("✖ adds (1.2ms)\nError: 'ab' is not in /tmp/aBc after 3 ms");
+  const others = [
+    "✖ adds (30ms)\nError: 'cd' is not in /tmp/xYz after 9 ms",
+    "✖ removes (1.2ms)\nError: 'ab' is not in /tmp/aBc after 3 ms",
+    '✖ adds (1.2ms)\nError: closed',
+  ];
+  expect(others.map((output) => haveSameOutcome(failWith(output), failure))).toEqual([true, false, false]);
+});
