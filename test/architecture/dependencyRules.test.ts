@@ -81,6 +81,10 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/model\/|node:)/)).toEqual([]);
   });
 
+  it('the scheduler bundle contains only scheduler, model and node:*', () => {
+    expect(findForbidden(inputsOf('scheduler'), /^(src\/scheduler\/|src\/model\/|node:)/)).toEqual([]);
+  });
+
   it('the transform bundle contains only transform, model and the parsers', () => {
     expect(
       findForbidden(

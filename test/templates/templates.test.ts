@@ -23,9 +23,9 @@ const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').re
 const maxSourceLines = { template: 2000, lab: 2500 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and fetch. `npm run soak -- templates` runs them in full. */
-const shortRuns = { SCHEDULES: '100', KILLS: '2' };
+const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
 /** Parts of the names of stress tests, which only `npm run soak -- templates` runs. Others with the same processes and faults run here. */
-const stressTests = ['a cluster under chaos', 'workers that are killed at random', 'a run survives a restart of Redis'];
+const stressTests = ['workers that are killed at random', 'a run survives a restart of Redis'];
 
 /** A busy machine can make any program slow. */
 const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
