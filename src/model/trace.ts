@@ -1,4 +1,4 @@
-// A trace in memory. Tables are stored as columns (struct of arrays), which keeps millions of rows small and fast.
+// A trace in memory. Tables are stored as columns (struct of arrays), which keeps millions of rows small and fast. Long because it declares every column of every table.
 //
 // Rows are identified by their index, which stays the same while a trace grows. The exceptions are threads, and messages and spans that
 // replace one that has disappeared. Tasks, slices, waits and events of all threads are in the order in which they were replayed: the slices
