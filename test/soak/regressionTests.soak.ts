@@ -10,6 +10,7 @@ const imported = "import store from 'store';";
 const projects: Readonly<Record<string, FlakyProject>> = {
   // With `spec`, the explored command loads the regression test too.
   Mocha: { name: 'store.js', header: required, manifest: { scripts: { test: 'mocha' }, mocha: { spec: 'test' } } },
+  'node:test': { name: 'store.test.ts', header: `import { it } from 'node:test'; ${imported}`, manifest: { type: 'module' } },
   Vitest: { name: 'store.test.ts', header: `import { it } from 'vitest'; ${imported}`, manifest: {} },
   Jest: { name: 'store.spec.js', header: required, manifest: { scripts: { test: 'jest' } } },
 };
