@@ -1,6 +1,6 @@
 // Finds the site of an operation in the current stack, and logs each new site.
 
-import { dirname } from 'node:path';
+import { basename, dirname, isAbsolute } from 'node:path';
 import { hashText } from '../model/schedule/random.ts';
 import type { OperationSite } from '../model/schedule/schedule.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
@@ -131,9 +131,10 @@ export class Sites {
     return script;
   }
 
-  /** Without the column, which differs in a traced run, and without the folder of a package, which differs between machines. */
+  /** Without what differs between runs and machines: the column in a traced run, and the folders of packages and temporary files. */
   #lineOf(frame: NodeJS.CallSite): string {
-    return `${this.#scriptOf(frame)!.path.replace(/^.*\/node_modules\//, '')}:${frame.getLineNumber()}`;
+    const path = this.#scriptOf(frame)!.path.replace(/^.*\/node_modules\//, '');
+    return `${isAbsolute(path) ? basename(path) : path}:${frame.getLineNumber()}`;
   }
 
   #locate(frame: NodeJS.CallSite | undefined): SourceLocation | null {

@@ -9,7 +9,7 @@ const onAllNodes = ['phases.mjs', 'filePromises.mjs', 'tcpStreams.mjs'];
 const cases = conformancePrograms.flatMap((name) => (onAllNodes.includes(name) ? allNodes : nodes).map((node) => ({ name, ...node })));
 
 it.concurrent.each(cases)('$name keeps its promises on Node $version while many steps are delayed', async ({ name, path }) => {
-  const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 10 } };
+  const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 100 } };
   const { ended, output, schedule } = await withConformanceProgram(name, path, (command) => command.run(plan, false));
   expect({ ended, output }).toEqual({ ended: 0, output: '' });
   expect(schedule.threads.flatMap(({ steps }) => steps)).not.toEqual([]);

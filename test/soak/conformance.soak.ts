@@ -1,4 +1,5 @@
 // Runs the conformance programs under RUNS schedules (10,000 by default) on all versions of Node.js. Every tenth is also replayed.
+// PROGRAMS selects some of them, separated by commas.
 
 import { availableParallelism } from 'node:os';
 import { findDivergence } from '../../src/explore/divergence.ts';
@@ -33,7 +34,7 @@ async function tryProgram(command: ScheduledCommand, runs: number): Promise<read
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const nodes = Object.entries(await findNodes());
   const runs = Math.ceil(Number(process.env.RUNS ?? 10_000) / conformancePrograms.length / nodes.length);
-  for (const name of conformancePrograms) {
+  for (const name of process.env.PROGRAMS?.split(',') ?? conformancePrograms) {
     for (const [version, node] of nodes) {
       const problems = await withConformanceProgram(name, node, (command) => tryProgram(command, runs));
       yield {

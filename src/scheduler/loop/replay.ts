@@ -43,6 +43,9 @@ export class Replay implements Order {
     if (candidates.length === 0) return this.#afterwards.decide(hasWaited);
     const { time, operations, timers } = this.#parts;
     this.#waitingSinceMs ??= realMs();
+    const keepsRunning = operations.ready().length > 0 || timers.hasReferencedTimers || timers.hasReferencedImmediates;
+    // The event loop may have run empty at this point, which `beforeExit` listeners see. Only a wait shows that.
+    if (!keepsRunning && !hasWaited) return { kind: 'wait', ms: 1, keepsRunning };
     for (const step of candidates) {
       const decision = this.#runIfReady(step);
       if (decision !== undefined) return decision;
@@ -53,7 +56,7 @@ export class Replay implements Order {
       this.#stop();
       return this.#afterwards.decide(false);
     }
-    return { kind: 'wait', ms: checkIntervalMs, keepsRunning: operations.ready().length > 0 || timers.hasReferencedTimers };
+    return { kind: 'wait', ms: checkIntervalMs, keepsRunning };
   }
 
   /** The next step of user code, after the background steps that were recorded before it. */

@@ -1,13 +1,11 @@
 // Message ports: which are connected within this thread, and which belong to a worker.
 
+import { subscribe } from 'node:diagnostics_channel';
 import { isMainThread, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation, Operations } from '../operations.ts';
 import { wrapMethod } from '../wrapMethod.ts';
 import type { Resources } from './resources.ts';
-
-/** A worker creates its internal port and the channel of `parentPort`. */
-const portsPerWorker = 3;
 
 export class Ports {
   readonly #operations: Operations;
@@ -15,7 +13,8 @@ export class Ports {
   /** The other port of each channel. It is removed when it is closed or transferred. */
   readonly #peers = new WeakMap<object, object>();
   #hasOtherThreads = !isMainThread;
-  #lastWorker: Operation | undefined;
+  /** The ports of the worker whose constructor is running. */
+  #workerPorts: Operation[] | undefined;
   #lastPort: { readonly port: object; readonly asyncId: number } | undefined;
 
   constructor(operations: Operations, resources: Resources) {
@@ -25,7 +24,10 @@ export class Ports {
       if (type === 'MESSAGEPORT') this.#addPort(resource, operation, asyncId);
       if (type !== 'WORKER') return;
       this.#hasOtherThreads = true;
-      this.#lastWorker = Object.assign(operation, { ports: [] });
+      this.#workerPorts = operation.ports = [];
+    });
+    subscribe('worker_threads', () => {
+      this.#workerPorts = undefined;
     });
     wrapMethod(process.getBuiltinModule('node:worker_threads'), 'receiveMessageOnPort', (receive, self, args) => {
       return this.#takeHeld(args[0]) ?? Reflect.apply(receive, self, args);
@@ -47,10 +49,9 @@ export class Ports {
 
   #addPort(port: object, operation: Operation, asyncId: number): void {
     const last = this.#lastPort;
-    const workerPorts = this.#lastWorker?.ports;
     this.#lastPort = undefined;
-    if (workerPorts !== undefined && workerPorts.length < portsPerWorker) {
-      workerPorts.push(operation);
+    if (this.#workerPorts !== undefined) {
+      this.#workerPorts.push(operation);
       this.#operations.markExternal(operation);
     } else if (last?.asyncId === asyncId - 1) this.#peers.set(port, last.port).set(last.port, port);
     else this.#lastPort = { port, asyncId };
