@@ -1,7 +1,7 @@
 // Finds the first step at which a replay differs from its recording.
 
 import type { StoryEvent } from '../model/schedule/report.ts';
-import { maxSteps, ownSteps, type Schedule } from '../model/schedule/schedule.ts';
+import { maxSteps, type Schedule, userSteps } from '../model/schedule/schedule.ts';
 import { describeStep } from './describeStep.ts';
 
 export interface Divergence {
@@ -19,7 +19,7 @@ export interface Divergence {
 export function findDivergence(recording: Schedule, replay: Schedule): Divergence | null {
   const divergences = recording.threads.flatMap((recorded): Divergence[] => {
     const replayed = replay.threads.find(({ name }) => name === recorded.name) ?? { ...recorded, steps: [] };
-    const [expected, found] = [ownSteps(recorded), ownSteps(replayed)];
+    const [expected, found] = [userSteps(recorded), userSteps(replayed)];
     const index = expected.findIndex(({ id }, at) => id !== found[at]?.id);
     if (index < 0 || (found[index] === undefined && replayed.steps.length >= maxSteps)) return [];
     const changed = expected.slice(0, index).find(({ data }, at) => String(data) !== String(found[at]!.data));

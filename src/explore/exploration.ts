@@ -3,18 +3,20 @@
 import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
 import type { ExplorationProgress, FailureStory } from '../model/schedule/report.ts';
-import { ownSteps, type ScheduledRun } from '../model/schedule/schedule.ts';
-import { findUsualErrors, haveSameOutcome, judge, type Run, type Runner } from './run.ts';
+import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
+import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
 import { delaysOf, planOf, Shrinker } from './shrink.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './story.ts';
 import { planFor } from './strategies.ts';
 
 export interface SearchOptions {
-  /** The seed of the calm run. The others follow it. */
+  /** The seed of the baseline run. The others follow it. */
   readonly seed: number;
   readonly maxRuns: number | null;
   readonly jobs: number;
   readonly isTimeUp: () => boolean;
+  /** Returns whether the time for shrinking is up, which starts with this call. */
+  readonly startShrinking: () => () => boolean;
   readonly onProgress: (progress: ExplorationProgress) => void;
 }
 
@@ -26,15 +28,20 @@ export interface ExplainedFailure {
   readonly story: FailureStory;
 }
 
-/** A command that fails in the calm run and in this many others is not flaky. */
+/** A command that fails in the baseline run and in this many others is not flaky. */
 const maxRunsWithoutPass = 24;
-/** After this many failures that only a replay repeats, the search for one that can be shrunk ends. */
+/** After this many failures that their delays don't repeat, the search for one that they do ends. */
 const maxUnshrinkable = 3;
+/** How often the failing and the passing run are replayed before they are reported. Chance passes this test once in 64 times. */
+const verifications = 3;
 
 /** Its results are valid at all times, also after the runner has rejected a call. */
 export class Exploration {
   runs = 0;
-  calm: Run | undefined;
+  failure: ExplainedFailure | undefined;
+  /** The run without delays. */
+  baseline: Run | undefined;
+  hasPassed = false;
   usualErrors: readonly string[] = [];
   /** Failures that neither their delays nor a replay could repeat. */
   readonly unconfirmed: Run[] = [];
@@ -43,7 +50,6 @@ export class Exploration {
   readonly #orders = new Set<number>();
   #jobs: number;
   #unshrinkable = 0;
-  #explain: (() => ExplainedFailure) | undefined;
 
   constructor(runner: Runner, options: SearchOptions) {
     this.#runner = runner;
@@ -56,107 +62,112 @@ export class Exploration {
     return this.#orders.size;
   }
 
-  get failure(): ExplainedFailure | undefined {
-    return this.#explain?.();
+  async explore(): Promise<void> {
+    this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
+    while (this.#mayContinue(this.runs)) {
+      const found = await this.#search(this.baseline!);
+      if (found !== undefined && (await this.#investigate(found.seed, found.run, this.baseline!))) return;
+    }
   }
 
-  async explore(): Promise<void> {
-    const calm = this.#count(await this.#run({ seed: this.#options.seed, delays: {} }));
-    this.calm = calm;
-    if (calm.failure === null) this.usualErrors = findUsualErrors(calm.output);
-    while (this.#mayContinue(this.runs)) {
-      for (const { seed, run } of await this.#search(calm)) {
-        if (await this.#investigate(seed, run, calm)) return;
-      }
-    }
+  #setBaseline(run: Run): void {
+    this.baseline = run;
+    if (run.failure === null) this.usualErrors = findUsualErrors(run.output);
   }
 
   #mayContinue(started: number): boolean {
     const maxRuns = Math.min(
       this.#options.maxRuns ?? Number.POSITIVE_INFINITY,
-      this.calm!.failure ? maxRunsWithoutPass : Number.POSITIVE_INFINITY,
+      this.hasPassed ? Number.POSITIVE_INFINITY : maxRunsWithoutPass,
     );
     return started < maxRuns && this.#unshrinkable < maxUnshrinkable && !this.#options.isTimeUp();
   }
 
-  /** Returns the runs that differ from the calm run in passing or failing, by seed. No run is pending then. */
-  async #search(calm: Run): Promise<readonly { readonly seed: number; readonly run: Run }[]> {
+  /** Returns the first run that differs from the baseline in passing or failing. No run is pending afterwards. */
+  async #search(baseline: Run): Promise<{ readonly seed: number; readonly run: Run } | undefined> {
     const changed: { readonly seed: number; readonly run: Run }[] = [];
+    const errors: unknown[] = [];
     let started = this.runs;
     const work = async (): Promise<void> => {
-      while (changed.length === 0 && this.#mayContinue(started)) {
+      while (changed.length + errors.length === 0 && this.#mayContinue(started)) {
         const seed = this.#options.seed + started++;
-        const run = this.#count(await this.#run(planFor(seed, calm.schedule), false));
-        if ((run.failure === null) !== (calm.failure === null)) changed.push({ seed, run });
+        const run = this.#count(await this.#run(planFor(seed, baseline.schedule), false));
+        if (differInPassing(run, baseline)) changed.push({ seed, run });
       }
     };
-    await Promise.all(Array.from({ length: this.#jobs }, work));
-    return changed.sort((a, b) => a.seed - b.seed);
+    await Promise.all(Array.from({ length: this.#jobs }, () => work().catch((error: unknown) => errors.push(error))));
+    if (errors.length > 0) throw errors[0];
+    return changed.sort((a, b) => a.seed - b.seed)[0];
   }
 
   /** Returns whether the failure is explained. It must happen again while no other run could disturb it. */
-  async #investigate(seed: number, found: Run, calm: Run): Promise<boolean> {
+  async #investigate(seed: number, found: Run, baseline: Run): Promise<boolean> {
     const { schedule } = found;
     const again = await this.#run(planOf(schedule.seed, delaysOf(schedule)));
-    if (!haveSameOutcome(again, found)) return this.#keepIfReplayable(seed, found, calm);
     const undelayed = await this.#run({ seed: schedule.seed, delays: {} });
-    if ((undelayed.failure === null) !== (calm.failure === null)) {
-      if (!(await this.#isDecidedBySeed(undelayed, calm))) return this.#keepIfReplayable(seed, undelayed, calm);
-      this.#explain = () => ({ seed, ...byOutcome(undelayed, calm), story: dependsOnRandom });
-      return true;
-    }
-    await this.#shrink(seed, again, undelayed);
-    return true;
-  }
+    const isRepeated = haveSameOutcome(again, found);
+    if (isRepeated && !differInPassing(undelayed, baseline) && (await this.#shrink(seed, again, undelayed))) return true;
+    const isBySeed = differInPassing(undelayed, baseline) && schedule.seed !== baseline.schedule.seed;
+    if (isBySeed && (await this.#keepIfRepeatable({ seed, ...byOutcome(undelayed, baseline), story: dependsOnRandom }))) return true;
 
-  /** Otherwise something outside the scheduler has changed the outcome. */
-  async #isDecidedBySeed(...runs: readonly [Run, Run]): Promise<boolean> {
-    for (const run of [...runs, ...runs, ...runs]) {
-      if (!haveSameOutcome(await this.#run({ seed: run.schedule.seed, delays: {} }), run)) return false;
-    }
-    return true;
-  }
-
-  async #shrink(seed: number, changed: Run, undelayed: Run): Promise<void> {
-    let runs = 0;
-    const shrinker = new Shrinker(changed, undelayed, (plan) => {
-      this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
-      return this.#run(plan);
-    });
-    this.#explain = () => {
-      const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
-      return { seed, failing, passing, story: explainFailure(failing, passing, shrinker.samples) };
-    };
-    await shrinker.shrink();
-  }
-
-  async #keepIfReplayable(seed: number, found: Run, calm: Run): Promise<false> {
-    const { failing, passing } = byOutcome(found, calm);
-    const replayed = this.#judge(await this.#runner.replay(failing.schedule));
-    if (haveSameOutcome(replayed, failing)) {
-      this.#unshrinkable++;
-      this.#explain ??= () => ({ seed, failing: replayed, passing, story: unknownOrder });
-    } else {
-      this.unconfirmed.push(failing);
-      // The runs may have shared a port or a database.
-      this.#jobs = 1;
-    }
+    this.#unshrinkable++;
+    const runs = byOutcome(found, baseline);
+    if (this.failure === undefined && !(await this.#keepIfRepeatable({ seed, ...runs, story: unknownOrder })))
+      this.unconfirmed.push(runs.failing);
+    // The runs may have shared a port or a database, or the first one may have failed for a reason of its own.
+    this.#jobs = 1;
+    if (undelayed.failure === null) this.#setBaseline(undelayed);
     return false;
   }
 
-  async #run(plan: Plan, usesSourceMaps = true): Promise<Run> {
-    return this.#judge(await this.#runner.run(plan, usesSourceMaps));
+  async #shrink(seed: number, changed: Run, undelayed: Run): Promise<boolean> {
+    const earlier = this.failure;
+    // In case it is canceled.
+    this.failure = { seed, ...byOutcome(changed, undelayed), story: unknownOrder };
+    let runs = 0;
+    const run = (plan: Plan): Promise<Run> => {
+      this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
+      return this.#run(plan);
+    };
+    const shrinker = new Shrinker(changed, undelayed, run, this.#options.startShrinking());
+    await shrinker.shrink();
+    const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
+    if (await this.#keepIfRepeatable({ seed, failing, passing, story: explainFailure(failing, passing, shrinker.samples) })) return true;
+    this.failure = earlier;
+    return false;
   }
 
-  #judge(run: ScheduledRun): Run {
-    return judge(run, this.usualErrors);
+  /** Chance, for example from `node:crypto`, can make any delay look like the cause. */
+  async #keepIfRepeatable(failure: ExplainedFailure): Promise<boolean> {
+    let { failing } = failure;
+    for (let count = 0; count < verifications; count++) {
+      // Unlike a run of the search, a replay has the lines of the original sources.
+      failing = this.#classify(await this.#runner.replay(failure.failing.schedule));
+      if (!haveSameOutcome(failing, failure.failing)) return false;
+      if ((await this.#runner.replay(failure.passing.schedule)).ended !== 0) return false;
+    }
+    this.failure = { ...failure, failing: failure.story === unknownOrder ? failing : failure.failing };
+    return true;
+  }
+
+  async #run(plan: Plan, usesSourceMaps = true): Promise<Run> {
+    return this.#classify(await this.#runner.run(plan, usesSourceMaps));
+  }
+
+  #classify(run: ScheduledRun): Run {
+    return classifyRun(run, this.usualErrors);
   }
 
   #count(run: Run): Run {
-    this.#orders.add(hashText(run.schedule.threads.flatMap((thread) => ownSteps(thread).map(({ id }) => id)).join()));
+    this.hasPassed ||= run.failure === null;
+    this.#orders.add(hashText(run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join()));
     this.#options.onProgress({ phase: 'exploring', runs: ++this.runs, maxRuns: this.#options.maxRuns });
     return run;
   }
+}
+
+function differInPassing(a: Run, b: Run): boolean {
+  return (a.failure === null) !== (b.failure === null);
 }
 
 /** One of the two runs has failed. */

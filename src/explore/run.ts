@@ -25,7 +25,7 @@ export interface Runner {
 
 /** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */
 const errorLine =
-  /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert(\.\w+)?)\((received|[\w.]+\(\)\))|^thrown: |^error: [^|]|^'test timed out/;
+  /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert(\.\w+)?)\((received|[\w.]+\(\)\))|^thrown: |^error: |^'test timed out/;
 /** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
 const failedTestLine = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
 const maxErrorLength = 200;
@@ -36,15 +36,14 @@ export function findUsualErrors(output: string): readonly string[] {
   return [...new Set(lines.map(withoutDetails))];
 }
 
-export function judge(run: ScheduledRun, usualErrors: readonly string[]): Run {
+export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): Run {
   if (run.ended === 0) return { ...run, failure: null };
   const usual = new Set(usualErrors);
   const lines = linesOf(run.output);
   const find = (pattern: RegExp): number => lines.findIndex((line) => pattern.test(line) && !usual.has(withoutDetails(line)));
   const [errorAt, testAt] = [find(errorLine), find(failedTestLine)];
   const ending = describeEnd(run.ended);
-  // "Expected values to be strictly equal:" continues in the next line.
-  const error = lines[errorAt]?.endsWith(':') ? `${lines[errorAt]} ${lines[errorAt + 1] ?? ''}` : lines[errorAt];
+  const error = errorAt < 0 ? undefined : joinMessage(lines.slice(errorAt, errorAt + 3));
   const text = run.ended === 'timeLimit' ? ending : (error ?? lines[testAt] ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };
@@ -52,6 +51,12 @@ export function judge(run: ScheduledRun, usualErrors: readonly string[]): Run {
 
 export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {
   return a.failure?.signature === b.failure?.signature;
+}
+
+/** "Expected values to be strictly equal:" continues in the next line. TAP puts such a message after "error: |-". */
+function joinMessage([first = '', ...rest]: readonly string[]): string {
+  if (first === 'error: |-') return joinMessage(rest);
+  return first.endsWith(':') ? `${first} ${rest[0] ?? ''}` : first;
 }
 
 function describeEnd(ended: ScheduledRun['ended']): string {

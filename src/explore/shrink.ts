@@ -30,7 +30,7 @@ const resolutionMs = 0.004;
 const shortDelayMs = 0.05;
 const maxDelaysToMerge = 4;
 
-/** Its fields are valid at all times, so that shrinking can be canceled. */
+/** If the time is up, it keeps what it has reached, without samples. */
 export class Shrinker {
   /** The run with the fewest delays that still has the changed outcome. */
   changed: Run;
@@ -38,9 +38,11 @@ export class Shrinker {
   unchanged: Run;
   /** The runs that differ from these two only in the duration of one delay. */
   readonly samples: Run[] = [];
+  readonly #isTimeUp: () => boolean;
   readonly #run: (plan: Plan) => Promise<Run>;
 
-  constructor(changed: Run, undelayed: Run, run: (plan: Plan) => Promise<Run>) {
+  constructor(changed: Run, undelayed: Run, run: (plan: Plan) => Promise<Run>, isTimeUp: () => boolean) {
+    this.#isTimeUp = isTimeUp;
     this.changed = changed;
     this.unchanged = undelayed;
     this.#run = run;
@@ -73,7 +75,7 @@ export class Shrinker {
       // From the end, because removing a delay can change the meaning of later ones.
       for (let end = this.#delays.length; end > 0 && this.#delays.length > 1; end = Math.min(end - size, this.#delays.length)) {
         const rest = this.#delays.filter((_, index) => index < end - size || index >= end);
-        if (rest.length > 0) await this.#try(rest);
+        if (rest.length > 0 && !this.#isTimeUp()) await this.#try(rest);
       }
       if (size === 1) return;
     }
@@ -82,7 +84,7 @@ export class Shrinker {
   /** One long delay is easier to understand than several that add up, or that partly cancel each other. */
   async #mergeDelays(): Promise<void> {
     const delays = this.#delays;
-    if (delays.length === 1 || delays.length > maxDelaysToMerge) return;
+    if (delays.length === 1 || delays.length > maxDelaysToMerge || this.#isTimeUp()) return;
     const sumMs = delays.reduce((sum, delay) => sum + delay.ms, 0);
     for (const delay of delays.filter((one) => !isPause(this.changed.schedule, one))) {
       for (const ms of [sumMs, 2 * delay.ms - sumMs].filter((merged) => merged > 0)) {
@@ -98,6 +100,7 @@ export class Shrinker {
     if (last === undefined) return;
     this.samples.push(this.changed, ...(others.length === 0 ? [this.unchanged] : []));
     for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > resolutionMs; ) {
+      if (this.#isTimeUp()) return void this.samples.splice(0);
       const ms = highMs > 4 * Math.max(lowMs, shortDelayMs) ? Math.sqrt(Math.max(lowMs, shortDelayMs) * highMs) : (lowMs + highMs) / 2;
       const run = await this.#try([...others, { ...last, ms }]);
       this.samples.push(run);

@@ -12,10 +12,7 @@ const maxListedDelays = 5;
 
 /** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
 export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureStory {
-  // If the run without delays is the failing one, it is the passing run that needs them.
-  const needed = delaysOf(failing.schedule);
-  const isDelayed = sumOf(needed) > sumOf(delaysOf(passing.schedule));
-  const delays = isDelayed && needed.length <= maxListedDelays ? needed.map((delay) => describeDelay(failing.schedule, delay)) : [];
+  const delays = describeDelays(failing.schedule, passing.schedule);
   const pair = samples.length === 0 ? null : findDecidingPair(failing, passing, samples);
   if (pair === null) return { ...unknownOrder, delays };
   const isNumbered = isSameCall(siteOf(pair.failing, pair.first.id), siteOf(pair.passing, pair.second.id));
@@ -38,6 +35,20 @@ export const dependsOnRandom: FailureStory = {
   order: null,
   delays: [],
 };
+
+/** If the run without delays is the failing one, an operation has to be fast instead. */
+function describeDelays(failing: Schedule, passing: Schedule): readonly StoryEvent[] {
+  const [ofFailing, ofPassing] = [delaysOf(failing), delaysOf(passing)];
+  if (Math.max(ofFailing.length, ofPassing.length) > maxListedDelays) return [];
+  if (sumOf(ofFailing) > sumOf(ofPassing)) return ofFailing.map((delay) => describeDelay(failing, delay));
+  const [delay, ...others] = ofPassing;
+  if (delay === undefined || others.length > 0 || isPause(passing, delay)) return [];
+  const thread = passing.threads.find(({ name }) => name === delay.thread)!;
+  const text = translatableText('{0} is fast. It passes if that takes {1} longer.', describeOperation(thread, delay.id), {
+    ns: delay.ms * 1e6,
+  });
+  return [eventOf(thread, delay.id, text)];
+}
 
 function sumOf(delays: readonly Delay[]): number {
   return delays.reduce((sum, { ms }) => sum + ms, 0);

@@ -11,7 +11,21 @@ export interface RunningProcess extends ProcessIdentity {
 /** Reads `/proc` on Linux, because a container may have no `ps`. Always empty on Windows. */
 export function listProcesses(): readonly RunningProcess[] {
   if (process.platform !== 'linux') return readPs(['-A']);
-  return readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? (readProcess(Number(name)) ?? []) : []));
+  return listPids().flatMap((pid) => readProcess(pid) ?? []);
+}
+
+/** Linux only. */
+export function listPids(): readonly number[] {
+  return readdirSync('/proc').map(Number).filter(Number.isInteger);
+}
+
+/** The `name=value` pairs with which a process was started. Null if it has ended or belongs to another user, and without `/proc`. */
+export function readEnvironment(pid: number): readonly string[] | null {
+  try {
+    return readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
+  } catch {
+    return null;
+  }
 }
 
 /** Returns null if there is no process with this pid. On Windows, the start time is always empty. */

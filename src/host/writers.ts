@@ -1,8 +1,8 @@
 // Finds the traced processes of a run that are still running, and waits for them after the program has ended.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { launchVariable, type ProcessIdentity } from '../model/launch.ts';
-import { findProcess, readStat } from './processes.ts';
+import { findProcess, readEnvironment, readStat } from './processes.ts';
 import { readManifest } from './readRecordedRun.ts';
 import { listSegments } from './runFolder.ts';
 import { valueOrNull } from './valueOrNull.ts';
@@ -45,13 +45,9 @@ export function isAlive({ pid, startTime }: ProcessIdentity): boolean {
  * environment. Returns null if that can't be read: on other systems than Linux, and for processes of other users.
  */
 export function isPartOfRun(pid: number, runId: string): boolean | null {
-  if (process.platform !== 'linux') return null;
-  try {
-    const variables = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
-    return variables.some((variable) => variable.startsWith(`${launchVariable}=`) && variable.includes(JSON.stringify(runId)));
-  } catch {
-    return null;
-  }
+  return (
+    readEnvironment(pid)?.some((variable) => variable.startsWith(`${launchVariable}=`) && variable.includes(JSON.stringify(runId))) ?? null
+  );
 }
 
 export function isRunning(pid: number): boolean {

@@ -8,11 +8,17 @@ import type { Site } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
 
 const usualLatencyMs = 0.1;
+/** Work that is slow by design. Any latency is possible, but one that beats a short timer would surprise. */
+const slowWork = /^(pbkdf2|scrypt|argon2|generateKeyPair|generatePrime|checkPrime)$/;
+const slowWorkMs = 50;
+/** A run that doesn't end would otherwise have any number of them. */
+const maxRandomDelays = 2000;
 
 export class DelayPlan {
   readonly #plan: Plan;
   readonly #given: Delays;
   readonly #log: ThreadLog;
+  #count = 0;
 
   constructor(plan: Plan, log: ThreadLog) {
     this.#plan = plan;
@@ -28,8 +34,11 @@ export class DelayPlan {
   ): number {
     if (stepTraits[kind].delay !== 'latency') return 0;
     // No two are equal, so that a growing delay swaps one pair of steps at a time.
+    const workMs = slowWork.test(site.api) ? slowWorkMs : 0;
     return (
-      usualLatencyMs * (0.5 + hashText(`${lineage}#${index}`) / 2 ** 32) + this.#delayOf(`${id}#${index}`, site, Number.POSITIVE_INFINITY)
+      workMs +
+      usualLatencyMs * (0.5 + hashText(`${lineage}#${index}`) / 2 ** 32) +
+      this.#delayOf(`${id}#${index}`, site, Number.POSITIVE_INFINITY)
     );
   }
 
@@ -41,13 +50,15 @@ export class DelayPlan {
   #delayOf(id: string, site: Site, maxMs: number): number {
     if (site.isBackground) return 0;
     const delayMs = this.#given[id] ?? Math.min(this.#randomDelay(id), maxMs);
-    if (delayMs > 0) this.#log.write(['delay', id, delayMs]);
+    if (delayMs === 0) return 0;
+    this.#count++;
+    this.#log.write(['delay', id, delayMs]);
     return delayMs;
   }
 
   #randomDelay(id: string): number {
     const { seed, random: limits } = this.#plan;
-    if (limits === undefined) return 0;
+    if (limits === undefined || this.#count >= maxRandomDelays) return 0;
     const random = createRandom(`${seed} ${this.#log.name} ${id}`);
     return random() < limits.share ? logUniform(random, limits.minMs, limits.maxMs) : 0;
   }

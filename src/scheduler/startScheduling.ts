@@ -1,10 +1,10 @@
 // Puts the parts of the scheduler together, and takes over the event loop of this thread.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { isMainThread, parentPort } from 'node:worker_threads';
-import { replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
+import { endlessFileName, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
 import type { Clocks } from './clocks.ts';
@@ -91,12 +91,17 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   });
 }
 
-function createParts({ contract, internals }: Thread, log: ThreadLog, sites: Sites, notify: () => void): LoopParts {
+function createParts({ folder, contract, internals }: Thread, log: ThreadLog, sites: Sites, notify: () => void): LoopParts {
   const time = new VirtualTime();
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, delays, notify);
   const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));
-  const steps = new Steps({ time, log, sites, operations, marks });
+  const onEndless = (): void => {
+    if (contract.debuggedThread !== null) return;
+    writeFileSync(join(folder, endlessFileName), '');
+    process.kill(process.pid, 'SIGKILL');
+  };
+  const steps = new Steps({ time, log, sites, operations, marks, onEndless });
   return { time, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
 }
 

@@ -15,9 +15,13 @@ interface StepsParts {
   readonly log: ThreadLog;
   readonly sites: Sites;
   readonly operations: Operations;
+  readonly onEndless: () => void;
   /** Texts for `performance.mark`, by the lineage of a step. */
   readonly marks: ReadonlyMap<string, string>;
 }
+
+/** Beyond both limits, an interval keeps the thread running. Waiting for the time limit would only fill the log. */
+const endless = { steps: 5000, ms: 600_000 };
 
 export class Steps {
   /** Undefined between steps. */
@@ -55,6 +59,7 @@ export class Steps {
     operation.cause = id;
     this.running = { id, lineage, site, operationCount: 0 };
     if (++this.#count <= maxSteps) log.write(['step', step]);
+    if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
     // In a scope of its own, or a timeline would attribute it to the previous callback.
     if (marks.has(lineage)) new AsyncResource('scheduler').runInAsyncScope(() => performance.mark(marks.get(lineage)!));

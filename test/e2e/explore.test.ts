@@ -75,6 +75,19 @@ it('says so if a command fails in every order, for example by running into the t
   ]);
 });
 
+it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached', async () => {
+  const pids = join(makeFolder(), 'pids');
+  const folder = makeFolder({
+    'app.cjs': `if (process.env.NODE_OPTIONS) {
+  require('node:child_process').spawnSync('sh', ['-c', 'sleep 1000 & echo $! > ${pids}'], { detached: true, stdio: 'ignore' });
+  setInterval(() => {}, 1000);
+}`,
+  });
+  const { stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '1h', 'app.cjs').ended;
+  expect(stdout).toContain('It did not end within the time limit');
+  await expect.poll(() => isRunning(Number(readFileSync(pids, 'utf8')))).toBe(false);
+});
+
 it('ends the processes of its runs and deletes their folders when it is canceled', async () => {
   const [scratch, pids] = [makeFolder(), join(makeFolder(), 'pids')];
   const folder = makeFolder({
@@ -105,7 +118,7 @@ it('does not run the command in a file that this user has not written', async ()
     version: 1,
     runId: 'x',
     cwd: folder,
-    command: ['touch', 'ran'],
+    command: ['touch', 'ran', 'a; b'],
     isProgram: false,
     failure,
     usualErrors: [],
@@ -115,7 +128,7 @@ it('does not run the command in a file that this user has not written', async ()
   const { code, stderr } = await runCli(folder, 'replay', 'foreign.schedule.json', '--in-place');
   expect([code, stderr, existsSync(join(folder, 'ran'))]).toEqual([
     2,
-    expect.stringContaining('If you trust it, add: -- touch ran'),
+    expect.stringContaining("If you trust it, add: -- touch ran 'a; b'"),
     false,
   ]);
 });

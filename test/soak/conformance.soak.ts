@@ -12,12 +12,12 @@ import type { SoakResult } from './soak.ts';
 const replayEvery = 10;
 
 async function tryProgram(command: ScheduledCommand, runs: number): Promise<readonly string[]> {
-  const calm = await command.run({ seed: 0, delays: {} }, false);
+  const baseline = await command.run({ seed: 0, delays: {} }, false);
   const problems: string[] = [];
   let next = 0;
   const work = async (): Promise<void> => {
     for (let seed = next++; seed < runs; seed = next++) {
-      const { ended, output, schedule } = seed === 0 ? calm : await command.run(planFor(seed, calm.schedule), false);
+      const { ended, output, schedule } = seed === 0 ? baseline : await command.run(planFor(seed, baseline.schedule), false);
       if (ended !== 0) problems.push(`seed ${seed} ended with ${ended}: ${output.slice(0, 300)}`);
       if (seed % replayEvery !== 1) continue;
       const replayed = await command.replay(schedule);

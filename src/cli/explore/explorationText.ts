@@ -7,6 +7,7 @@ import { translateText } from '../../text/translate.ts';
 import { joinBlocks, markdownCode, markdownPlace, markdownText } from '../markdownText.ts';
 import { printable } from '../printable.ts';
 import { formatLocation, indent, showPath, type TextStyle, wrap } from '../style.ts';
+import { quoteForShell } from './quoteForShell.ts';
 
 /** A sentence, which may end with a place or with something to type. */
 interface Line {
@@ -71,7 +72,8 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   }
 }
 
-const failsUnscheduled = 'It also fails without the scheduler, so the order is probably not the reason.';
+const failsUnscheduled =
+  'It also fails without the scheduler, so the order is probably not the reason. If it needs Git or its own folder, use --in-place.';
 const passesUnscheduled = 'It passes without the scheduler. It may depend on real time, such as the duration of a computation.';
 
 function failureParagraphs({ error, story, file, timelines }: FoundFailure, headline: string): readonly Paragraph[] {
@@ -79,7 +81,7 @@ function failureParagraphs({ error, story, file, timelines }: FoundFailure, head
   const places = story.order?.flatMap(({ place }, index) =>
     place === null ? [] : [{ text: index === 0 ? 'First:' : 'Second:', isItem: true, place }],
   );
-  const paths = [timelines?.passing, timelines?.failing].map((path) => path && quote(showPath(path)));
+  const paths = [timelines?.passing, timelines?.failing].map((path) => path && quoteForShell(showPath(path)));
   return [
     [
       { text: headline, emphasis: 'bad' },
@@ -90,13 +92,9 @@ function failureParagraphs({ error, story, file, timelines }: FoundFailure, head
       ? []
       : [{ text: 'This is enough to cause that:' }, ...story.delays.map((delay) => item('', { ...delay, place: null }))],
     [
-      { text: 'Replay it:', isItem: true, code: `trace-concurrency replay ${quote(showPath(file))}` },
+      { text: 'Replay it:', isItem: true, code: `trace-concurrency replay ${quoteForShell(showPath(file))}` },
       ...(timelines === null ? [] : [{ text: 'Timeline:', isItem: true, code: showPath(timelines.html) }]),
       ...(paths[0] ? [{ text: 'Compare:', isItem: true, code: `trace-concurrency diff ${paths.join(' ')}` }] : []),
     ],
   ];
-}
-
-function quote(path: string): string {
-  return /^[\w./:\\-]+$/.test(path) ? path : JSON.stringify(path);
 }

@@ -26,6 +26,8 @@ export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'schedu
 
 const firstLimitMs = 120_000;
 const minLimitMs = 10_000;
+/** Each run that hangs takes the whole time limit. */
+const minShrinkingMs = 180_000;
 const maxDefaultJobs = 8;
 const keptOutput = 8000;
 
@@ -38,7 +40,8 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     const exploration = new Exploration(createRunner(command, request), {
       ...request,
       jobs: request.isInPlace ? 1 : (request.jobs ?? Math.min(availableParallelism(), maxDefaultJobs)),
-      isTimeUp: () => performance.now() - startMs > (request.searchMs ?? Number.POSITIVE_INFINITY),
+      isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
+      startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     });
     await unlessCanceled(exploration.explore(), request.signal);
     const { failure, runs, orders } = exploration;
@@ -50,6 +53,12 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   } finally {
     await command.dispose();
   }
+}
+
+/** Returns a function that says whether this time has passed. */
+function startClock(ms: number): () => boolean {
+  const endMs = performance.now() + ms;
+  return () => performance.now() > endMs;
 }
 
 /** The first run sets the time limit of the others, and shows whether there is anything to schedule. */
@@ -82,16 +91,17 @@ async function unlessCanceled<Result>(work: Promise<Result>, signal: AbortSignal
 }
 
 async function describeWithoutFailure(
-  { calm, unconfirmed }: Exploration,
+  { baseline, hasPassed, unconfirmed }: Exploration,
   command: ScheduledCommand,
   signal: AbortSignal,
 ): Promise<ExplorationOutcome> {
-  if (!calm?.failure) return { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0]?.failure?.error ?? null };
+  if (hasPassed || !baseline?.failure)
+    return { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0]?.failure?.error ?? null };
   const unscheduled = await unlessCanceled(command.runUnscheduled(), signal);
   return {
     kind: 'alwaysFails',
-    error: calm.failure.error,
-    output: calm.output.slice(-keptOutput),
+    error: baseline.failure.error,
+    output: baseline.output.slice(-keptOutput),
     passesUnscheduled: unscheduled?.ended === 0,
   };
 }
@@ -114,7 +124,7 @@ async function keepFailure(found: ExplainedFailure, usualErrors: readonly string
   saveFailure(path, { summary: translateText(story.sentence), failure, usualErrors, thread, ...repeated, ...failing.schedule });
   if (request.recordsTimelines) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const timelines = request.recordsTimelines
-    ? await unlessCanceled(recordTimelines(command, found, path, installation), request.signal)
+    ? await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal)
     : null;
   const output = failing.output.slice(-keptOutput);
   return { kind: 'failure', failure: { error: failure.error, seed, story: withAbsolutePlaces(story, cwd), output, file: path, timelines } };

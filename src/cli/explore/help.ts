@@ -7,7 +7,8 @@ Runs a test or program many times, each time with its timers and I/O callbacks
 in another order that Node.js could produce. Stops at a failure, names the two
 events whose order decides, and saves the schedule for "replay".
 
-Each run has its own copy of the current folder. Select as few tests as you can:
+Each run has its own copy of the current folder, with links to its packages.
+Select as few tests as you can:
 
   trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
 

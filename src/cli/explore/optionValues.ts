@@ -5,7 +5,7 @@ import type { ParsedOptions } from '../options.ts';
 import { readQuantity } from '../recordingOptions.ts';
 
 /** Timers can't wait longer. */
-export const maxMs: number = 2 ** 31 - 1;
+const maxMs = 2 ** 31 - 1;
 
 /** Both return null if the option is not given. @throws UsageError */
 export function readMs(parsed: ParsedOptions, option: string): number | null {

@@ -2,7 +2,7 @@
 
 import { rmSync } from 'node:fs';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import type { Run } from '../../explore/run.ts';
+import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
 import { type FoundFailure, orderMarks, type StoryEvent } from '../../model/schedule/report.ts';
@@ -16,30 +16,37 @@ import { writeOutput } from '../output.ts';
 export async function recordTimelines(
   command: ScheduledCommand,
   { failing, passing, story }: ExplainedFailure,
+  usualErrors: readonly string[],
   path: string,
   installation: Installation,
 ): Promise<FoundFailure['timelines']> {
   const stem = path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path;
-  const failingTrace = await record(command, failing, story.order ?? [], `${stem}-failing.ctrace`);
+  const record = recordIfSame.bind(null, command, usualErrors);
+  const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
   await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(failingTrace)), 0o600);
   return {
     failing: failingTrace,
-    passing: await record(command, passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`),
+    passing: await record(passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`),
     html,
   };
 }
 
 /** A trace with another outcome would show what did not happen, so it is deleted. */
-async function record(command: ScheduledCommand, run: Run, order: readonly StoryEvent[], trace: string): Promise<string | null> {
+async function recordIfSame(
+  command: ScheduledCommand,
+  usualErrors: readonly string[],
+  run: Run,
+  order: readonly StoryEvent[],
+  trace: string,
+): Promise<string | null> {
   const marks = order.map(({ thread, lineage, text }, index) => ({
     thread,
     lineage,
     text: `${orderMarks[index]}${translateText(text)}`,
   }));
-  const { ended } = await command.replay(run.schedule, { trace, marks });
-  if (ended === run.ended) return trace;
+  if (haveSameOutcome(classifyRun(await command.replay(run.schedule, { trace, marks }), usualErrors), run)) return trace;
   rmSync(trace, { force: true });
   return null;
 }

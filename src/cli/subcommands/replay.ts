@@ -2,17 +2,18 @@
 
 import { resolve } from 'node:path';
 import { type Divergence, findDivergence } from '../../explore/divergence.ts';
-import { judge, type Run } from '../../explore/run.ts';
+import { classifyRun, type Run } from '../../explore/run.ts';
 import { findExploredCommand, readFailure } from '../../host/explore/savedFailure.ts';
 import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import { externalPatienceMs } from '../../model/schedule/contract.ts';
+import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { replayHelp } from '../explore/help.ts';
-import { maxMs, readCount, readMs } from '../explore/optionValues.ts';
+import { readCount, readMs } from '../explore/optionValues.ts';
+import { quoteForShell } from '../explore/quoteForShell.ts';
 import type { Installation } from '../installation.ts';
 import type { ParsedOptions } from '../options.ts';
 import { printable } from '../printable.ts';
@@ -26,6 +27,9 @@ export const replaySubcommand: Subcommand = {
   run: replay,
 };
 
+/** The file may come from anywhere. */
+const maxSavedLimitMs = 600_000;
+
 async function replay(parsed: ParsedOptions, { preload, scheduler }: Installation): Promise<void> {
   const { positionals, flags, values } = parsed;
   if (positionals[0] === undefined) throw new UsageError('expected the file of a failure, found nothing');
@@ -35,7 +39,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const request = { ...chooseCommand(parsed, file), environment: process.env, node: values.get('node'), preload, scheduler };
   const signal = await watchCancelation();
   const command = new ScheduledCommand({ ...request, isInPlace: isDebugged || flags.has('in-place'), signal });
-  command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs + externalPatienceMs, maxMs));
+  command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs, maxSavedLimitMs) + externalTimeoutMs);
   const options = {
     onOutput: times === null ? (text: string) => process.stdout.write(text) : undefined,
     debuggedThread: isDebugged ? file.thread : null,
@@ -44,7 +48,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const results = new Map<string, number>();
   try {
     for (let count = 0; count < (times ?? 1); count++) {
-      const run = judge(await command.replay(file, options), file.usualErrors);
+      const run = classifyRun(await command.replay(file, options), file.usualErrors);
       const text = describeResult(file, run);
       results.set(text, (results.get(text) ?? 0) + 1);
       if (run.failure !== null) process.exitCode = exitCodes.commandFailed;
@@ -64,7 +68,7 @@ function chooseCommand({ positionals, hasSeparator }: ParsedOptions, file: Sched
   if (given !== undefined) return { kind: 'command', command: [given, ...rest], cwd: process.cwd() };
   const [own, ...args] = findExploredCommand(file) ?? [];
   if (own !== undefined) return { kind: file.isProgram ? 'program' : 'command', command: [own, ...args], cwd: file.cwd };
-  const command = [...(file.isProgram ? ['node'] : []), ...file.command].join(' ').slice(0, 300);
+  const command = [...(file.isProgram ? ['node'] : []), ...file.command].map(quoteForShell).join(' ');
   throw new UsageError(
     `expected the command, because this file is from another machine, or secrets were removed from it. If you trust it, add: -- ${command}`,
   );

@@ -4,7 +4,7 @@ import { execFile, spawn } from 'node:child_process';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { captureOutput } from '../captureOutput.ts';
 import { describeSystemError, HostError } from '../errors.ts';
-import { signalProcess } from '../processes.ts';
+import { identifyProcess, listPids, readEnvironment, signalProcess } from '../processes.ts';
 import { descendantsOf } from '../processTree.ts';
 import type { CommandLine } from '../runTraced.ts';
 
@@ -57,6 +57,14 @@ export async function runLimited({
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', stop);
+  }
+}
+
+/** Ends the processes that have left the group of a run, but inherited this `name=value` from it. Only Linux shows that. */
+export function killLeftovers(variable: string): void {
+  if (process.platform !== 'linux') return;
+  for (const pid of listPids()) {
+    if (readEnvironment(pid)?.includes(variable)) signalProcess(identifyProcess(pid), 'SIGKILL');
   }
 }
 

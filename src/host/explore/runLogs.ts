@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { basename, join } from 'node:path';
 import {
   contractFileName,
+  endlessFileName,
   type LogLine,
   logExtension,
   replayFileName,
@@ -21,12 +22,13 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
   for (const thread of recorded) writeFileSync(join(folder, replayFileName(thread.name)), JSON.stringify(thread));
 }
 
-/** Sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
-export function readLogs(folder: string): readonly ThreadSchedule[] {
+/** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
+export function readLogs(folder: string): { readonly threads: readonly ThreadSchedule[]; readonly isEndless: boolean } {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
-  return logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8')));
+  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8')));
+  return { threads, isEndless: existsSync(join(folder, endlessFileName)) };
 }
 
 function parseLog(name: string, text: string): ThreadSchedule {

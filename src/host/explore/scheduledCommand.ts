@@ -9,7 +9,7 @@ import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { lifelineOf, withTimeLimit } from '../lifeline.ts';
 import { commandLine, type RunRequest, runTraced } from '../runTraced.ts';
-import { runLimited } from './runLimited.ts';
+import { killLeftovers, runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 
@@ -34,8 +34,9 @@ interface Slot {
   readonly copy: ScratchCopy | undefined;
 }
 
-/** A traced run takes real time for its timers. */
-const minTracedLimitMs = 10_000;
+/** A traced run is slower, and takes real time for its timers. */
+const tracingMs = 30_000;
+const maxTimerMs = 2 ** 31 - 1;
 const keptCharacters = 1 << 20;
 /** Test runners set these for their own children. A runner that sees them behaves like such a child. */
 const runnerVariables = /^(NODE_TEST_CONTEXT|JEST_WORKER_ID|VITEST(_\w+)?)$/;
@@ -110,8 +111,14 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      return { ended, output: output.replaceAll(root, this.#cwd), schedule: { seed: plan?.seed ?? 0, threads: readLogs(slot.logs) } };
+      const { threads, isEndless } = readLogs(slot.logs);
+      return {
+        ended: isEndless ? 'timeLimit' : ended,
+        output: output.replaceAll(root, this.#cwd),
+        schedule: { seed: plan?.seed ?? 0, threads },
+      };
     } finally {
+      killLeftovers(`${schedulerVariable}=${slot.logs}`);
       this.#free.push(slot);
     }
   }
@@ -136,7 +143,7 @@ export class ScheduledCommand {
 
   async #record(request: CommandRequest & Pick<RunRequest, 'onOutput'>, out: string): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
-    const lifeline = withTimeLimit(lifelineOf(signal), Math.max(this.limitMs ?? 0, minTracedLimitMs));
+    const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
     const { ended } = await runTraced({ ...request, out, lifeline, level: 'full', original: { command, cwd } });
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);

@@ -14,12 +14,12 @@ import {
   symlinkSync,
   utimesSync,
 } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/launch.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 
-/** These are large and rarely written, so they are linked instead. */
-const linked: ReadonlySet<string> = new Set(['node_modules', '.git']);
+/** A run must not commit to the user's repository. */
+const omitted: ReadonlySet<string> = new Set(['.git', tracesFolderName]);
 /** What the temporary folder keeps between runs. */
 const caches = /^(jest|node-compile-cache|tsx-)/;
 const limits = { files: 20_000, bytes: 1e9 };
@@ -33,6 +33,7 @@ export class ScratchCopy {
   readonly #parent: string;
   /** The state of each copied file, to see whether a run has changed it. */
   readonly #copied = new Map<string, string>();
+  readonly #workspaces = new Map<string, boolean>();
   #total = { files: 0, bytes: 0 };
 
   /**
@@ -48,7 +49,7 @@ export class ScratchCopy {
     mkdirSync(this.root, { recursive: true });
     this.#parent = realpathSync(dirname(this.root));
     for (let [from, to] = [source, this.root]; from !== top; [from, to] = [dirname(from), dirname(to)]) {
-      const others = readdirSync(dirname(from)).filter((name) => name !== basename(from));
+      const others = readdirSync(dirname(from)).filter((name) => name !== basename(from) && !omitted.has(name));
       for (const name of others) symlinkSync(join(dirname(from), name), join(dirname(to), name), 'junction');
     }
   }
@@ -67,18 +68,42 @@ export class ScratchCopy {
     }
   }
 
-  #copyFolder(source: string, target: string): void {
+  /** Packages are large and rarely written, so they are only linked. */
+  #copyFolder(source: string, target: string, hasPackages = false): void {
     makeFolder(target);
-    const names = new Set(readdirSync(source).filter((name) => name !== tracesFolderName));
+    const names = new Set(readdirSync(source).filter((name) => !omitted.has(name)));
     for (const name of readdirSync(target)) if (!names.has(name)) remove(join(target, name));
     for (const name of names) {
       const [from, to] = [join(source, name), join(target, name)];
       const stats = lstatSync(from, { throwIfNoEntry: false });
       // The copy is inside the project if that is the temporary folder.
       if (stats === undefined || from === dirname(dirname(this.temporary))) continue;
-      if (stats.isDirectory() && !linked.has(name)) this.#copyFolder(from, to);
+      const isPackages = hasPackages || name === 'node_modules';
+      const isCopied = stats.isDirectory() && (!isPackages || ((!hasPackages || name.startsWith('@')) && this.#hasWorkspaces(from)));
+      if (isCopied) this.#copyFolder(from, to, isPackages);
       else this.#copyEntry(from, to, stats);
     }
+  }
+
+  /** Whether this folder of packages has links to the project's own code. They must lead to its copy. */
+  #hasWorkspaces(folder: string): boolean {
+    const known = this.#workspaces.get(folder);
+    if (known !== undefined) return known;
+    const found = readdirSync(folder, { withFileTypes: true }).some((entry) => {
+      const path = join(folder, entry.name);
+      return entry.isSymbolicLink()
+        ? this.#findCopyOfTarget(path) !== null
+        : entry.name.startsWith('@') && entry.isDirectory() && this.#hasWorkspaces(path);
+    });
+    this.#workspaces.set(folder, found);
+    return found;
+  }
+
+  /** Null unless the link leads to something that is copied. */
+  #findCopyOfTarget(link: string): string | null {
+    const inProject = relative(this.#source, resolve(dirname(link), readlinkSync(link)));
+    const parts = inProject.split(sep);
+    return isAbsolute(inProject) || parts[0] === '..' || parts.includes('node_modules') ? null : join(this.root, inProject);
   }
 
   #copyEntry(from: string, to: string, stats: Stats): void {
@@ -89,7 +114,7 @@ export class ScratchCopy {
     if (stats.isFile()) {
       copyFileSync(from, to, constants.COPYFILE_FICLONE);
       utimesSync(to, stats.atime, stats.mtime);
-    } else symlinkSync(stats.isSymbolicLink() ? readlinkSync(from) : from, to, 'junction');
+    } else symlinkSync((stats.isSymbolicLink() && this.#findCopyOfTarget(from)) || from, to, 'junction');
     this.#copied.set(to, stateOf(to));
   }
 }
@@ -114,7 +139,7 @@ function remove(path: string): void {
 function findTop(source: string): string {
   let top = source;
   for (let folder = dirname(source); folder !== dirname(folder); folder = dirname(folder)) {
-    if (['package.json', ...linked].some((name) => existsSync(join(folder, name)))) top = folder;
+    if (['package.json', 'node_modules', '.git'].some((name) => existsSync(join(folder, name)))) top = folder;
   }
   return top;
 }

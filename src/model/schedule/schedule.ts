@@ -86,6 +86,6 @@ export interface ScheduledRun {
 }
 
 /** The steps that don't belong to a test runner or to Node.js itself. */
-export function ownSteps(thread: ThreadSchedule): readonly Step[] {
+export function userSteps(thread: ThreadSchedule): readonly Step[] {
   return thread.steps.filter((step) => !isBackground(thread, step));
 }

@@ -17,7 +17,7 @@ export class NativeLoop {
   readonly #native: Pick<Internals['timersBinding'], 'scheduleTimer' | 'toggleTimerRef' | 'toggleImmediateRef'>;
   #isAwake = false;
   #isInTurn = false;
-  #hasNews = true;
+  #hasPendingEvents = true;
   #polls = 0;
   #wait: Extract<Decision, { kind: 'wait' }> | undefined;
 
@@ -36,15 +36,15 @@ export class NativeLoop {
     const { timersBinding, timers, runTicks } = this.#internals;
     const { kCount, kHasOutstanding } = timers.immediateInfoFields;
     const run = (step: () => void): void => {
-      this.#hasNews = true;
+      this.#hasPendingEvents = true;
       step();
       runTicks();
       afterStep();
     };
     const turn = (): void => {
       if (timersBinding.immediateInfo[kHasOutstanding]) run(resumeImmediates);
-      else if (!this.#hasNews || ++this.#polls > maxPollsInRow) this.#follow(decide, run);
-      else this.#hasNews = false;
+      else if (!this.#hasPendingEvents || ++this.#polls > maxPollsInRow) this.#follow(decide, run);
+      else this.#hasPendingEvents = false;
     };
     timersBinding.scheduleTimer = timersBinding.toggleTimerRef = () => this.notify();
     // The poll ends when the timer is due. If it became due before the poll, it must end the next one.
@@ -59,7 +59,7 @@ export class NativeLoop {
 
   /** Something has happened that the next decision depends on. */
   notify(): void {
-    this.#hasNews = true;
+    this.#hasPendingEvents = true;
     this.#wait = undefined;
     if (!this.#isInTurn) this.#stayAwake();
   }
@@ -80,7 +80,7 @@ export class NativeLoop {
   #follow(decide: Order['decide'], run: (step: () => void) => void): void {
     const decision = decide(this.#wait !== undefined);
     this.#polls = 0;
-    this.#hasNews = false;
+    this.#hasPendingEvents = false;
     this.#wait = decision.kind === 'wait' ? decision : undefined;
     if (decision.kind === 'run') return run(decision.run);
     this.#native.scheduleTimer(Math.ceil(decision.ms));

@@ -1,7 +1,7 @@
 // Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
 
 import { crc32 } from '../../model/crc32.ts';
-import { externalPatienceMs } from '../../model/schedule/contract.ts';
+import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import { isBackground, type Step, type ThreadSchedule } from '../../model/schedule/schedule.ts';
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
@@ -9,16 +9,16 @@ import type { Decision, Order } from './decision.ts';
 import type { LoopParts } from './phases.ts';
 
 /** Within one thread, only the operating system can be late. */
-const localPatienceMs = 500;
+const localTimeoutMs = 500;
 /** How long to wait for the rest of a chunk that is shorter than the recorded one. */
-const chunkPatienceMs = 500;
+const chunkTimeoutMs = 500;
 const checkIntervalMs = 50;
 
 export class Replay implements Order {
   readonly #parts: LoopParts;
   readonly #recorded: ThreadSchedule;
   readonly #afterwards: Order;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   #position = 0;
   #waitingSinceMs: number | undefined;
 
@@ -26,7 +26,7 @@ export class Replay implements Order {
   constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Order) {
     this.#parts = parts;
     this.#recorded = recorded;
-    this.#patienceMs = isDebugged ? Number.POSITIVE_INFINITY : externalPatienceMs;
+    this.#timeoutMs = isDebugged ? Number.POSITIVE_INFINITY : externalTimeoutMs;
     this.#afterwards = afterwards;
     parts.timers.keepPending();
     parts.steps.onStep = (step, site) => this.#follow(step, site.isBackground);
@@ -52,7 +52,7 @@ export class Replay implements Order {
     }
     const background = this.#runBackground(candidates.at(-1)!.atMs);
     if (background !== undefined) return background;
-    if (this.#waitedMs() > (time.isSkipping ? localPatienceMs : this.#patienceMs)) {
+    if (this.#waitedMs() > (time.isSkipping ? localTimeoutMs : this.#timeoutMs)) {
       this.#stop();
       return this.#afterwards.decide(false);
     }
@@ -108,7 +108,7 @@ export class Replay implements Order {
     const ends: number[] = [];
     for (const { bytes } of chunks) ends.push((ends.at(-1) ?? 0) + bytes!.length);
     const total = ends.at(-1)!;
-    if (total < length) return chunks.length < held.length || this.#waitedMs() > chunkPatienceMs ? total : undefined;
+    if (total < length) return chunks.length < held.length || this.#waitedMs() > chunkTimeoutMs ? total : undefined;
     if (crc32(joinBytes(chunks, length)) === checksum) return length;
     return ends.reduce((nearest, end) => (Math.abs(end - length) < Math.abs(nearest - length) ? end : nearest));
   }

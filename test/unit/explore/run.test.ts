@@ -1,10 +1,10 @@
 // How a run has failed, according to the output of each test runner.
 
 import { expect, it } from 'vitest';
-import { findUsualErrors, haveSameOutcome, judge, type Run } from '../../../src/explore/run.ts';
+import { classifyRun, findUsualErrors, haveSameOutcome, type Run } from '../../../src/explore/run.ts';
 
 const failWith = (output: string, usualOutput = ''): Run =>
-  judge({ ended: 1, output, schedule: { seed: 0, threads: [] } }, findUsualErrors(usualOutput));
+  classifyRun({ ended: 1, output, schedule: { seed: 0, threads: [] } }, findUsualErrors(usualOutput));
 
 it.each([
   [
@@ -12,6 +12,7 @@ it.each([
     '✖ adds (1.2ms)\n  AssertionError [ERR_ASSERTION]: Not equal:\n\n  2 !== 3\n',
     'AssertionError [ERR_ASSERTION]: Not equal: 2 !== 3',
   ],
+  ['TAP with several lines', 'not ok 1 - adds\n  error: |-\n    Not equal:\n\n    2 !== 3\n', 'Not equal: 2 !== 3'],
   ['TAP', "not ok 1 - adds\n  ---\n  error: 'no total'\n", "error: 'no total'"],
   [
     'Jest',

@@ -1,6 +1,6 @@
 // The copy of a project in which a schedule runs.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ScratchCopy } from '../../../src/host/explore/scratchCopy.ts';
@@ -49,4 +49,20 @@ it('does not delete through a link that a run has put in place of a folder', () 
   }
   copy.reset();
   expect(readdirSync(join(repository, 'packages/other'))).toEqual(['c.txt']);
+});
+
+it('leads links to the project, also those of workspaces, to the copy, and has no Git repository', () => {
+  const project = realpathSync(makeFolder());
+  for (const folder of ['.git', 'lib', 'node_modules/@shop', 'node_modules/installed'])
+    mkdirSync(join(project, folder), { recursive: true });
+  symlinkSync('../../lib', join(project, 'node_modules/@shop/lib'));
+  symlinkSync(join(project, 'lib'), join(project, 'absolute'));
+  const copy = new ScratchCopy(project, realpathSync(makeFolder()));
+  copy.reset();
+  expect(['node_modules/@shop/lib', 'absolute', 'node_modules/installed'].map((path) => realpathSync(join(copy.root, path)))).toEqual([
+    join(copy.root, 'lib'),
+    join(copy.root, 'lib'),
+    join(project, 'node_modules/installed'),
+  ]);
+  expect(readdirSync(copy.root)).not.toContain('.git');
 });

@@ -25,7 +25,12 @@ it('finds the needed delays among any number of others, and the threshold of the
   await fc.assert(
     fc.asyncProperty(cases, async ([all, needed]) => {
       const failing = runWith(Object.fromEntries(all.map((id) => [id, 100])), needed);
-      const shrinker = new Shrinker(failing, runWith({}, needed), async ({ delays }) => runWith(delays.main ?? {}, needed));
+      const shrinker = new Shrinker(
+        failing,
+        runWith({}, needed),
+        async ({ delays }) => runWith(delays.main ?? {}, needed),
+        () => false,
+      );
       await shrinker.shrink();
       expect(delaysOf(shrinker.changed.schedule).map(({ id }) => id)).toEqual(needed);
       const lastMs = [shrinker.changed, shrinker.unchanged].map(({ schedule }) => delaysOf(schedule).at(-1)?.ms);
