@@ -1,5 +1,6 @@
 // Entry point of the self-contained HTML page: unpacks the embedded trace, starts a worker that reads it, and opens the view.
 
+import { orderMarks } from '../src/model/schedule/report.ts';
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
@@ -7,6 +8,7 @@ import { unpackTrace } from './embeddedTrace.ts';
 import { createPageHost } from './pageHost.ts';
 import { progressState, unreadableState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
+import { showMarks } from './view/showMarks.ts';
 import { startView } from './view/startView.ts';
 
 interface Reader {
@@ -60,10 +62,11 @@ async function open(root: HTMLElement): Promise<void> {
   await Promise.race([started, reading]);
   const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
-  await Promise.all([reading, setPageTitle(client), startView(root, client, host)]);
+  const [, , { context, notebook }] = await Promise.all([reading, setPageTitle(client), startView(root, client, host)]);
   await client.whenComplete();
   // The browser keeps a blob outside the memory of the page.
   packed = new Blob([packed]);
+  if (document.getElementById('order') !== null) await showMarks(context, notebook, { kind: 'marks', prefixes: orderMarks });
 }
 
 /** The HTML before the trace. */

@@ -40,7 +40,12 @@ function withPackage(location: SourceLocation): string {
   return (name ?? '') + shortLocation(location);
 }
 
-export function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined): boolean {
+/** Whether only their numbers distinguish the two steps. */
+export function describeAlike(threadOfA: ThreadSchedule, a: Step, threadOfB: ThreadSchedule, b: Step): boolean {
+  return a.kind === b.kind && isSameCall(siteOf(threadOfA, a.id), siteOf(threadOfB, b.id));
+}
+
+function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined): boolean {
   return JSON.stringify([a?.api, a?.call, a?.userCode]) === JSON.stringify([b?.api, b?.call, b?.userCode]);
 }
 

@@ -2,7 +2,7 @@
 
 import type { StoryEvent } from '../model/schedule/report.ts';
 import { maxSteps, type Schedule, userSteps } from '../model/schedule/schedule.ts';
-import { describeStep } from './describeStep.ts';
+import { describeAlike, describeStep } from './describeStep.ts';
 
 export interface Divergence {
   /** Counts the steps of its thread from 1. */
@@ -23,12 +23,13 @@ export function findDivergence(recording: Schedule, replay: Schedule): Divergenc
     const index = expected.findIndex(({ id }, at) => id !== found[at]?.id);
     if (index < 0 || (found[index] === undefined && replayed.steps.length >= maxSteps)) return [];
     const changed = expected.slice(0, index).find(({ data }, at) => String(data) !== String(found[at]!.data));
+    const isNumbered = found[index] !== undefined && describeAlike(recorded, expected[index]!, replayed, found[index]);
     return [
       {
         step: index + 1,
         steps: expected.length,
-        expected: describeStep(recorded, expected[index]!),
-        found: found[index] === undefined ? null : describeStep(replayed, found[index]),
+        expected: describeStep(recorded, expected[index]!, isNumbered),
+        found: found[index] === undefined ? null : describeStep(replayed, found[index], isNumbered),
         otherData: changed === undefined ? null : describeStep(recorded, changed),
       },
     ];

@@ -1,10 +1,10 @@
 // Explains a failure in one sentence, and says what has to be slow for it.
 
 import type { FailureStory, StoryEvent } from '../model/schedule/report.ts';
-import { beforeStart, type Schedule, siteOf } from '../model/schedule/schedule.ts';
+import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import { translatableText } from '../model/translatableText.ts';
-import { findDecidingPair } from './decidingPair.ts';
-import { describeOperation, describeStep, eventOf, isSameCall } from './describeStep.ts';
+import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
+import { describeAlike, describeOperation, describeStep, eventOf } from './describeStep.ts';
 import type { Run } from './run.ts';
 import { type Delay, delaysOf, isPause } from './shrink.ts';
 
@@ -13,9 +13,18 @@ const maxListedDelays = 5;
 /** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
 export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureStory {
   const delays = describeDelays(failing.schedule, passing.schedule);
+  const joined = samples.length === 0 ? null : findJoinedChunk(failing, passing, samples);
+  if (joined !== null) {
+    const operation = describeOperation(joined.thread, joined.step.id);
+    return {
+      sentence: translatableText('It fails when the data on the connection of {0} arrives in other chunks.', operation),
+      order: null,
+      delays,
+    };
+  }
   const pair = samples.length === 0 ? null : findDecidingPair(failing, passing, samples);
   if (pair === null) return { ...unknownOrder, delays };
-  const isNumbered = isSameCall(siteOf(pair.failing, pair.first.id), siteOf(pair.passing, pair.second.id));
+  const isNumbered = describeAlike(pair.failing, pair.first, pair.passing, pair.second);
   // Calls are numbered as in the passing run.
   const usualFirst = pair.passing.steps.find(({ lineage }) => lineage === pair.first.lineage);
   const first =

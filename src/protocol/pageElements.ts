@@ -6,3 +6,6 @@ export const traceStartTag = '<script type="application/octet-stream" id="trace"
 export function viewElement(json: string): string {
   return `<script type="application/json" id="view">${json.replaceAll('<', '\\u003c')}</script>\n`;
 }
+
+/** Makes the page open at the two events whose order decides an exploration. It can be appended too. */
+export const orderElement = '<template id="order"></template>\n';

@@ -4,13 +4,14 @@ import { performance } from 'node:perf_hooks';
 import type { Random } from '../model/schedule/random.ts';
 import type { Internals } from './internals.ts';
 import type { VirtualTime } from './virtualTime.ts';
+import type { WallClock } from './wallClock.ts';
 import { wrapMethod } from './wrapMethod.ts';
 
 const realDateNow = Date.now;
 
 /** Installed before a test runner can keep the originals, but unchanged until {@link start}. */
 export class Clocks {
-  #started: { readonly time: VirtualTime; readonly random: Random; readonly epochMs: number; readonly uptimeMs: number } | undefined;
+  #started: { readonly time: VirtualTime; readonly random: Random; readonly wallClock: WallClock; readonly uptimeMs: number } | undefined;
   readonly #realUptimeMs = performance.now.bind(performance);
 
   constructor({ module }: Internals) {
@@ -26,16 +27,15 @@ export class Clocks {
     });
     // The original starts a timer whose duration depends on the real clock.
     const RealDate = Date;
-    module('internal/http').utcDate = (): string => new RealDate(this.now()).toUTCString();
+    module('internal/http').utcDate = (): string => new RealDate(this.#now()).toUTCString();
   }
 
-  start(time: VirtualTime, epochMs: number, random: Random): void {
-    this.#started = { time, random, epochMs, uptimeMs: Math.ceil(this.#realUptimeMs()) };
+  start(time: VirtualTime, wallClock: WallClock, random: Random): void {
+    this.#started = { time, random, wallClock, uptimeMs: Math.ceil(this.#realUptimeMs()) };
   }
 
-  /** `Date.now` */
-  now(): number {
-    return this.#started === undefined ? realDateNow() : Math.floor(this.#started.epochMs + this.#started.time.read());
+  #now(): number {
+    return this.#started?.wallClock.now() ?? realDateNow();
   }
 
   #uptimeMs(): number {
@@ -44,10 +44,10 @@ export class Clocks {
 
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
     const RealDate = globals.Date;
-    wrapMethod(RealDate, 'now', () => this.now());
+    wrapMethod(RealDate, 'now', () => this.#now());
     globals.Date = new Proxy(RealDate, {
-      construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.now()], newTarget),
-      apply: () => new RealDate(this.now()).toString(),
+      construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
+      apply: () => new RealDate(this.#now()).toString(),
     });
     RealDate.prototype.constructor = globals.Date;
     wrapMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());

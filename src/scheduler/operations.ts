@@ -6,6 +6,7 @@ import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
 import type { DelayPlan } from './delays.ts';
 import type { Site } from './sites.ts';
 import type { VirtualTime } from './virtualTime.ts';
+import type { WallClock } from './wallClock.ts';
 
 export interface Operation {
   readonly id: string;
@@ -56,14 +57,16 @@ export function nextStepId({ id, stepCount }: Operation): StepId {
 
 export class Operations {
   readonly #time: VirtualTime;
+  readonly #wallClock: WallClock;
   readonly #delays: DelayPlan;
   readonly #onArrival: () => void;
   readonly #waiting = new Map<string, Operation>();
   /** Operations that are running in the thread pool. No step runs before they have arrived, so that their speed has no effect. */
   readonly inPool: Set<Operation> = new Set();
 
-  constructor(time: VirtualTime, delays: DelayPlan, onArrival: () => void) {
+  constructor(time: VirtualTime, wallClock: WallClock, delays: DelayPlan, onArrival: () => void) {
     this.#time = time;
+    this.#wallClock = wallClock;
     this.#delays = delays;
     this.#onArrival = onArrival;
   }
@@ -79,7 +82,7 @@ export class Operations {
   /** Another process or thread causes the callbacks of this operation, in real time. */
   markExternal(operation: Operation): void {
     operation.isExternal = true;
-    this.#time.stopSkipping();
+    this.#wallClock.share();
   }
 
   hold(operation: Operation, arrival: Arrival): void {

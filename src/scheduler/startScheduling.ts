@@ -22,6 +22,7 @@ import type { Scripts } from './scripts.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
 import { FileTimes } from './sources/fileTimes.ts';
+import { watchNativeWork } from './sources/nativeWork.ts';
 import { countSynchronousWaits, informChildren, type Parent } from './sources/otherThreads.ts';
 import { Ports } from './sources/ports.ts';
 import { Resources } from './sources/resources.ts';
@@ -30,7 +31,7 @@ import { ThreadPool } from './sources/threadPool.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
-import { wrapMethod } from './wrapMethod.ts';
+import { WallClock } from './wallClock.ts';
 
 export interface Thread {
   readonly folder: string;
@@ -42,20 +43,17 @@ export interface Thread {
   readonly scripts: Scripts;
 }
 
-const realDateNow = Date.now;
-
 /** @param isInTool - whether a tool such as a test runner has loaded the user code */
 export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolean): void {
   const { contract, internals, clocks, parent } = thread;
   if (contract.debuggedThread === log.name) waitForDebugger();
   const recorded = readRecorded(thread.folder, log.name);
-  const epochMs = recorded?.epochMs ?? realDateNow() + Math.max(0, parent?.aheadMs ?? 0);
-  log.write(['start', epochMs]);
   const loop = new NativeLoop(internals);
   const sites = new Sites(internals, thread.project, log, thread.scripts);
-  const parts = createParts(thread, log, sites, () => loop.notify());
-  const { time, operations, steps, timers } = parts;
-  clocks.start(time, epochMs, createRandom(`${contract.plan.seed} ${log.name}`));
+  const parts = createParts(thread, log, sites, recorded, () => loop.notify());
+  const { time, wallClock, operations, steps, timers } = parts;
+  log.write(['start', wallClock.epochMs]);
+  clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
   const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
@@ -63,9 +61,9 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
   const ports = new Ports(operations, resources);
-  new FileTimes(internals, () => clocks.now());
+  new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
-  informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: clocks.now() - realDateNow() }));
+  informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: wallClock.share() }));
   countSynchronousWaits(internals, parts, () => replay?.returnMs);
   // The channel of a test runner is not scheduled: what it says varies from run to run.
   if (!isInTool) adoptParent(internals, resources);
@@ -75,12 +73,13 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
     loop.notify();
   };
   new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback }).install();
-  watchNativeWork(time);
+  const checkModules = watchNativeWork(wallClock);
   syncBuiltinESMExports();
 
   const poolWait = new PoolWait(operations);
   loop.start({
     decide(hasWaited) {
+      checkModules();
       sockets.findExternal();
       return poolWait.decide() ?? (replay ?? phases).decide(hasWaited);
     },
@@ -91,18 +90,25 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   });
 }
 
-function createParts({ folder, contract, internals }: Thread, log: ThreadLog, sites: Sites, notify: () => void): LoopParts {
+function createParts(
+  { folder, contract, internals, parent }: Thread,
+  log: ThreadLog,
+  sites: Sites,
+  recorded: ThreadSchedule | undefined,
+  notify: () => void,
+): LoopParts {
   const time = new VirtualTime();
+  const wallClock = new WallClock(time, parent?.aheadMs, recorded);
   const delays = new DelayPlan(contract.plan, log);
-  const operations = new Operations(time, delays, notify);
+  const operations = new Operations(time, wallClock, delays, notify);
   const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));
   const onEndless = (): void => {
     if (contract.debuggedThread !== null) return;
     writeFileSync(join(folder, endlessFileName), '');
     process.kill(process.pid, 'SIGKILL');
   };
-  const steps = new Steps({ time, log, sites, operations, marks, onEndless });
-  return { time, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
+  const steps = new Steps({ time, wallClock, log, sites, operations, marks, onEndless });
+  return { time, wallClock, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
 }
 
 function readRecorded(folder: string, thread: string): ThreadSchedule | undefined {
@@ -114,18 +120,5 @@ function adoptParent({ module }: Internals, resources: Resources): void {
   if (parentPort !== null) resources.adopt(parentPort, 'MESSAGEPORT');
   else if (process.channel !== undefined) {
     resources.adopt(Reflect.get(process, module('internal/child_process').kChannelHandle as symbol), 'PIPEWRAP');
-  }
-}
-
-/** Addons and `Atomics.waitAsync` settle promises without a callback that the scheduler could see. */
-function watchNativeWork(time: VirtualTime): void {
-  for (const [owner, name] of [
-    [process, 'dlopen'],
-    [Atomics, 'waitAsync'],
-  ] as const) {
-    wrapMethod(owner, name, (call, self, args) => {
-      time.stopSkipping();
-      return Reflect.apply(call, self, args);
-    });
   }
 }

@@ -9,9 +9,11 @@ import { nextStepId, type Operation, type Operations, type RunningStep } from '.
 import type { Site, Sites } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
 import type { VirtualTime } from './virtualTime.ts';
+import type { WallClock } from './wallClock.ts';
 
 interface StepsParts {
   readonly time: VirtualTime;
+  readonly wallClock: WallClock;
   readonly log: ThreadLog;
   readonly sites: Sites;
   readonly operations: Operations;
@@ -43,15 +45,17 @@ export class Steps {
 
   /** Call this before the code of the operation's next step runs. */
   begin(operation: Operation, kind: StepKind, bytes?: Uint8Array): void {
-    const { time, log, marks } = this.#parts;
+    const { time, wallClock, log, marks } = this.#parts;
     const { cause, site } = operation;
     const id = nextStepId(operation);
     const lineage = `${operation.lineage}#${operation.stepCount}`;
+    const dateMs = wallClock.startStep(id);
     const step: Step = {
       id,
       lineage,
       kind,
       atMs: time.nowMs,
+      ...(dateMs === undefined ? {} : { dateMs }),
       ...(cause && { cause }),
       ...(bytes && { data: [bytes.length, crc32(bytes)] }),
     };

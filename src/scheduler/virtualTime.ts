@@ -1,6 +1,7 @@
 // Virtual time: it passes only between steps, and skips waiting as long as nothing outside the thread depends on real time.
 
 const { uptime } = process;
+const { wait } = Atomics;
 
 export function realMs(): number {
   return uptime() * 1000;
@@ -18,14 +19,22 @@ export class VirtualTime {
   nowMs = 0;
   #readings = 0;
   #isReal = false;
+  #readAtRealMs = 0;
   /** The virtual time up to which real time has passed too, and the real time at which that was known. */
   #waited = { untilMs: 0, atRealMs: 0, targetMs: 0 };
 
   /** The time for the program's clocks. Each reading is later than the previous one. */
   read(): number {
     if (this.#readings < busyReadings) this.#readings++;
-    else this.nowMs += busyReadingMs;
+    else this.nowMs += this.#isReal ? Math.min(toleranceMs, this.#takeElapsedMs()) : busyReadingMs;
     return this.nowMs + this.#readings * readingMs;
+  }
+
+  /** The thread does nothing for this time. */
+  pause(ms: number): void {
+    if (ms === 0) return;
+    if (this.#isReal) wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+    this.advanceTo(this.nowMs + ms);
   }
 
   /** Never goes back, and always advances a little. */
@@ -64,6 +73,12 @@ export class VirtualTime {
     const missingMs = targetMs - this.#countWaiting();
     this.#waited.targetMs = targetMs;
     return missingMs < toleranceMs ? 0 : missingMs;
+  }
+
+  #takeElapsedMs(): number {
+    const previousMs = this.#readAtRealMs;
+    this.#readAtRealMs = realMs();
+    return this.#readAtRealMs - previousMs;
   }
 
   #countWaiting(): number {

@@ -47,8 +47,10 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   const schedules = formatQuantity(report.runs, 'schedule');
   const duration = formatDuration(report.durationMs * 1e6);
   switch (report.kind) {
-    case 'failure':
-      return failureParagraphs(report.failure, `Found a failure in ${schedules} (seed ${report.failure.seed}, ${duration}).`);
+    case 'failure': {
+      const canceled = report.isCanceled && report.failure.story.order === null ? ' Canceled before its cause was found.' : '';
+      return failureParagraphs(report.failure, `Found a failure in ${schedules} (seed ${report.failure.seed}, ${duration}).${canceled}`);
+    }
     case 'alwaysFails':
       return [
         [
@@ -58,6 +60,7 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
         report.isCanceled ? [] : [{ text: report.passesUnscheduled ? passesUnscheduled : failsUnscheduled }],
       ];
     case 'noFailure': {
+      if (report.runs === 0) return [[{ text: `Canceled during the first run (${duration}). If it hangs, set a --timeout.` }]];
       const result = report.unconfirmed === 0 ? 'No failure' : 'No repeatable failure';
       const text = `${report.isCanceled ? 'Canceled. ' : ''}${result} in ${schedules} (${formatQuantity(report.orders, 'different order')}, ${duration}).`;
       const unconfirmed = `${formatCount(report.unconfirmed)} of them failed, but not again in the same order. Something else varies, such as a shared port, another process or node:crypto.`;

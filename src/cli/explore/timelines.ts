@@ -7,6 +7,7 @@ import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
 import { type FoundFailure, orderMarks, type StoryEvent } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { orderElement } from '../../protocol/pageElements.ts';
 import { translateText } from '../../text/translate.ts';
 import { timelinePage } from '../htmlExport.ts';
 import type { Installation } from '../installation.ts';
@@ -25,12 +26,17 @@ export async function recordTimelines(
   const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
-  await writeOutput(html, timelinePage(installation.timelinePage, readRecordedRun(failingTrace)), 0o600);
+  await writeOutput(html, pageAtOrder(installation, failingTrace), 0o600);
   return {
     failing: failingTrace,
     passing: await record(passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`),
     html,
   };
+}
+
+async function* pageAtOrder(installation: Installation, trace: string): AsyncGenerator<Uint8Array, void> {
+  yield* timelinePage(installation.timelinePage, readRecordedRun(trace));
+  yield Buffer.from(orderElement);
 }
 
 /** A trace with another outcome would show what did not happen, so it is deleted. */

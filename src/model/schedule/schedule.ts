@@ -37,6 +37,8 @@ export interface Step {
   readonly kind: StepKind;
   /** Virtual milliseconds since the thread's user code started. */
   readonly atMs: number;
+  /** `Date.now()`, if it follows real time, because the thread has peers. */
+  readonly dateMs?: number;
   /** The previous step of the same operation, or else the step that started the operation. */
   readonly cause?: StepId;
   /** The number of bytes that arrived, and their checksum. */

@@ -77,6 +77,7 @@ const step = fields({
   lineage: text,
   kind: is('a kind of step', (value) => typeof value === 'string' && Object.hasOwn(stepTraits, value)),
   atMs: number,
+  dateMs: optional(number),
   cause: optional(text),
   data: optional(
     each(

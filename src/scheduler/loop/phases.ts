@@ -6,11 +6,13 @@ import type { DelayPlan } from '../delays.ts';
 import { type Callback, leadingChunks, nextStepId, type Operation, type Operations } from '../operations.ts';
 import type { Steps } from '../steps.ts';
 import type { VirtualTime } from '../virtualTime.ts';
+import type { WallClock } from '../wallClock.ts';
 import { type Decision, idle, type Order } from './decision.ts';
 import type { Timers } from './timers.ts';
 
 export interface LoopParts {
   readonly time: VirtualTime;
+  readonly wallClock: WallClock;
   readonly delays: DelayPlan;
   readonly operations: Operations;
   readonly steps: Steps;
@@ -132,7 +134,8 @@ export class Phases implements Order {
     }
     if (this.#timersMs === undefined) {
       const first = timers.nextTimer;
-      time.advanceTo(time.nowMs + (first === undefined ? 0 : delays.pauseBefore(nextStepId(first), first.site)));
+      if (first !== undefined) time.pause(delays.pauseBefore(nextStepId(first), first.site));
+      time.advanceTo(0);
       this.#timersMs = time.nowMs;
     }
     const timeMs = this.#timersMs;

@@ -46,7 +46,7 @@ export class Timers {
     const operation = this.#steps.startOperation(type);
     this.#operations.set(resource, operation);
     this.#pending?.set(operation.id, resource as Timeout);
-    this.#time.nowMs += this.#delays.pauseBefore(nextStepId(operation) + beforeStart, operation.site);
+    this.#time.pause(this.#delays.pauseBefore(nextStepId(operation) + beforeStart, operation.site));
     if (type === 'Timeout') this.#fractionsMs.set(resource, this.#time.nowMs % 1);
     this.#onCreate();
   }

@@ -1,6 +1,7 @@
 // Gives each async resource of Node.js an operation when it is created.
 
 import { createHook, executionAsyncResource } from 'node:async_hooks';
+import files from 'node:fs';
 import { Server } from 'node:net';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
@@ -14,6 +15,13 @@ export interface Resource {
   readonly operation: Operation;
 }
 
+/** These start their operation in a later tick, which has no user code on its stack. */
+const deferringCalls = [
+  [Server.prototype, 'listen'],
+  [files, 'createReadStream'],
+  [files, 'createWriteStream'],
+] as const;
+
 type Listener = (resource: object, known: Resource, asyncId: number) => void;
 
 export class Resources {
@@ -22,9 +30,9 @@ export class Resources {
   readonly #known = new WeakMap<object, Resource>();
   /** Servers by async id, because their connections are created in native code. */
   readonly #servers = new Map<number, Operation>();
-  /** The site of the running call of `listen`, which may create its server in a later tick. */
-  #listening: Site | undefined;
-  readonly #listenSites = new WeakMap<object, Site>();
+  /** The site of the running one of the {@link deferringCalls}, and those of the ticks that they have scheduled. */
+  #deferring: Site | undefined;
+  readonly #deferredSites = new WeakMap<object, Site>();
   readonly #listeners: Listener[] = [];
 
   constructor(parts: LoopParts, sites: Sites) {
@@ -56,18 +64,20 @@ export class Resources {
       before: (): void => this.#parts.timers.onCallback(executionAsyncResource()),
     };
     createHook(hook).enable();
-    wrapMethod(Server.prototype, 'listen', (listen, server, args) => {
-      this.#listening = this.#sites.current('listen', this.#parts.steps.running?.site);
-      try {
-        return Reflect.apply(listen, server, args);
-      } finally {
-        this.#listening = undefined;
-      }
-    });
+    for (const [owner, name] of deferringCalls) {
+      wrapMethod(owner, name, (call, self, args) => {
+        this.#deferring = this.#sites.current(name, this.#parts.steps.running?.site);
+        try {
+          return Reflect.apply(call, self, args);
+        } finally {
+          this.#deferring = undefined;
+        }
+      });
+    }
   }
 
   #add(asyncId: number, type: string, triggerId: number, resource: object): void {
-    if (type === 'TickObject' && this.#listening !== undefined) this.#listenSites.set(resource, this.#listening);
+    if (type === 'TickObject' && this.#deferring !== undefined) this.#deferredSites.set(resource, this.#deferring);
     if (type === 'TickObject' || type === 'PROMISE') return;
     const { time, timers, operations } = this.#parts;
     if (type === 'Timeout' || type === 'Immediate') return timers.onCreate(type, resource);
@@ -83,13 +93,13 @@ export class Resources {
     for (const listener of this.#listeners) listener(resource, known, asyncId);
   }
 
-  #createOperation(type: string, { kind, source }: ResourceType, triggerId: number): Operation {
+  #createOperation(type: string, { source }: ResourceType, triggerId: number): Operation {
     const { steps, operations } = this.#parts;
     // Whether a write completes at once depends on the buffers of the system, so a replay can't expect its callback.
     // A connection is reported as a step of its socket.
     if (source === 'write' || source === 'connect') return operations.create(this.#sites.derive(type, undefined), steps.running);
-    const listening = kind === 'connection' ? this.#listenSites.get(executionAsyncResource()) : undefined;
-    if (listening !== undefined) return operations.create(listening, steps.running);
+    const caller = this.#deferredSites.get(executionAsyncResource());
+    if (caller !== undefined) return operations.create(this.#sites.derive(type, caller), steps.running);
     const server = steps.running === undefined ? this.#servers.get(triggerId) : undefined;
     return server === undefined ? steps.startOperation(type) : operations.create(this.#sites.derive(type, server.site), undefined);
   }

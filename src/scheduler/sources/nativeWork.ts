@@ -1,0 +1,23 @@
+// Notices native code that works or reads the clock without a callback that the scheduler could see.
+
+import type { WallClock } from '../wallClock.ts';
+import { wrapMethod } from '../wrapMethod.ts';
+
+/** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
+export function watchNativeWork(wallClock: WallClock): () => void {
+  for (const [owner, name] of [
+    [process, 'dlopen'],
+    [Atomics, 'waitAsync'],
+  ] as const) {
+    wrapMethod(owner, name, (call, self, args) => {
+      wallClock.share();
+      return Reflect.apply(call, self, args);
+    });
+  }
+  const { moduleLoadList } = process as unknown as { readonly moduleLoadList: readonly string[] };
+  let checked = 0;
+  return () => {
+    if (moduleLoadList.includes('NativeModule sqlite', checked)) wallClock.share();
+    checked = moduleLoadList.length;
+  };
+}

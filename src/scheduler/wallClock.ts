@@ -1,0 +1,45 @@
+// The time of `Date`. It is virtual until the thread has peers, which compare their timestamps with its own.
+
+import type { StepId, ThreadSchedule } from '../model/schedule/schedule.ts';
+import type { VirtualTime } from './virtualTime.ts';
+
+const realDateNow = Date.now;
+
+export class WallClock {
+  readonly epochMs: number;
+  readonly #time: VirtualTime;
+  readonly #recorded: ReadonlyMap<StepId, number | undefined> | undefined;
+  /** The date at virtual time 0. */
+  #originMs: number;
+  #lastMs = 0;
+  /** How far the dates of this thread and its children are ahead of real time. Undefined while it has no peers. */
+  #aheadMs: number | undefined;
+
+  /** @param aheadMs - of the parent, if that is scheduled */
+  constructor(time: VirtualTime, aheadMs: number | undefined, recorded: ThreadSchedule | undefined) {
+    this.#time = time;
+    this.#aheadMs = aheadMs;
+    this.#recorded = recorded && new Map(recorded.steps.map(({ id, dateMs }) => [id, dateMs]));
+    this.epochMs = this.#originMs = recorded?.epochMs ?? realDateNow() + (aheadMs ?? 0);
+  }
+
+  now(): number {
+    this.#lastMs = Math.max(this.#lastMs, Math.floor(this.#originMs + this.#time.read()));
+    return this.#lastMs;
+  }
+
+  /** From the next step on, dates follow real time. Returns how far they are ahead of it, because of the waits that were skipped. */
+  share(): number {
+    this.#time.stopSkipping();
+    this.#aheadMs ??= Math.max(0, this.now() - realDateNow());
+    return this.#aheadMs;
+  }
+
+  /** Returns the date for the log; undefined if it follows from virtual time. */
+  startStep(id: StepId): number | undefined {
+    const realMs = this.#aheadMs === undefined ? undefined : realDateNow() + this.#aheadMs;
+    const dateMs = this.#recorded === undefined ? realMs : this.#recorded.get(id);
+    if (dateMs !== undefined) this.#originMs = dateMs - this.#time.nowMs;
+    return dateMs;
+  }
+}
