@@ -10,8 +10,10 @@ import { findNodes } from './exploring.ts';
 import type { SoakResult } from './soak.ts';
 
 const replayEvery = 10;
+/** It terminates a busy worker, whose last step a replay does not control. */
+const mayDiverge = 'workers.mjs';
 
-async function tryProgram(command: ScheduledCommand, runs: number): Promise<readonly string[]> {
+async function tryProgram(command: ScheduledCommand, runs: number, isExact: boolean): Promise<readonly string[]> {
   const baseline = await command.run({ seed: 0, delays: {} }, false);
   const problems: string[] = [];
   let next = 0;
@@ -24,7 +26,8 @@ async function tryProgram(command: ScheduledCommand, runs: number): Promise<read
       const divergence = findDivergence(schedule, replayed.schedule);
       if (replayed.ended !== ended)
         problems.push(`the replay of seed ${seed} ended with ${replayed.ended}: ${replayed.output.slice(0, 300)}`);
-      else if (divergence?.found) problems.push(`the replay of seed ${seed} differs at step ${divergence.step} of ${divergence.steps}`);
+      else if (isExact && divergence?.found)
+        problems.push(`the replay of seed ${seed} differs at step ${divergence.step} of ${divergence.steps}`);
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
@@ -36,7 +39,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   const runs = Math.ceil(Number(process.env.RUNS ?? 10_000) / conformancePrograms.length / nodes.length);
   for (const name of process.env.PROGRAMS?.split(',') ?? conformancePrograms) {
     for (const [version, node] of nodes) {
-      const problems = await withConformanceProgram(name, node, (command) => tryProgram(command, runs));
+      const problems = await withConformanceProgram(name, node, (command) => tryProgram(command, runs, name !== mayDiverge));
       yield {
         text: [`${name}, Node ${version}: ${runs} schedules, ${problems.length} problems`, ...problems.slice(0, 2)].join('\n    '),
         hasPassed: problems.length === 0,

@@ -133,7 +133,8 @@ test('a new server receives a snapshot, and a removed one is not needed any more
   // Enough for a snapshot, which replaces these entries.
   const value = 'v'.repeat(500_000);
   for (let number = 0; number < 18; number++) await leader.execute(put(`${number % 3}`, `${number}${value}`));
-  assert.ok(leader.node.log.snapshot.lastIncludedIndex > 10);
+  // The snapshot is written in the background.
+  while (leader.node.log.snapshot.lastIncludedIndex <= 10) await sleep(10);
   const added = await cluster.add('d', {});
   await leader.change({ kind: 'addServer', id: 'd', address: 'd' });
   const removed = findFollower(cluster, leader).node.options.id;
