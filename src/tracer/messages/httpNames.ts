@@ -3,7 +3,6 @@
 import { channel } from 'node:diagnostics_channel';
 import { maskUrls } from '../../model/secrets.ts';
 import { codeOf, type HttpMark, httpMarks } from '../../model/vocabulary.ts';
-import { guarded } from '../patchMethod.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { ownerOf } from './socketIdentity.ts';
 import type { Stream, StreamListener, Streams } from './streams.ts';
@@ -143,7 +142,12 @@ function upgradeOf(headers: readonly unknown[] = []): string {
 }
 
 export function subscribe(name: string, listener: (message: Readonly<Record<string, unknown>>) => void): void {
-  channel(name).subscribe((message) => guarded(() => listener(message as Readonly<Record<string, unknown>>)));
+  channel(name).subscribe((message) => {
+    // Not `guarded`, which costs a closure and a call for each of several listeners of each request.
+    try {
+      listener(message as Readonly<Record<string, unknown>>);
+    } catch {}
+  });
 }
 
 function outgoingMessage(stream: Stream): OutgoingMessage | undefined {

@@ -67,8 +67,9 @@ function enableHooks({ recorder, resources, promises, stallDetector, hasProgramH
   if (resources.interruptions > 0) stallDetector.restart(recorder.now());
 }
 
-function disableHooks({ recorder, resources, promises, stallDetector }: Dependencies): void {
+function disableHooks({ recorder, resources, promises, stallDetector, hasProgramHooks }: Dependencies): void {
   if (resources.isEnabled) stallDetector.startTurn(recorder.clock.time, recorder.clock.time);
+  else resources.awaitFirstTick(hasProgramHooks());
   resources.disable();
   recorder.removePromiseHooks();
   promises.forget();
