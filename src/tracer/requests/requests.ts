@@ -23,6 +23,14 @@ interface OpenRequest {
   readonly startNs: number;
   /** Undefined if the request was over the budget. */
   readonly end: ((result: ActivityResult) => void) | undefined;
+  /** The request behind it on the same connection. */
+  next: OpenRequest | undefined;
+}
+
+/** Open requests in the order of their responses. A linked list, because an array that becomes empty allocates again for each request. */
+interface Connection {
+  first: OpenRequest | undefined;
+  last: OpenRequest | undefined;
 }
 
 /** A request over the budget is recorded at its end if it took longer than this, or has failed. */
@@ -37,8 +45,8 @@ export class Requests {
   readonly #mayRecordLate = createRequestBudget(() =>
     this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'),
   );
-  /** By the handle of the connection, in the order of their responses. */
-  readonly #open = new WeakMap<object, OpenRequest[]>();
+  /** By the handle of the connection. */
+  readonly #connections = new WeakMap<object, Connection>();
   /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
   readonly #provisionalName = createNameLimit();
   readonly #pathName = createNameLimit();
@@ -56,28 +64,30 @@ export class Requests {
 
   /** To be called when the handle of a socket is closed. */
   closing(handle: object): void {
-    const queue = this.#open.get(handle);
-    while (queue?.length) this.#end(queue.shift()!, false);
+    const connection = this.#connections.get(handle);
+    while (connection?.first !== undefined) this.#end(takeFirst(connection), false);
   }
 
   #start(exchange: Exchange): void {
     const { request, socket } = exchange;
-    if (!socket._handle) return;
+    const handle = socket._handle;
+    if (!handle) return;
     const url = request.url!;
     const startNs = this.#recorder.now();
     this.#onStart();
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;
-    const queue = this.#open.get(socket._handle);
-    const open = { exchange, url, startNs, end };
-    if (queue === undefined) this.#open.set(socket._handle, [open]);
-    else queue.push(open);
+    const connection = this.#connections.get(handle);
+    const open = { exchange, url, startNs, end, next: undefined };
+    if (connection === undefined) this.#connections.set(handle, { first: open, last: open });
+    else append(connection, open);
   }
 
   #finish({ request, socket }: Exchange): void {
-    const queue = socket._handle && this.#open.get(socket._handle);
-    if (queue?.[0]?.exchange.request === request) this.#end(queue.shift()!, true);
+    const handle = socket._handle;
+    const connection = handle && this.#connections.get(handle);
+    if (connection?.first?.exchange.request === request) this.#end(takeFirst(connection), true);
   }
 
   #end({ exchange, url, startNs, end }: OpenRequest, isSent: boolean): void {
@@ -100,4 +110,17 @@ export class Requests {
     const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
+}
+
+function append(connection: Connection, open: OpenRequest): void {
+  if (connection.last === undefined) connection.first = open;
+  else connection.last.next = open;
+  connection.last = open;
+}
+
+function takeFirst(connection: Connection): OpenRequest {
+  const first = connection.first!;
+  connection.first = first.next;
+  if (first.next === undefined) connection.last = undefined;
+  return first;
 }
