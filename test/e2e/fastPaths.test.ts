@@ -1,0 +1,28 @@
+// The tracer doesn't push the program onto slow paths of V8.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { nodes } from '../support/nodes.ts';
+import { makeFolder, runTraced } from './support/runs.ts';
+
+/** Shrinks the heap between two series of ticks, as V8 does in an idle process, and prints what V8 has learned about `nextTick`. */
+const ticksAroundCollection = `
+function ticks(count, done) {
+  if (count === 0) setTimeout(done, 1);
+  else process.nextTick(ticks, count - 1, done);
+}
+ticks(50, () => {
+  gc({ type: 'major', execution: 'sync', flavor: 'last-resort' });
+  ticks(50, () => new Function('f', '%DebugPrint(f)')(process.nextTick));
+});
+`;
+
+describe.each(nodes)('under Node $version', ({ path }) => {
+  it.each(['watch', 'full'])('process.nextTick stays monomorphic at level %s after V8 has shrunk the heap', async (level) => {
+    const file = join(makeFolder(), 'ticks.cjs');
+    writeFileSync(file, ticksAroundCollection);
+    const { stdout } = await runTraced(['--level', level, '--', path, '--expose-gc', '--allow-natives-syntax', file], { node: path });
+    expect(new Set(stdout.match(/(?<=DefineKeyedOwnPropertyInLiteral )[A-Z]+/g))).toEqual(new Set(['MONOMORPHIC']));
+  });
+});
