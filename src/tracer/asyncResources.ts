@@ -89,14 +89,13 @@ export class RecordedResources implements AsyncResources {
       this.interruptions++;
       this.#firstSeenId = Number.POSITIVE_INFINITY;
     }
-    if (this.#includesPromises && !hasProgramHooks) withoutPromiseTracking(() => this.#hook.enable());
-    else this.#hook.enable();
+    enableHook(this.#hook, this.#includesPromises && !hasProgramHooks);
   }
 
   /** Undoes {@link enable}, and ends the record of the running callback. If the program starts without the hook, call this first. */
   disable(): void {
     if (this.#depth > 0) this.#after(executionAsyncId());
-    this.#hook.disable();
+    apply(disable, this.#hook, []);
     this.isEnabled = false;
     this.interruptions++;
     this.#depth = 0;
@@ -158,14 +157,11 @@ export class RecordedResources implements AsyncResources {
     const init = (_asyncId: number, type: string, _trigger: number, resource: object): void =>
       guarded(() => {
         if (type === 'TickObject') this.#tickShape.keep(resource);
-        if (type === 'TickObject' || --remaining === 0) disable();
+        if (type === 'TickObject' || --remaining === 0) apply(disable, hook, []);
       });
     const callbacks = { trackPromises: false, init };
     const hook = createHook(callbacks);
-    // Captured now, because the program may replace the method of the prototype.
-    const disable = hook.disable.bind(hook);
-    if (this.#includesPromises && !hasProgramHooks) withoutPromiseTracking(() => hook.enable());
-    else hook.enable();
+    enableHook(hook, this.#includesPromises && !hasProgramHooks);
   }
 
   /** Must be called before {@link enable}. */
@@ -282,10 +278,17 @@ export function createCallbackHook(listener: () => void): (isEnabled: boolean, h
   const hook = createHook(callbacks);
   return (isEnabled, hasProgramHooks) => {
     depth = 0;
-    if (!isEnabled) hook.disable();
-    else if (hasProgramHooks) hook.enable();
-    else withoutPromiseTracking(() => hook.enable());
+    if (isEnabled) enableHook(hook, !hasProgramHooks);
+    else apply(disable, hook, []);
   };
+}
+
+// Captured at startup, because the tracer patches them later to find the program's own hooks.
+const { enable, disable } = createHook({});
+
+function enableHook(hook: AsyncHook, ignoresPromises: boolean): void {
+  if (ignoresPromises) withoutPromiseTracking(() => apply(enable, hook, []));
+  else apply(enable, hook, []);
 }
 
 // Captured at startup, because the program may replace them.

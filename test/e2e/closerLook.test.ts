@@ -13,7 +13,7 @@ import type { Trace } from '../../src/model/trace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
-import { type Line, makeFolder, programs } from './support/runs.ts';
+import { exportLines, type Line, makeFolder, programs, run, runTraced } from './support/runs.ts';
 
 const linesOf = (trace: Trace): readonly Line[] => Array.from(exportNdjson(trace), (line) => JSON.parse(line) as Line);
 const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
@@ -62,6 +62,25 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
     const findings = collectFindings(await serve(path, (get) => get('/block')));
     expect(findings.map(({ rule, name }) => `${rule} ${name}`)).toContain('event-loop-blocked handle');
   });
+});
+
+const stacksAfterStall = `
+function printStacks() {
+  console.log(new Error('callback').stack);
+  queueMicrotask(() => console.log(new Error('microtask').stack));
+}
+setTimeout(() => {
+  for (const start = Date.now(); Date.now() - start < 250; );
+  setTimeout(() => require('node:fs').stat('.', printStacks), 150);
+}, 20);
+`;
+
+it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version', async ({ path }) => {
+  const file = join(makeFolder(), 'stacks.cjs');
+  writeFileSync(file, stacksAfterStall);
+  const { stdout, trace } = await runTraced(['--level', 'watch', file], { node: path });
+  expect(spansOf(await exportLines(trace), 'look')).not.toEqual([]);
+  expect(stdout).toBe((await run(path, [file])).stdout);
 });
 
 const leaves = [
