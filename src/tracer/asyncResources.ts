@@ -9,7 +9,7 @@ import { withoutPromiseTracking } from './promiseHooks.ts';
 import type { Recorder } from './recorder.ts';
 import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
 import type { StallDetector } from './stallDetector.ts';
-import { TickShape } from './tickShape.ts';
+import { createTickWaiter, keepTickShape } from './tickShape.ts';
 
 const { types } = util;
 
@@ -37,8 +37,6 @@ export interface AsyncResources {
 
 /** Minimum interval between two checks of the recording policy. A busy server starts a callback every few microseconds. */
 const checkIntervalNs = 100_000;
-/** A program without ticks pays for the hook that waits for one only this many times. */
-const maxResourcesBeforeTick = 10_000;
 
 export class RecordedResources implements AsyncResources {
   readonly #recorder: Recorder;
@@ -46,7 +44,6 @@ export class RecordedResources implements AsyncResources {
   readonly #types: ResourceTypeTable;
   /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
-  readonly #tickShape = new TickShape();
   lastAsyncId = 0;
   isEnabled = false;
   readonly #hook = this.#createHook();
@@ -151,16 +148,10 @@ export class RecordedResources implements AsyncResources {
     return executionAsyncResource();
   }
 
-  /** If the program starts without the hook, another one waits for its first tick: see {@link TickShape}. */
+  /** If the program starts without the hook, another one waits for its first tick: see tickShape.ts. */
   awaitFirstTick(hasProgramHooks: boolean): void {
-    let remaining = maxResourcesBeforeTick;
-    const init = (_asyncId: number, type: string, _trigger: number, resource: object): void =>
-      guarded(() => {
-        if (type === 'TickObject') this.#tickShape.keep(resource);
-        if (type === 'TickObject' || --remaining === 0) apply(disable, hook, []);
-      });
-    const callbacks = { trackPromises: false, init };
-    const hook = createHook(callbacks);
+    const callbacks = { trackPromises: false, init: createTickWaiter(() => apply(disable, hook, [])) };
+    const hook: AsyncHook = createHook(callbacks);
     enableHook(hook, this.#includesPromises && !hasProgramHooks);
   }
 
@@ -202,14 +193,12 @@ export class RecordedResources implements AsyncResources {
     const { clock, creationSite } = recorder;
     clock.read();
     recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
-    if (type === 'TickObject') this.#addTick(asyncId, resource);
+    if (type === 'TickObject') {
+      this.#ticks.add(asyncId);
+      keepTickShape(resource);
+    }
     // No `for…of`, because the program may have replaced the array iterator.
     for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
-  }
-
-  #addTick(asyncId: number, tick: object): void {
-    this.#ticks.add(asyncId);
-    this.#tickShape.keep(tick);
   }
 
   #isHidden(asyncId: number): boolean {
