@@ -5,8 +5,8 @@ import { countBefore } from '../model/binarySearch.ts';
 /** A gap with the ids (from, to]. `skipped`: see {@link IdToRow.#skipped}, at its end. */
 interface Gap {
   readonly from: number;
-  readonly to: number;
-  readonly skipped: number;
+  to: number;
+  skipped: number;
   /** Whether no record refers to these ids. */
   readonly isUnused: boolean;
 }
@@ -38,7 +38,12 @@ export class IdToRow {
   skipTo(id: number, isUnused = false): void {
     if (id <= this.#last) return;
     this.#skipped += id - this.#last;
-    this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped, isUnused });
+    // Joined, because a damaged file can have a gap in every two bytes.
+    const previous = this.#gaps.at(-1);
+    if (previous?.to === this.#last && previous.isUnused === isUnused) {
+      previous.to = id;
+      previous.skipped = this.#skipped;
+    } else this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped, isUnused });
     this.#last = id;
     this.#lastGapEnds = id;
   }

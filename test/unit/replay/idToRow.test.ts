@@ -50,3 +50,11 @@ it('property: IdToRow returns the new rows of the kept ids after other rows were
     }),
   );
 });
+
+it('IdToRow needs no memory for each of many gaps in a row', () => {
+  const numbering = new IdToRow();
+  const before = process.memoryUsage().heapUsed;
+  for (let id = 1; id <= 3e6; id++) numbering.skipTo(id, true);
+  expect(process.memoryUsage().heapUsed - before).toBeLessThan(80e6);
+  expect([numbering.allocate(), numbering.rowOf(3e6), numbering.rowOf(3e6 + 1)]).toEqual([1, 0, 1]);
+});
