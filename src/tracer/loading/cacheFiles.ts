@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, mkdirSync, openSync, renameSync } from '../originalFs.ts';
+import { closeSync, mkdirSync, openSync, renameSync, unlinkSync } from '../originalFs.ts';
 
 const writableByOthers = 0o022;
 
@@ -28,8 +28,13 @@ export function writeCacheFile(file: string, write: (temporary: string) => void)
   try {
     const temporary = `${file}.${process.pid}-${process.hrtime.bigint()}`;
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    write(temporary);
-    renameSync(temporary, file);
+    try {
+      write(temporary);
+      renameSync(temporary, file);
+    } catch {
+      // Otherwise each start would take the rest of an almost full disk.
+      unlinkSync(temporary);
+    }
   } catch {
     // Without the file, the next run does the work again.
   }

@@ -1,6 +1,6 @@
 // The cache of the tracer's compiled code.
 
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -57,4 +57,11 @@ it('the bundle loads if the cache folder cannot be created', () => {
   const { exports, save } = loadCachedBundle(bundle, bundle, join(bundle, 'cache'));
   save();
   expect(exports).toBe('cached text');
+});
+
+it('an entry that cannot be completed leaves no temporary file', () => {
+  rmSync(entry);
+  mkdirSync(entry);
+  load();
+  expect(readdirSync(join(folder, 'cache'))).toHaveLength(1);
 });
