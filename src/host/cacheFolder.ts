@@ -1,8 +1,9 @@
 // The user's cache folder for instrumented source. Programs execute its files, so no other user may be able to write them.
 
-import { mkdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { createFolders } from './createFolders.ts';
 
 /** The folder may not exist yet. */
 export function cacheFolder(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
@@ -20,7 +21,7 @@ const writableByOthers = 0o022;
 /** Creates the folder if necessary. Returns null if it can't be created, belongs to another user or can be written by others. */
 export function openPrivateFolder(folder: string): string | null {
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    createFolders(folder, 0o700);
     const { uid, mode } = statSync(folder);
     // Windows has no user ids. There, the folder's access control list protects the files.
     return process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0) ? folder : null;

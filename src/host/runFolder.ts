@@ -10,6 +10,7 @@ import {
   segmentFileName,
   tracesFolderName,
 } from '../model/launch.ts';
+import { createFolders } from './createFolders.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import { makeTracesFolder, traceNameOf } from './tracesFolder.ts';
 
@@ -29,7 +30,7 @@ export function makeRunFolder(cwd: string, out: string | undefined, program: str
   try {
     if (out !== undefined && isFolder(wanted)) throw new HostError('OUTPUT_UNWRITABLE', `${out}: expected a file to write, found a folder`);
     if (out === undefined) makeTracesFolder(dirname(wanted));
-    else mkdirSync(dirname(wanted), { recursive: true });
+    else createFolders(dirname(wanted));
     return createUnusedFolder(wanted, out !== undefined);
   } catch (error) {
     if (error instanceof HostError) throw error;

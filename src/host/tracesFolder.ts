@@ -1,7 +1,8 @@
 // The default folder for traces, and the names of new traces.
 
-import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { createFolders } from './createFolders.ts';
 import { HostError } from './errors.ts';
 
 const writableByAll = 0o002;
@@ -11,7 +12,7 @@ const writableByAll = 0o002;
  * contain other files of the user. @throws HostError OUTPUT_UNWRITABLE if another user could replace the files in it; the Node.js system error
  */
 export function makeTracesFolder(folder: string): void {
-  if (mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined) writeFileSync(join(folder, '.gitignore'), '*\n');
+  if (createFolders(folder, 0o700)) writeFileSync(join(folder, '.gitignore'), '*\n');
   else if (!isTrusted(folder))
     throw new HostError('OUTPUT_UNWRITABLE', `${folder}: expected a folder that no other user can write; delete it, or use --out FILE`);
 }

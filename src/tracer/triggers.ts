@@ -1,13 +1,13 @@
 // Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, symlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { textLimit } from '../model/launch.ts';
 import { type SaveTriggers, type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
 import type { Clock } from './clock.ts';
 
 // Captured at startup, because the program may replace them.
-const file = { open: openSync, write: writeSync, close: closeSync };
+const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync };
 const { stringify } = JSON;
 
 /** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
@@ -56,15 +56,27 @@ export class Triggers {
     if (!this.#isDue(kind, atNs)) return;
     this.#nextNs.set(kind, atNs + minIntervalNs);
     try {
-      const descriptor = file.open(join(this.#folder, triggerFileName(kind)), 'wx', 0o600);
-      try {
-        // Without a prototype, to which the program may have added `toJSON`.
-        file.write(descriptor, stringify({ __proto__: null, ...trigger, detail: detail.slice(0, textLimit) }));
-      } finally {
-        file.close(descriptor);
-      }
+      // Without a prototype, to which the program may have added `toJSON`.
+      const text = stringify({ __proto__: null, ...trigger, detail: detail.slice(0, textLimit) });
+      createReport(join(this.#folder, triggerFileName(kind)), text);
     } catch {
       // The file exists, because this trigger has saved a trace a short time ago. Or the folder can't be written, nor can a trace.
     }
+  }
+}
+
+/** A program that has run out of descriptors needs a trace most. It can still create a symbolic link, with the text as its target. */
+function createReport(path: string, text: string): void {
+  let descriptor: number;
+  try {
+    descriptor = file.open(path, 'wx', 0o600);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw error;
+    return file.symlink(text, path);
+  }
+  try {
+    file.write(descriptor, text);
+  } finally {
+    file.close(descriptor);
   }
 }

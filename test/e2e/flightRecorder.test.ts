@@ -138,6 +138,28 @@ describe('a program under register', () => {
     const { stdout, stderr } = await startRegistered(cwd, options, ['-p', 'typeof __tc$']).ended;
     expect([stdout, stderr.split('\n'), readdirSync(cwd).length]).toEqual(['undefined\n', [expect.stringContaining(text), ''], 3]);
   });
+
+  it.runIf(process.platform === 'linux').each([
+    [{ XDG_CACHE_HOME: '/proc/none' }, 'object\n'],
+    [{ TRACE_CONCURRENCY_OPTIONS: '--traces /proc/none/traces' }, 'undefined\n'],
+  ])('starts with %j, where no folder can be created', async (variables, stdout) => {
+    const args = ['--require', register, '-p', 'typeof __tc$'];
+    expect(await start(makeFolder(), process.execPath, args, { ...process.env, ...variables }).ended).toMatchObject({ stdout, code: 0 });
+  });
+
+  it.runIf(process.platform !== 'win32')('saves a trace for an error while it has no free file descriptor', async () => {
+    const cwd = makeFolder({
+      'full.cjs': `
+        process.on('unhandledRejection', () => {});
+        console.log('started');
+        setInterval(() => {
+          for (;;) try { require('fs').openSync('/dev/null'); } catch (error) { return Promise.reject(error); }
+        }, 100);`,
+    });
+    const limited = ['-c', 'ulimit -n 100 && exec "$@"', 'sh', process.execPath, '--require', register, 'full.cjs'];
+    await start(cwd, 'sh', limited).output('started');
+    expect((await savedOn(cwd, 'error')).header).toMatchObject({ ended: null, trigger: { detail: expect.stringContaining('EMFILE') } });
+  });
 });
 
 describe('a program under "run --save-on"', () => {

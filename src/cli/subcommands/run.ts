@@ -1,8 +1,9 @@
 // `trace-concurrency run`: records a program, prints a summary, and exits like the program.
 
-import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { constants as systemConstants } from 'node:os';
 import { dirname, resolve } from 'node:path';
+import { createFolders } from '../../host/createFolders.ts';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { takeLifeline } from '../../host/lifeline.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
@@ -74,7 +75,7 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
 function checkWritable(file: string): void {
   const folder = dirname(resolve(file));
   try {
-    mkdirSync(folder, { recursive: true });
+    createFolders(folder);
     accessSync(folder, constants.W_OK);
   } catch (error) {
     throw new HostError('OUTPUT_UNWRITABLE', `${file}: cannot be written: ${describeSystemError(error)}`, { cause: error });

@@ -1,6 +1,6 @@
 // The files of a run's folder that report triggers. An empty one has saved its trace, and keeps threads from reporting its kind again.
 
-import { lstatSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseTrigger } from '../../model/manifest.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/triggers.ts';
@@ -22,13 +22,19 @@ export function readTrigger(folder: string, kind: TriggerKind): Trigger | null {
   const path = join(folder, triggerFileName(kind));
   return valueOrNull(() => {
     const status = lstatSync(path);
+    // From a thread without a free descriptor.
+    if (status.isSymbolicLink()) return parseTrigger(readlinkSync(path));
     return status.isFile() && status.size <= maxFileBytes ? parseTrigger(readFileSync(path, 'utf8')) : null;
   });
 }
 
 /** @throws the Node.js system error, like {@link clearTrigger} */
 export function markAsSaved(folder: string, kind: TriggerKind): void {
-  truncateSync(join(folder, triggerFileName(kind)));
+  const path = join(folder, triggerFileName(kind));
+  // Neither `wx` nor the rename follows a link.
+  rmSync(`${path}.part`, { force: true });
+  writeFileSync(`${path}.part`, '', { flag: 'wx', mode: 0o600 });
+  renameSync(`${path}.part`, path);
 }
 
 export function clearTrigger(folder: string, kind: TriggerKind): void {
