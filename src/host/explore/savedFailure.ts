@@ -1,12 +1,13 @@
 // Writes and reads the schedule of a failure, and finds the command that belongs to it.
 
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/launch.ts';
 import { parseScheduleFile, type ScheduleFile, scheduleExtension, scheduleFileVersion } from '../../model/schedule/scheduleFile.ts';
 import { maskCommand } from '../../model/secrets.ts';
 import { writePrivateFile } from '../atomicFile.ts';
 import { cacheFolder, openPrivateFolder } from '../cacheFolder.ts';
+import { createFolders } from '../createFolders.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { makeRunId } from '../prepareRun.ts';
 import { findOwnCommand, rememberRun } from '../runHistory.ts';
@@ -23,7 +24,7 @@ export function prepareSchedulePath(cwd: string, out: string | undefined, progra
   return reportAsUnwritable(path, () => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
     if (out === undefined) makeTracesFolder(dirname(path));
-    else mkdirSync(dirname(path), { recursive: true });
+    else createFolders(dirname(path));
     return path;
   });
 }
