@@ -20,6 +20,6 @@ it.each([
   [withThread({ name: '../../.bashrc' }), 'threads.0.name: expected the name of a thread, found "../../.bashrc"'],
   [withThread({ steps: [{ ...step, kind: 'toString' }] }), 'threads.0.steps.0.kind: expected a kind of step'],
   [withThread({ steps: [{ ...step, data: [-1, 0] }] }), 'threads.0.steps.0.data.0: expected a number that is not negative, found -1'],
-])('says where %s is wrong', (json, message) => {
+])('says what is wrong with invalid file %#', (json, message) => {
   expect(() => parseScheduleFile(json, 'f')).toThrow(message);
 });
