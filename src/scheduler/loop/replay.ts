@@ -6,7 +6,7 @@ import { isBackground, type Step, type ThreadSchedule } from '../../model/schedu
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
 import type { Decision, Order } from './decision.ts';
-import type { LoopParts } from './phases.ts';
+import type { LoopParts, Phases } from './phases.ts';
 
 /** Within one thread, only the operating system can be late. */
 const localTimeoutMs = 500;
@@ -17,13 +17,13 @@ const checkIntervalMs = 50;
 export class Replay implements Order {
   readonly #parts: LoopParts;
   readonly #recorded: ThreadSchedule;
-  readonly #afterwards: Order;
+  readonly #afterwards: Phases;
   readonly #timeoutMs: number;
   #position = 0;
   #waitingSinceMs: number | undefined;
 
   /** @param afterwards - decides after the last step, and after the run has diverged. The launcher finds out where from the log */
-  constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Order) {
+  constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Phases) {
     this.#parts = parts;
     this.#recorded = recorded;
     this.#timeoutMs = isDebugged ? Number.POSITIVE_INFINITY : externalTimeoutMs;
@@ -68,7 +68,10 @@ export class Replay implements Order {
   }
 
   #follow({ id }: Step, isInBackground: boolean): void {
-    const index = this.#candidates().findIndex((step) => step.id === id);
+    const candidates = this.#candidates();
+    // If this is the last step of the replay, its immediates must still come before the next timer.
+    if (candidates.length > 0) this.#afterwards.onOtherCallback();
+    const index = candidates.findIndex((step) => step.id === id);
     if (index >= 0) this.#position += index + 1;
     else if (!isInBackground) this.#stop();
     if (!isInBackground) this.#waitingSinceMs = undefined;
