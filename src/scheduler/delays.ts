@@ -11,14 +11,14 @@ const usualLatencyMs = 0.1;
 /** Work that is slow by design. Any latency is possible, but one that beats a short timer would surprise. */
 const slowWork = /^(pbkdf2|scrypt|argon2|generateKeyPair|generatePrime|checkPrime)$/;
 const slowWorkMs = 50;
-/** A run that doesn't end would otherwise have any number of them. */
-const maxRandomDelays = 2000;
+/** The share of a plan is too high if the run has more operations than steps, such as thousands of timeouts that are cleared. */
+const maxRandomSumMs = 1500;
 
 export class DelayPlan {
   readonly #plan: Plan;
   readonly #given: Delays;
   readonly #log: ThreadLog;
-  #count = 0;
+  #sumMs = 0;
 
   constructor(plan: Plan, log: ThreadLog) {
     this.#plan = plan;
@@ -51,14 +51,14 @@ export class DelayPlan {
     if (site.isBackground) return 0;
     const delayMs = this.#given[id] ?? Math.min(this.#randomDelay(id), maxMs);
     if (delayMs === 0) return 0;
-    this.#count++;
+    this.#sumMs += delayMs;
     this.#log.write(['delay', id, delayMs]);
     return delayMs;
   }
 
   #randomDelay(id: string): number {
     const { seed, random: limits } = this.#plan;
-    if (limits === undefined || this.#count >= maxRandomDelays) return 0;
+    if (limits === undefined || this.#sumMs >= maxRandomSumMs) return 0;
     const random = createRandom(`${seed} ${this.#log.name} ${id}`);
     return random() < limits.share ? logUniform(random, limits.minMs, limits.maxMs) : 0;
   }
