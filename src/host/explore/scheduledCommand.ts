@@ -118,7 +118,8 @@ export class ScheduledCommand {
         schedule: { seed: plan?.seed ?? 0, threads },
       };
     } finally {
-      killLeftovers(`${schedulerVariable}=${slot.logs}`);
+      // A debugger has helper processes among them.
+      if (debuggedThread === null) killLeftovers(`${schedulerVariable}=${slot.logs}`);
       this.#free.push(slot);
     }
   }
