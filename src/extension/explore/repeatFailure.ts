@@ -50,6 +50,8 @@ export async function debugFailure(failed: FailedExploration, dist: string): Pro
     env: environment,
     // The command line prints the output of the program, so the console of the program would repeat it.
     outputCapture: 'std',
+    // It has the result. By default, it opens only for the first session of a window.
+    internalConsoleOptions: 'openOnSessionStart',
     // Lets the command line end the program and delete its logs.
     killBehavior: 'polite',
     skipFiles: ['<node_internals>/**', `${dist.replaceAll(sep, '/')}/**`],
