@@ -9,6 +9,12 @@ import { type ReadText, readText } from './systemFiles.ts';
 
 /** Omits fields that the system does not report. Never throws. */
 export function describeMachine(): MachineDescription {
+  const machine = describeHardware();
+  return { ...machine, ...(platform() === 'linux' ? describeLinux(readText, machine.cpus) : { unsampled: unsampledReason(platform()) }) };
+}
+
+/** The part of {@link describeMachine} that takes little time. */
+export function describeHardware(): MachineDescription {
   const cpuList = cpus();
   return {
     hostname: hostname(),
@@ -18,7 +24,6 @@ export function describeMachine(): MachineDescription {
     cpus: cpuList.length,
     memoryBytes: totalmem(),
     availableParallelism: availableParallelism(),
-    ...(platform() === 'linux' ? describeLinux(readText, cpuList.length) : { unsampled: unsampledReason(platform()) }),
   };
 }
 

@@ -23,6 +23,8 @@ export interface RecordingOptions extends Pick<RunManifest, 'command' | 'cwd' | 
   readonly recordsOutput?: boolean | undefined;
   /** Set if `cwd` is a copy of a folder. The trace then refers to the original. */
   readonly original?: Pick<RunManifest, 'command' | 'cwd'>;
+  /** Default: {@link describeMachine}. */
+  readonly machine?: RunManifest['machine'];
   /** Absolute path of the built preload. */
   readonly preload: string;
 }
@@ -58,7 +60,7 @@ export function prepareRun(
   return { manifest, contract };
 }
 
-function describeRun({ command, cwd, level, adopted }: RecordingOptions): RunManifest {
+function describeRun({ command, cwd, level, adopted, machine }: RecordingOptions): RunManifest {
   return {
     version: formatVersion,
     runId: makeRunId(),
@@ -67,7 +69,7 @@ function describeRun({ command, cwd, level, adopted }: RecordingOptions): RunMan
     command: maskCommand(command),
     cwd,
     level,
-    machine: describeMachine(),
+    machine: machine ?? describeMachine(),
     ...(adopted === undefined ? {} : { adopted }),
   };
 }

@@ -32,8 +32,11 @@ export function traceNameOf(program: string, now: Date): string {
   return `${local.toISOString().slice(0, 19).replaceAll(':', '-')}-${cleanFileName(basename(program, extname(program)))}`;
 }
 
+/** Not a literal, and only used if necessary: V8 needs over a millisecond for these classes, which would delay the program. */
+const notInNames = String.raw`[^\p{L}\p{N}._-]+`;
+
 function cleanFileName(text: string): string {
-  const name = text.replaceAll(/[^\p{L}\p{N}._-]+/gu, '-').slice(0, 60);
+  const name = (/^[\w.-]*$/.test(text) ? text : text.replaceAll(new RegExp(notInNames, 'gu'), '-')).slice(0, 60);
   return name === '' || /^[.-]+$/.test(name) ? 'program' : name;
 }
 

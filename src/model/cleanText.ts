@@ -1,8 +1,11 @@
 // Makes texts from a trace or from the file system safe to print and to show.
 
-/** Characters that control a terminal or change the writing direction, except tabs and line breaks. */
-const unsafe = /[^\P{Cc}\t\n\r]|\p{Bidi_Control}|[\u2028\u2029]/u;
-const everyUnsafe = new RegExp(unsafe, 'gu');
+/**
+ * Characters that control a terminal or change the writing direction, except tabs and line breaks. Lists the classes `Cc` and
+ * `Bidi_Control`, because V8 needs a millisecond to look them up, which would delay the start of a program.
+ */
+const unsafe = /[^\t\n\r -~\u00a0-\uffff]|[\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/;
+const everyUnsafe = new RegExp(unsafe, 'g');
 /** Programs often print colors. */
 const colors = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 

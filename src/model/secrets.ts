@@ -12,6 +12,7 @@ const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 const flagName = /^(?:no|ask|with|without)-/;
 
 function isSecret(name: string): boolean {
+  if (name === '') return false;
   const words = name.replaceAll(/([a-z\d])([A-Z])/g, '$1-$2');
   return secretName.test(words) && !tokenCount.test(words);
 }
@@ -84,6 +85,7 @@ function maskNested(text: string, depth: number): string {
 }
 
 function maskFields(text: string): string {
+  if (!text.includes(':')) return text;
   let masked = '';
   let end = 0;
   for (const { 0: field, 1: name, index } of text.matchAll(fieldName)) {
@@ -124,12 +126,15 @@ function findClient(path: string): Client | undefined {
 
 function maskWord(argument: string, depth: number): string {
   const text = maskUrls(argument);
+  // Most words need no other pattern. Compiling those delays the start of the program.
+  if (!/[\s"'=:]/.test(text)) return text;
   if (text.match(word)?.[0] !== text) return maskNested(text, depth + 1);
   return maskAssignment(text) ?? maskQuoted(maskFields(text), depth);
 }
 
 /** Masks everything after the name of a secret option or variable. Returns undefined if the first word assigns none. */
 function maskAssignment(text: string): string | undefined {
+  if (!text.includes('=')) return undefined;
   // Not an array pattern: the tracer calls this, and the program can replace the array iterator.
   const match: Readonly<Record<number, string>> = assignment.exec(text) ?? {};
   const { 1: start = '', 2: name = '', 3: variable = '' } = match;

@@ -6,6 +6,7 @@ export const closeSync: typeof fs.closeSync = fs.closeSync;
 export const mkdirSync: typeof fs.mkdirSync = fs.mkdirSync;
 export const openSync: typeof fs.openSync = fs.openSync;
 export const readFileSync: typeof fs.readFileSync = fs.readFileSync;
+export const readSync: typeof fs.readSync = fs.readSync;
 export const realpathSync: typeof fs.realpathSync = fs.realpathSync;
 export const renameSync: typeof fs.renameSync = fs.renameSync;
 export const statSync: typeof fs.statSync = fs.statSync;

@@ -1,10 +1,13 @@
-// Startup overhead for a small TypeScript program: wall time with warm and cold caches, and the part of the launcher.
+// Startup overhead for a small TypeScript program: wall time with warm and cold caches, and the part of the launcher; and
+// of `trace-concurrency/register`, until the first line of a script and until a server listens.
 //
 // Each round measures all variants and subtracts the untraced time of the same round.
 
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
 import { measure } from './cpuTime.ts';
 
@@ -17,6 +20,10 @@ console.log((await greet()).text);
 `;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  return [...measureLauncher(), ...(await measureRegister())];
+}
+
+function measureLauncher(): readonly BenchmarkResult[] {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-startup-'));
   const program = join(folder, 'hello.ts');
   writeFileSync(program, source);
@@ -43,4 +50,40 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
     createResult('startup: added to a small program, cold caches', 'ms', added.cold, { target: 90 }),
     createResult('startup: launcher process', 'ms', added.launcher),
   ];
+}
+
+/** Prints the milliseconds of wall time and of CPU time that this process has used. */
+const report = `const { user, system } = process.cpuUsage();
+require('node:fs').writeSync(1, JSON.stringify([process.uptime() * 1000, (user + system) / 1000]));`;
+const registered = {
+  'first line': report,
+  'server listens': `require('node:http').createServer().listen(0, '127.0.0.1', function () { ${report} this.close(); });`,
+};
+/** The helper process ends after the program, and must not disturb the next round. */
+const helperMs = 400;
+
+async function measureRegister(): Promise<readonly BenchmarkResult[]> {
+  const cwd = mkdtempSync(join(tmpdir(), 'trace-concurrency-startup-'));
+  const env = { ...process.env, XDG_CACHE_HOME: cwd };
+  const start = (...args: readonly string[]): readonly [wallMs: number, cpuMs: number] =>
+    JSON.parse(execFileSync(process.execPath, [...args, 'program.cjs'], { cwd, env, encoding: 'utf8' }));
+  const results: BenchmarkResult[] = [];
+  try {
+    for (const [name, text] of Object.entries(registered)) {
+      writeFileSync(join(cwd, 'program.cjs'), text);
+      const added: Record<'wall' | 'CPU', number[]> = { wall: [], CPU: [] };
+      for (let round = 0; round <= rounds; round++) {
+        const [untraced, traced] = [start(), start('--require', join(root, 'dist/register.cjs'))];
+        added.wall.push(traced[0] - untraced[0]);
+        added.CPU.push(traced[1] - untraced[1]);
+        await sleep(helperMs);
+      }
+      // The first round fills the caches.
+      for (const [time, values] of Object.entries(added))
+        results.push(createResult(`startup: added by register, ${name}, ${time}`, 'ms', values.slice(1), { target: 20 }));
+    }
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+  return results;
 }

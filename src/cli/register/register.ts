@@ -7,6 +7,7 @@ import { continueInWorker, findScript, loadPreload } from '../../host/auto/ownPr
 import { kindOfProcess } from '../../host/auto/processKind.ts';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { startHelper } from '../../host/flight/startHelper.ts';
+import { describeHardware } from '../../host/machine.ts';
 import { chooseNode } from '../../host/nodeVersion.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { type LaunchContract, runtimeGlobal } from '../../model/launch.ts';
@@ -33,7 +34,8 @@ function register(): void {
 function startRun(): LaunchContract {
   const options = readRegisterOptions(process.env[optionsVariable] ?? '');
   try {
-    return createOwnRun({ ...options, dist: __dirname }, ({ folder, limits }) => {
+    // The helper completes the description of the machine.
+    return createOwnRun({ ...options, dist: __dirname, machine: describeHardware() }, ({ folder, limits }) => {
       const signalHelper = startHelper(__dirname, { folder, limits }, (why) =>
         warn(`its helper process has ended (${why}). No more traces are saved.`),
       );

@@ -5,7 +5,9 @@ import { dirname, join } from 'node:path';
 import type { ProcessIdentity } from '../../model/launch.ts';
 import { adoptRun } from '../adoptRun.ts';
 import { describeSystemError } from '../errors.ts';
+import { describeMachine } from '../machine.ts';
 import { readManifest } from '../readRecordedRun.ts';
+import { writeManifest } from '../runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { isAlive } from '../writers.ts';
 import { beat, heartbeatMs, listAbandoned } from './heartbeat.ts';
@@ -53,6 +55,7 @@ function tick(): void {
 process.title = 'trace-concurrency';
 // A service manager sends these to all processes of a service.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+valueOrNull(() => writeManifest(folder, { ...readManifest(folder), machine: describeMachine() }));
 const program = programOf(folder);
 if (program !== null) void adopt(folder, program);
 tick();

@@ -1,9 +1,11 @@
 // Starts the helper process of a run without a launcher, from the program.
 
 import { spawn } from 'node:child_process';
+import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 import type { RecordingLimits } from '../../model/launch.ts';
 import { describeSystemError } from '../errors.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 import { createHeartbeat } from './heartbeat.ts';
 
 export interface HelperRequest {
@@ -14,6 +16,8 @@ export interface HelperRequest {
 
 /** The helper allocates little, and its memory counts towards the limit of the program's container. */
 const nodeOptions = ['--max-semi-space-size=1', '--v8-pool-size=1'];
+/** If both need the same CPU, the helper gets a tenth of it: while it starts together with the program, and while it saves a trace. */
+const niceness = 10;
 
 /**
  * The helper does not keep this process running, and shares no stream and no process group with it.
@@ -23,9 +27,12 @@ const nodeOptions = ['--max-semi-space-size=1', '--v8-pool-size=1'];
  */
 export function startHelper(dist: string, request: HelperRequest, onEnd: (why: string) => void): (signal: NodeJS.Signals) => void {
   createHeartbeat(request.folder);
-  const { NODE_OPTIONS: _, NODE_V8_COVERAGE: __, ...env } = process.env;
+  // `spawn` reads inherited properties, which saves a copy. It would add NODE_V8_COVERAGE again if that were missing.
+  const env = Object.setPrototypeOf({ NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined }, process.env) as NodeJS.ProcessEnv;
   const args = [...nodeOptions, join(dist, 'helperMain.cjs'), JSON.stringify(request)];
   const helper = spawn(process.execPath, args, { env, stdio: 'ignore', detached: true, windowsHide: true });
+  if (helper.pid !== undefined)
+    valueOrNull(() => setPriority(helper.pid!, Math.min(getPriority() + niceness, constants.priority.PRIORITY_LOW)));
   helper.on('error', (error) => onEnd(describeSystemError(error)));
   helper.on('exit', (code, signal) => onEnd(signal ?? `exit code ${code}`));
   helper.unref();

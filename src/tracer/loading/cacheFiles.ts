@@ -1,5 +1,6 @@
 // Reads and writes the files of the cache folder. The program executes their contents, so no other user may be able to write them.
 
+import type { Stats } from 'node:fs';
 import { dirname } from 'node:path';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
 import { closeSync, mkdirSync, openSync, renameSync, unlinkSync } from '../originalFs.ts';
@@ -7,14 +8,15 @@ import { closeSync, mkdirSync, openSync, renameSync, unlinkSync } from '../origi
 const writableByOthers = 0o022;
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
-export function readCacheFile<T>(file: string, read: (descriptor: number) => T): T {
+export function readCacheFile<T>(file: string, read: (descriptor: number, status: Stats) => T): T {
   const descriptor = openSync(file, 'r');
   try {
-    const { uid, mode } = fstatUnobserved(descriptor);
+    const status = fstatUnobserved(descriptor);
+    const { uid, mode } = status;
     // Windows has no user ids. There, the folder's access control list protects the files.
     const isOwn = process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0);
     if (!isOwn) throw new Error('Other users can write this file.');
-    return read(descriptor);
+    return read(descriptor, status);
   } finally {
     closeSync(descriptor);
   }

@@ -5,10 +5,13 @@
 
 import { join } from 'node:path';
 import { Script } from 'node:vm';
-import { closeSync, openSync, readFileSync, writeSync } from '../originalFs.ts';
+import { fstatUnobserved } from '../fstatUnobserved.ts';
+import { closeSync, openSync, readSync, writeSync } from '../originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';
+
+const comparedBytes = 65_536;
 
 export interface CachedBundle {
   readonly exports: unknown;
@@ -22,12 +25,12 @@ export interface CachedBundle {
  * @param filename - its name in stacks
  */
 export function loadCachedBundle(path: string, filename: string, folder: string): CachedBundle {
-  const source = readFileSync(path);
+  const source = readAsFunction(path);
   // Not imported, because the bundler would read the lazy properties of the module.
   const version = process.getBuiltinModule('node:v8').cachedDataVersionTag();
   const file = join(folder, `${contentKey(`${path} ${process.version} ${process.arch} ${version}`)}.code`);
   const cachedData = readCode(file, source);
-  const script = new Script(`(function(exports,require,module){${source.toString('latin1')}\n})`, { filename, cachedData });
+  const script = new Script(source.toString('latin1'), { filename, cachedData });
   const createCode = script.createCachedData.bind(script);
   return {
     exports: runBundle(script.runInThisContext() as BundleBody),
@@ -50,14 +53,48 @@ function writeEntry(file: string, source: Buffer, code: Buffer): void {
   }
 }
 
+/** Reads into one buffer, because fresh memory for copies of this size costs more than reading. */
+function readAsFunction(path: string): Buffer {
+  const [start, end] = ['(function(exports,require,module){', '\n})'];
+  const descriptor = openSync(path, 'r');
+  try {
+    const { size } = fstatUnobserved(descriptor);
+    const source = Buffer.allocUnsafeSlow(start.length + size + end.length);
+    readExactly(descriptor, source.subarray(source.write(start), -end.length));
+    source.write(end, start.length + size);
+    return source;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 /** Returns undefined if there is no entry that can be used. */
 function readCode(file: string, source: Buffer): Buffer | undefined {
   try {
-    const entry = readCacheFile(file, (descriptor) => readFileSync(descriptor));
-    const middle = (source.length + entry.length) >> 1;
-    const code = entry.subarray(source.length, middle);
-    return source.equals(entry.subarray(0, source.length)) && code.equals(entry.subarray(middle)) ? code : undefined;
+    return readCacheFile(file, (descriptor, { size }) => {
+      const part = Buffer.allocUnsafeSlow(comparedBytes);
+      if (!continuesWith(descriptor, source, part)) return undefined;
+      const code = readExactly(descriptor, Buffer.allocUnsafeSlow((size - source.length) >> 1));
+      return continuesWith(descriptor, code, part) ? code : undefined;
+    });
   } catch {
     return undefined;
   }
+}
+
+/** Reads the next bytes of a file, each `part` into the same memory. */
+function continuesWith(descriptor: number, expected: Buffer, part: Buffer): boolean {
+  for (let at = 0; at < expected.length; at += part.length) {
+    if (!readExactly(descriptor, part.subarray(0, expected.length - at)).equals(expected.subarray(at, at + part.length))) return false;
+  }
+  return true;
+}
+
+/** Fills `bytes`. @throws Error if the file ends before */
+function readExactly(descriptor: number, bytes: Buffer): Buffer {
+  for (let at = 0, count = 0; at < bytes.length; at += count) {
+    count = readSync(descriptor, bytes, at, bytes.length - at, null);
+    if (count === 0) throw new Error('The file is too short.');
+  }
+  return bytes;
 }
