@@ -3,6 +3,7 @@
 import { type ProcessIdentity, type RecordingLimits, type RunManifest, unknownSignal } from '../model/launch.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
 import type { Records } from '../model/wire/records.ts';
+import { Pace } from './pace.ts';
 import { readManifest } from './readRecordedRun.ts';
 import { lastWriteNs, listSegments, type RunPaths } from './runFolder.ts';
 import { readFinalFrame } from './segmentFrames.ts';
@@ -21,8 +22,11 @@ export async function adoptRun(
 ): Promise<PackedRun> {
   const manifest = readManifest(paths.folder);
   const wasAlive = isAlive(program);
-  const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null, saving);
-  while (wasAlive && isRunning(program.pid) && !detached?.aborted) await new Promise((resume) => setTimeout(resume, pollMs));
+  const pace = new Pace();
+  const finish = superviseRun(paths, manifest, limits, wasAlive ? program.pid : null, saving, pace);
+  detached?.addEventListener('abort', () => pace.report(true));
+  while (wasAlive && isRunning(program.pid) && !detached?.aborted)
+    await new Promise<void>((resume) => pace.after(pollMs, resume, { keepsAlive: true }));
   if (detached?.aborted) return { ...(await finish({ code: null, signal: null })), stillRunning: [] };
   // The last records of an idle program are older than its end.
   const { atNs, ...exit } = findExit(paths.folder, manifest, program.pid);

@@ -5,6 +5,9 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createFolders } from './createFolders.ts';
 
+/** The subfolder in which Node.js caches the compiled code of the launcher. */
+export const launcherCacheName = 'launcher';
+
 /** The folder may not exist yet. */
 export function cacheFolder(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
   return join(platformCache(environment, platform), 'trace-concurrency');

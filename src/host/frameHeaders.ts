@@ -1,7 +1,8 @@
 // Reads only the headers of the frames in a segment.
 
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { fstatSync, readSync } from 'node:fs';
 import { type FrameHeader, frameHeaderBytes, readFrameHeader } from '../model/segment.ts';
+import { type FileToRead, withDescriptor } from './fileBytes.ts';
 
 /**
  * Visits the complete frames of a segment from offset `from` on. The open frame, to which the thread still appends, is the last one.
@@ -11,12 +12,11 @@ import { type FrameHeader, frameHeaderBytes, readFrameHeader } from '../model/se
  * @throws the Node.js system error if the file can't be read
  */
 export function visitFrames(
-  path: string,
+  path: FileToRead,
   from: number,
   visit: (frame: FrameHeader, at: number) => void,
 ): { readonly end: number; readonly incompleteBytes: number; readonly isUnused: boolean } {
-  const file = openSync(path, 'r');
-  try {
+  return withDescriptor(path, (file) => {
     const { size } = fstatSync(file);
     const header = new Uint8Array(frameHeaderBytes);
     let at = from;
@@ -30,7 +30,5 @@ export function visitFrames(
       at = end;
     }
     return { end: at, incompleteBytes: Math.max(0, size - at), isUnused: false };
-  } finally {
-    closeSync(file);
-  }
+  });
 }

@@ -1,6 +1,6 @@
 // Requests a closer look of a running recording: its threads check a file in the run's folder when they continue after an event.
 
-import { renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { lutimesSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lookFileName } from '../model/levels.ts';
 
@@ -14,7 +14,7 @@ export function lookCloser(folder: string, durationNs: number): void {
   // Neither `wx` nor the rename follows a link: the folder may have come from another machine.
   writeFileSync(part, '', { flag: 'wx' });
   try {
-    utimesSync(part, until, until);
+    lutimesSync(part, until, until);
     renameSync(part, join(folder, lookFileName));
   } finally {
     rmSync(part, { force: true });

@@ -11,12 +11,15 @@ import type { RecordedRun } from '../model/recordedRun.ts';
  * O(bytes) time, constant memory.
  * @throws the Node.js system error if a frame can't be read
  */
-export function* packRun(run: RecordedRun): Generator<Uint8Array, void> {
+export function* packRun(run: RecordedRun, onFrame?: () => void): Generator<Uint8Array, void> {
   yield encodeContainerHeader();
   yield* packChunk(manifestChunk(run.manifest));
   for (const [thread, { frames }] of run.threads.entries()) {
     try {
-      for (const { records, startNs, payload } of frames) yield* packChunk({ kind: chunkKinds.frame, thread, records, startNs, payload });
+      for (const { records, startNs, payload } of frames) {
+        yield* packChunk({ kind: chunkKinds.frame, thread, records, startNs, payload });
+        onFrame?.();
+      }
     } catch (error) {
       if (!(error instanceof TraceFormatError)) throw error;
     }

@@ -32,12 +32,18 @@ export function readRecordedRun(path: string): RecordedRun {
  * @param endOf - returns the end of a thread that has not recorded it; undefined if unknown
  * @throws TraceFormatError if it is not the folder of a run; the Node.js system error if it can't be read
  */
-export function readRunFolder(folder: string, endOf: (thread: SegmentName) => number | undefined = () => undefined): RecordedRun {
-  const manifest = readManifest(folder);
+export function readRunFolder(folder: string, endOf?: EndOf): RecordedRun {
+  return readThreads(readManifest(folder), listThreads(folder), endOf);
+}
+
+type EndOf = (thread: SegmentName) => number | undefined;
+
+/** @param listed - the segments of each thread */
+export function readThreads(manifest: RunManifest, listed: readonly (readonly ListedSegment[])[], endOf?: EndOf): RecordedRun {
   const damage: string[] = [];
-  const threads = listThreads(folder).map((segments) => {
+  const threads = listed.map((segments) => {
     const thread = joinSegments(segments.map((segment) => tryReadSegment(segment, damage)));
-    return { ...thread, endNs: thread.endNs ?? endOf(segments[0]!) };
+    return { ...thread, endNs: thread.endNs ?? endOf?.(segments[0]!) };
   });
   return { manifest, threads: threads.filter(({ frames }) => frames.length > 0), damage: damage.length === 0 ? null : damage.join('; ') };
 }

@@ -1,6 +1,19 @@
 // The folder of a run: its path, its manifest, and the segments to which the threads of the program append.
 
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import {
   manifestFileName,
@@ -13,6 +26,7 @@ import {
 import { createFolders } from './createFolders.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import { makeTracesFolder, traceNameOf } from './tracesFolder.ts';
+import { valueOrNull } from './valueOrNull.ts';
 
 export interface RunPaths {
   /** Absolute path of the folder of the run, which exists while the program runs. */
@@ -77,13 +91,31 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
     renameSync(`${file}.part`, file);
   } catch (error) {
     if (!existsSync(file)) throw error;
-    writeFileSync(file, text, { flag: 'r+' });
-    rmSync(`${file}.part`, { recursive: true, force: true });
+    overwriteFile(file, text);
+    removeEntry(`${file}.part`);
   }
 }
 
+function overwriteFile(file: string, text: string): void {
+  const descriptor = openSync(file, constants.O_RDWR | constants.O_NOFOLLOW);
+  try {
+    writeFileSync(descriptor, text);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/**
+ * Deletes a file or an empty folder, and ignores errors. The folder of a run can belong to the user to which its program has changed,
+ * who could replace a subfolder by a link while it is deleted recursively.
+ */
+function removeEntry(path: string): void {
+  valueOrNull(() => unlinkSync(path));
+  valueOrNull(() => rmdirSync(path));
+}
+
 /** The time since the start of a run on this machine. */
-export function runTimeNs({ origin }: RunManifest): number {
+export function runTimeNs({ origin }: Pick<RunManifest, 'origin'>): number {
   return Number(process.hrtime.bigint() - BigInt(origin));
 }
 
@@ -97,6 +129,8 @@ export function lastWriteNs(folder: string, { startedAt }: RunManifest): number 
 
 export interface ListedSegment extends SegmentName {
   readonly path: string;
+  /** If set, the segment is read through it, even after it was deleted. */
+  readonly descriptor?: number;
 }
 
 /** Segments in `folder`, sorted by start of their thread and by file index. The segment of the sampler (pid 0) is last. */
@@ -119,7 +153,11 @@ export function listSegments(folder: string): readonly ListedSegment[] {
 
 /** For each thread, oldest first, its segment files in order. */
 export function listThreads(folder: string): readonly (readonly ListedSegment[])[] {
-  return [...Map.groupBy(listSegments(folder), (segment) => segmentFileName({ ...segment, fileIndex: 0 })).values()];
+  return groupByThread(listSegments(folder));
+}
+
+export function groupByThread(segments: readonly ListedSegment[]): readonly (readonly ListedSegment[])[] {
+  return [...Map.groupBy(segments, (segment) => segmentFileName({ ...segment, fileIndex: 0 })).values()];
 }
 
 /**
@@ -129,8 +167,14 @@ export function listThreads(folder: string): readonly (readonly ListedSegment[])
 export function removeRunFolder(folder: string): void {
   const renamed = `${folder}.removed-${process.pid}`;
   try {
-    // Retries, because a process that opened the folder before the renaming may still create a file.
-    rmSync(isRenamed(folder, renamed) ? renamed : folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+    const path = isRenamed(folder, renamed) ? renamed : folder;
+    if (process.geteuid !== undefined && statSync(path).uid !== process.geteuid()) {
+      for (const name of readdirSync(path)) removeEntry(join(path, name));
+      rmdirSync(path);
+    } else {
+      // Retries, because a process that opened the folder before the renaming may still create a file.
+      rmSync(path, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+    }
   } catch {}
 }
 

@@ -5,6 +5,7 @@ import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '
 import type { SegmentOnDisk } from '../model/segmentLimits.ts';
 import { deleteExpired, measureSegments } from './expiredThreads.ts';
 import { KilledThreads } from './killedThreads.ts';
+import type { Pace } from './pace.ts';
 import { runTimeNs, writeManifest } from './runFolder.ts';
 import { UntracedNodes } from './untracedNodes.ts';
 import { valueOrNull } from './valueOrNull.ts';
@@ -23,17 +24,19 @@ export class RunMonitor {
   readonly #untraced: UntracedNodes | null;
   readonly #killed = new KilledThreads();
   #expired: ExpiredThreads | undefined;
-  #timer: NodeJS.Timeout;
+  readonly #pace: Pace;
+  #cancel: () => void;
 
   /** `program`: pid of the program, which has just been started; null if it has ended. */
-  constructor(folder: string, limits: RecordingLimits, manifest: RunManifest, program: number | null) {
+  constructor(folder: string, limits: RecordingLimits, manifest: RunManifest, program: number | null, pace: Pace) {
+    this.#pace = pace;
     this.#folder = folder;
     this.#limits = limits;
     this.#manifest = manifest;
     this.#expired = manifest.expired;
     const ancestor = manifest.adopted?.pid ?? process.pid;
     this.#untraced = process.platform === 'linux' && program !== null ? new UntracedNodes(ancestor, program, manifest.runId) : null;
-    this.#timer = setTimeout(() => this.#pass(), minIntervalMs).unref();
+    this.#cancel = pace.after(minIntervalMs, () => this.#pass());
   }
 
   #pass(): void {
@@ -45,7 +48,7 @@ export class RunMonitor {
     }
     const { user, system } = process.cpuUsage(before);
     const delayMs = Math.min(maxIntervalMs, Math.max(minIntervalMs, (user + system) / 1000 / maxCpuShare));
-    this.#timer = setTimeout(() => this.#pass(), delayMs).unref();
+    this.#cancel = this.#pace.after(delayMs, () => this.#pass());
   }
 
   #check(): void {
@@ -68,7 +71,7 @@ export class RunMonitor {
 
   /** Returns the manifest with everything that was found. Call it after the traced processes have written their last records. */
   stop(): RunManifest {
-    clearTimeout(this.#timer);
+    this.#cancel();
     return { ...this.#describe(), ...this.#listUntraced() };
   }
 

@@ -3,7 +3,7 @@
 import type { RecordedThread } from '../model/recordedRun.ts';
 import { checkSegmentHeader, type FrameHeader, frameHeaderBytes, segmentHeaderBytes } from '../model/segment.ts';
 import { absoluteTimeOf, firstCheckpoint } from '../model/wire/absoluteTime.ts';
-import { readPart } from './fileBytes.ts';
+import { type FileToRead, readPart } from './fileBytes.ts';
 import { visitFrames } from './frameHeaders.ts';
 import type { ListedSegment } from './runFolder.ts';
 
@@ -24,7 +24,8 @@ interface FoundFrame extends FrameHeader {
  * Returns the frames that are complete now. O(frames): reads only their headers.
  * @throws TraceFormatError if the file is not a segment; the Node.js system error if it can't be read
  */
-export function readSegment({ path, startNs, fileIndex }: ListedSegment): RecordedThread {
+export function readSegment({ startNs, fileIndex, ...segment }: ListedSegment): RecordedThread {
+  const path = segment.descriptor ?? segment.path;
   checkSegmentHeader(readPart(path, 0, segmentHeaderBytes));
   const found: FoundFrame[] = [];
   const { end, incompleteBytes, isUnused } = visitFrames(path, segmentHeaderBytes, (frame, at) => found.push({ ...frame, at }));
@@ -60,7 +61,7 @@ export function totalRecords(file: ListedSegment): number {
 }
 
 /** Returns the number of bytes from offset `from` on, without zeros at the end. They are data that follows unused space: the file is damaged. */
-function countUsedBytes(path: string, from: number): number {
+function countUsedBytes(path: FileToRead, from: number): number {
   const zeros = new Uint8Array(maxJoinedBytes);
   let used = 0;
   for (let at = from; ; at += maxJoinedBytes) {
@@ -89,7 +90,7 @@ function endOf({ at, payloadBytes }: FoundFrame): number {
 }
 
 /** Reads consecutive frames, and removes the headers between them. Empty if the thread has deleted the file, because it was too old. */
-function readJoined(path: string, frames: readonly FoundFrame[]): Uint8Array {
+function readJoined(path: FileToRead, frames: readonly FoundFrame[]): Uint8Array {
   const start = frames[0]!.at + frameHeaderBytes;
   const bytes = readExisting(path, start, endOf(frames.at(-1)!) - start);
   let length = 0;
@@ -101,7 +102,7 @@ function readJoined(path: string, frames: readonly FoundFrame[]): Uint8Array {
   return bytes.subarray(0, length);
 }
 
-function readExisting(path: string, from: number, length: number): Uint8Array {
+function readExisting(path: FileToRead, from: number, length: number): Uint8Array {
   try {
     return readPart(path, from, length);
   } catch (error) {

@@ -4,11 +4,14 @@ import { existsSync } from 'node:fs';
 import type { RecordingLimits, RunManifest } from '../model/launch.ts';
 import { fullFileBytes } from '../model/segmentLimits.ts';
 import { writePrivateFile } from './atomicFile.ts';
+import { cacheFolder } from './cacheFolder.ts';
 import { readEndlessStalls } from './endlessStalls.ts';
 import { describeSystemError } from './errors.ts';
 import { FlightRecorder, type SaveListener } from './flight/flightRecorder.ts';
 import { limitSavedTraces, savedTracePath } from './flight/savedTraces.ts';
+import { Pace } from './pace.ts';
 import { packRun } from './packRun.ts';
+import { pruneCache } from './pruneCache.ts';
 import { readRunFolder } from './readRecordedRun.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from './runFolder.ts';
 import { RunMonitor } from './runMonitor.ts';
@@ -48,19 +51,22 @@ export function superviseRun(
   limits: RecordingLimits,
   program: number | null,
   saving: SaveOptions = {},
+  pace: Pace = new Pace(),
 ): (ended: RunExit) => Promise<PackedRun> {
   const previousTrace = fileVersion(paths.file);
   const isSampled = program !== null && manifest.machine.unsampled === undefined;
-  const sampler = isSampled ? startSampling(samplingOf(paths, manifest, limits)) : null;
-  const monitor = new RunMonitor(paths.folder, limits, manifest, program);
-  const recorder = new FlightRecorder(paths.folder, limits, saving);
+  // A flight recorder runs for days. Other runs are checked steadily, which also finds the short processes that a shell starts.
+  const sampler = isSampled ? startSampling(samplingOf(paths, manifest, limits), limits.saveOn === undefined ? null : pace) : null;
+  const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
+  const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
+  valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
   return async (exit) => {
     sampler?.stop();
     const ended = { atNs: runTimeNs(manifest), ...exit };
     const trigger = recorder.stop(ended);
     const stillRunning = await awaitWriters(paths.folder);
     const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
-    if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning);
+    if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning, saving);
     if (trigger === null) {
       removeRunFolder(paths.folder);
       return { trace: null, failure: null, stillRunning };
@@ -69,7 +75,7 @@ export function superviseRun(
       savedTracePath(paths.folder, trigger.kind, new Date(Date.parse(manifest.startedAt) + ended.atNs / 1e6)),
       null,
     );
-    const packed = pack({ ...paths, file }, null, last, monitor, stillRunning);
+    const packed = pack({ ...paths, file }, null, last, monitor, stillRunning, saving);
     valueOrNull(() => limitSavedTraces(file, limits));
     return packed;
   };
@@ -86,13 +92,14 @@ function pack(
   manifest: RunManifest,
   monitor: RunMonitor,
   stillRunning: readonly number[],
+  { onProgress }: SaveListener,
 ): PackedRun {
   try {
     const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
     writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
     const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
     if (run.damage !== null) throw new Error(run.damage);
-    const trace = writePrivateFile(paths.file, packRun(run), () => chooseTracePath(paths.file, previousTrace));
+    const trace = writePrivateFile(paths.file, packRun(run, onProgress), () => chooseTracePath(paths.file, previousTrace));
     removeRunFolder(paths.folder);
     const failure = trace === paths.file ? null : `${paths.file}: was written by another run at the same time; this trace is ${trace}`;
     return { trace, failure, stillRunning };

@@ -11,8 +11,8 @@ const writableByAll = 0o002;
  * Creates a folder for traces that only its owner can read, and excludes it from Git. Does not change an existing folder, which may
  * contain other files of the user. @throws HostError OUTPUT_UNWRITABLE if another user could replace the files in it; the Node.js system error
  */
-export function makeTracesFolder(folder: string): void {
-  if (createFolders(folder, 0o700)) writeFileSync(join(folder, '.gitignore'), '*\n');
+export function makeTracesFolder(folder: string, mode = 0o700): void {
+  if (createFolders(folder, mode)) writeFileSync(join(folder, '.gitignore'), '*\n');
   else if (!isTrusted(folder))
     throw new HostError('OUTPUT_UNWRITABLE', `${folder}: expected a folder that no other user can write; delete it, or use --out FILE`);
 }

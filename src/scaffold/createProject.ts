@@ -1,7 +1,8 @@
 // Creates a project from a template: completely or not at all, and without overwriting anything.
 
-import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { createFolders } from '../host/createFolders.ts';
 import { describeSystemError, HostError } from '../host/errors.ts';
 import type { Template } from './catalog.ts';
 
@@ -19,7 +20,7 @@ export function createProject(template: Template, folder: string, name: string):
   const parent = dirname(target);
   let draft: string | undefined;
   try {
-    mkdirSync(parent, { recursive: true });
+    createFolders(parent);
     draft = mkdtempSync(join(parent, `.${basename(target)}-`));
     writeFiles(template, draft, name);
     removeEmptyFolder(target);
@@ -65,7 +66,7 @@ function writeFiles(template: Template, draft: string, name: string): void {
   for (const { path, content, binary } of template.files) {
     const file = join(draft, path);
     if (relative(draft, file).split(sep)[0] === '..') throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected a path in the project`);
-    mkdirSync(dirname(file), { recursive: true });
+    createFolders(dirname(file));
     writeFileSync(file, binary ? Buffer.from(content, 'base64') : path.startsWith('package') ? rename(content, path, name) : content);
   }
 }

@@ -1,9 +1,7 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
-import { constants } from 'node:os';
 import { observationKinds } from '../model/kinds/observationKinds.ts';
 import { codeOf, type MarkKind, markKinds, siteKinds } from '../model/vocabulary.ts';
-import type { AsyncResources } from './asyncResources.ts';
 import { describeError, nameError } from './describeError.ts';
 import { endRecording, prepareForFatalException } from './exit.ts';
 import type { ErrorPlace } from './loading/errorPlaces.ts';
@@ -27,7 +25,6 @@ const maxFrames = 5;
  */
 export function installFailureMarks(
   recorder: Recorder,
-  resources: AsyncResources,
   registerPatch: RegisterPatch,
   handlers: FailureHandlers,
   recordsMessages: boolean,
@@ -53,7 +50,7 @@ export function installFailureMarks(
     if (isHandled === false) endRecording(recorder, process.exitCode);
     return isHandled;
   });
-  installProcessEmit({
+  const events: ProcessEvents = {
     ...handlers,
     onExited: (code) => {
       guarded(handlers.beforeEnd);
@@ -63,8 +60,9 @@ export function installFailureMarks(
       guarded(() => recordFailure('unhandledRejection', reason));
       guarded(() => handlers.onUnhandledRejection(reason));
     },
-  });
-  installSignalMarks(recorder, resources, registerPatch);
+    onSignal: (name) => guarded(() => recorder.mark(codeOf(markKinds, 'signal'), name)),
+  };
+  installProcessEmit(events, registerPatch);
 }
 
 /** Further errors have no place, so that a program with many different ones does not need more and more memory. */
@@ -87,22 +85,4 @@ export class ErrorSites {
     this.#sites.set(key, site);
     return site;
   }
-}
-
-/** Patches `start` of signal handles: Node.js passes the signal's number to it right after it creates the handle. */
-function installSignalMarks(recorder: Recorder, resources: AsyncResources, registerPatch: RegisterPatch): void {
-  let patched = false;
-  const names = new Map(Object.entries(constants.signals).map(([name, number]) => [number, name]));
-  const ids = new WeakMap<object, number>();
-  resources.onInit(['SIGNALWRAP'], (asyncId, _type, handle) => {
-    ids.set(handle, asyncId);
-    if (patched) return;
-    patched = true;
-    patchMethod(Object.getPrototypeOf(handle) as object, 'start', registerPatch, (self, args, proceed) => {
-      const id = ids.get(self as object);
-      const name = names.get(Number(args[0])) ?? String(args[0]);
-      if (id !== undefined) resources.watch(id, () => recorder.mark(codeOf(markKinds, 'signal'), name));
-      return proceed();
-    });
-  });
 }

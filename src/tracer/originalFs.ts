@@ -3,7 +3,6 @@
 const fs: typeof import('node:fs') = process.getBuiltinModule('node:fs');
 
 export const closeSync: typeof fs.closeSync = fs.closeSync;
-export const mkdirSync: typeof fs.mkdirSync = fs.mkdirSync;
 export const openSync: typeof fs.openSync = fs.openSync;
 export const readFileSync: typeof fs.readFileSync = fs.readFileSync;
 export const readSync: typeof fs.readSync = fs.readSync;

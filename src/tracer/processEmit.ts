@@ -1,6 +1,8 @@
-// Observes the exit of a thread and its unhandled rejections through process.emit, without adding listeners.
+// Observes the exit of a thread, its unhandled rejections and its signals through process.emit, without adding listeners.
 
 import { util } from './nodeUtil.ts';
+import { observeCalls } from './observedCalls.ts';
+import type { RegisterPatch } from './patchMethod.ts';
 
 type Emit = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -35,20 +37,24 @@ export interface ProcessEvents {
   onExited(code: unknown): void;
   /** Called before the program's own `unhandledRejection` listeners. Without any, the rejection becomes an uncaught exception instead. */
   onUnhandledRejection(reason: unknown): void;
+  /** Called before the program's listeners. Signals without listeners are not reported. */
+  onSignal(name: string): void;
 }
 
 /**
  * Node.js emits these events with `process.emit`. The program could count additional listeners, so `emit` becomes an accessor on the
  * prototype of `process` instead. The program gets the original function, or the one that it has assigned (as signal-exit does).
  * C++ code, which reads `emit` when the event loop is empty, gets a wrapper; it is recognized by the otherwise empty stack.
- * If the program listens for unhandled rejections, every reader gets a wrapper.
+ * If the program listens for unhandled rejections, every reader gets a wrapper. So does Node.js when it starts to listen for a signal.
  */
-export function installProcessEmit(events: ProcessEvents): void {
+export function installProcessEmit(events: ProcessEvents, registerPatch: RegisterPatch): void {
+  const isReadForSignal = watchSignalListening(registerPatch);
   let current = internals.emit;
   Object.defineProperty(Object.getPrototypeOf(process), 'emit', {
     configurable: true,
     enumerable: true, // as the property that it hides
     get: () => {
+      if (isReadForSignal()) return withSignalEvent(current, events);
       if (isExiting()) {
         if (!isReadByNative()) return current;
         isFinished = true;
@@ -61,6 +67,39 @@ export function installProcessEmit(events: ProcessEvents): void {
       current = wrappedEmits.get(emit) ?? emit;
     },
   });
+}
+
+/**
+ * For the first listener of a signal, a `newListener` listener of Node.js binds `process.emit` to a new handle.
+ * @returns a function that says whether this is that read of `emit`
+ */
+function watchSignalListening(registerPatch: RegisterPatch): () => boolean {
+  let isAboutToRead = false;
+  const listeners = internals._events.newListener;
+  // A single listener is stored without an array.
+  const [owner, key] = Array.isArray(listeners)
+    ? [listeners, listeners.findIndex(({ name }) => name === 'startListeningIfSignal')]
+    : [internals._events, 'newListener'];
+  const takeFlag = (): boolean => {
+    const was = isAboutToRead;
+    isAboutToRead = false;
+    return was;
+  };
+  const setFlag = (): (() => void) => {
+    isAboutToRead = true;
+    // The event may not be a signal, or have a handle already.
+    return takeFlag;
+  };
+  observeCalls(owner, String(key), registerPatch, setFlag, () => true);
+  return takeFlag;
+}
+
+function withSignalEvent(emit: Emit, events: ProcessEvents): Emit {
+  if (typeof emit !== 'function') return emit;
+  return function emitSignal(this: unknown, ...args: unknown[]): unknown {
+    events.onSignal(args[0] as string);
+    return Reflect.apply(emit, this, args);
+  };
 }
 
 /** Whether C++ reads `emit`: the stack then contains only this function and the accessor. */

@@ -42,6 +42,7 @@ import { installSynchronization } from './synchronization/installSynchronization
 import type { Launch } from './takeLaunch.ts';
 import { installTests } from './tests/installTests.ts';
 import { installTimerCancels } from './timerCancels.ts';
+import { installUserChange } from './userChange.ts';
 import { installLevels, type Levels } from './watch/installLevels.ts';
 import { installWorkerThreads } from './workerThreads.ts';
 
@@ -117,11 +118,12 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   if (handover !== undefined) attempt('functions', () => loading?.acceptHandover(handover));
   const registerPatch = loading?.registerPatch ?? (() => {});
   attempt('the exit', () => installExit(recorder, registerPatch));
+  if (contract.limits.saveOn !== undefined) attempt('user changes', () => installUserChange(contract.folder, note, registerPatch));
   attempt('cancelled timers', () => installTimerCancels(recorder, timeout, registerPatch));
   if (contract.recordsOutput) attempt('output', () => installOutputMarks(recorder, registerPatch));
   attempt('performance marks', () => installPerformanceMarks(recorder, registerPatch, contract.recordsOutput));
   attempt('failures', () =>
-    installFailureMarks(recorder, resources, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
+    installFailureMarks(recorder, registerPatch, createFailureHandlers(loading, obstacles), contract.recordsOutput),
   );
   attempt('tests', () => loading && installTests(recorder, resources, loading, contract.recordsOutput));
   // Each step causes garbage collections, so a debugger that steps through their observer would never get to its end.

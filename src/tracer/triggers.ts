@@ -1,13 +1,13 @@
 // Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
 
-import { closeSync, openSync, symlinkSync, writeSync } from 'node:fs';
+import { closeSync, openSync, symlinkSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { textLimit } from '../model/launch.ts';
 import { type SaveTriggers, type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
 import type { Clock } from './clock.ts';
 
 // Captured at startup, because the program may replace them.
-const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync };
+const file = { open: openSync, write: writeSync, close: closeSync, symlink: symlinkSync, remove: unlinkSync };
 const { stringify } = JSON;
 
 /** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
@@ -65,17 +65,26 @@ export class Triggers {
   }
 }
 
-/** A program that has run out of descriptors needs a trace most. It can still create a symbolic link, with the text as its target. */
+/**
+ * A program that has run out of descriptors or of disk space needs a trace most. It may still be able to create a symbolic link, with the
+ * text as its target.
+ */
 function createReport(path: string, text: string): void {
-  let descriptor: number;
   try {
-    descriptor = file.open(path, 'wx', 0o600);
+    writeReport(path, text);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw error;
-    return file.symlink(text, path);
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') file.symlink(text, path);
   }
+}
+
+function writeReport(path: string, text: string): void {
+  const descriptor = file.open(path, 'wx', 0o600);
   try {
     file.write(descriptor, text);
+  } catch (error) {
+    // An empty file says that the trigger has saved its trace.
+    file.remove(path);
+    throw error;
   } finally {
     file.close(descriptor);
   }

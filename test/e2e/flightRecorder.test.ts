@@ -1,6 +1,6 @@
 // The flight recorder: triggers save traces of a server, with the launcher and with `trace-concurrency/register`.
 
-import { existsSync, readdirSync, readFileSync, utimesSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -31,7 +31,10 @@ const files = {
       response.end();
     });
     process.on('unhandledRejection', () => {});
-    server.listen(0, '127.0.0.1', () => console.log('port', server.address().port));`,
+    server.listen(0, '127.0.0.1', () => {
+      if (process.argv[2]) process.setuid(process.argv[2]);
+      console.log('port', server.address().port);
+    });`,
   'family.cjs': `
     console.log(Object.keys(require.cache).length, process.listenerCount('SIGURG'));
     new (require('worker_threads').Worker)('(async function inWorker() {})()', { eval: true });
@@ -159,6 +162,44 @@ describe('a program under register', () => {
     const limited = ['-c', 'ulimit -n 100 && exec "$@"', 'sh', process.execPath, '--require', register, 'full.cjs'];
     await start(cwd, 'sh', limited).output('started');
     expect((await savedOn(cwd, 'error')).header).toMatchObject({ ended: null, trigger: { detail: expect.stringContaining('EMFILE') } });
+  });
+});
+
+describe.runIf(process.getuid?.() === 0)('a program under register that changes from root to another user', () => {
+  function startAsNobody(options: string, prepare = (_traces: string): void => {}): { readonly cwd: string; readonly server: Running } {
+    const cwd = makeFolder(files);
+    chmodSync(cwd, 0o755);
+    prepare(join(cwd, '.trace-concurrency'));
+    return { cwd, server: startRegistered(cwd, options, ['server.cjs', 'nobody']) };
+  }
+
+  it('continues in new files, saves traces that only root can read, and leaves no folder', async () => {
+    const { cwd, server } = startAsNobody('--keep 2s --save-on error,signal');
+    await request(server, '/');
+    const ring = join(cwd, '.trace-concurrency', traces(cwd)[0]);
+    await waitUntil(async () => (await request(server, '/')) && !readdirSync(ring).some((name) => /^[1-9]\d*-\d+-0\.segment$/.test(name)));
+    await request(server, '/reject');
+    expect((await savedOn(cwd, 'error')).strings).toContain('GET /reject');
+    server.child.kill('SIGURG');
+    await savedOn(cwd, 'signal');
+    server.child.kill('SIGKILL');
+    expect((await server.ended).stderr).toBe('');
+    await waitUntil(() => traces(cwd).every((name) => name.endsWith('.ctrace')));
+    for (const name of traces(cwd)) expect(statSync(join(cwd, '.trace-concurrency', name))).toMatchObject({ uid: 0, mode: 0o100600 });
+  });
+
+  it.each([
+    [0o700, /^trace-concurrency: After process\.setuid, .* can't enter .*chmod o\+x.*\n$/],
+    [0o775, /^trace-concurrency: After process\.setuid, .* other users can write .*chmod go-w.*\n$/],
+  ])('keeps its folder and says why, if the folder of traces has mode %i', async (mode, line) => {
+    const { cwd, server } = startAsNobody('', (folder) => {
+      mkdirSync(folder);
+      chmodSync(folder, mode);
+    });
+    await request(server, '/');
+    expect(statSync(join(cwd, '.trace-concurrency', traces(cwd)[0])).uid).toBe(0);
+    await request(server, '/exit');
+    expect((await server.ended).stderr).toMatch(line);
   });
 });
 

@@ -9,8 +9,8 @@ import { byPair, edgesOf, printedEdges } from './support/edges.ts';
 import { record } from './support/record.ts';
 import { exportLines, programs } from './support/runs.ts';
 
-/** Level `watch` records only the messages of ports and of HTTP/1. */
-const watchPrograms = ['ports.mjs', 'http.mjs'];
+/** Level `watch` records only the messages of ports, IPC channels and HTTP/1. */
+const watchPrograms = ['ports.mjs', 'ipc.mjs', 'ipc.mjs advanced', 'http.mjs'];
 const cases = [
   ...transportPrograms.map((program) => [program, 'full'] as const),
   ...watchPrograms.map((program) => [program, 'watch'] as const),

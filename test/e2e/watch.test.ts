@@ -95,6 +95,30 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
   });
 
+  it('records pipelined requests with their own routes and statuses, each until its response is sent', async () => {
+    const traced = await runTraced([...watch, join(programs, 'levels/pipelined.mjs')], { node: path });
+    expect(traced.stdout).toBe('/first /second /third\n');
+    expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
+    const requests = exportLines(traced.trace).filter(({ type, kind }) => type === 'span' && kind === 'request');
+    expect(requests.map(({ name, detail }) => `${name} ${detail}`)).toEqual([
+      'GET /first HTTP 200',
+      'GET /second HTTP 503',
+      'GET /third HTTP 201',
+    ]);
+    const times = ['startNs', 'endNs'].flatMap((key) => requests.map((request) => Number(request[key])));
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  });
+
+  it.runIf(process.platform !== 'win32')('marks a signal that the program handles', async () => {
+    const file = join(makeFolder(), 'signal.cjs');
+    writeFileSync(
+      file,
+      `process.on('SIGUSR2', () => clearInterval(timer)).kill(process.pid, 'SIGUSR2');\nconst timer = setInterval(() => {}, 1e6);`,
+    );
+    const lines = exportLines((await runTraced([...watch, file], { node: path })).trace);
+    expect(lines.filter((line) => line.mark === 'signal')).toMatchObject([{ name: 'SIGUSR2' }]);
+  });
+
   it.each(endings)('a program that ends with %s behaves the same when traced', async (_how, source) => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'program.mts'), source);

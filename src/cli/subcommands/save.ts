@@ -10,6 +10,6 @@ import type { Subcommand } from '../subcommand.ts';
 export const saveSubcommand: Subcommand = { help: saveHelp, options: { out: 'value' }, stopsAtPositional: false, run: save };
 
 function save({ positionals, values }: ParsedOptions): void {
-  const { folder, manifest } = runArgument(positionals);
-  process.stdout.write(`${showPath(saveRun(folder, manifest, values.get('out')))}\n`);
+  const { folder } = runArgument(positionals);
+  process.stdout.write(`${showPath(saveRun(folder, values.get('out')))}\n`);
 }

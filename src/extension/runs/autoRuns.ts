@@ -1,10 +1,11 @@
 // Runs that start by themselves: provides the environment that makes programs record themselves, and adopts their runs.
 
-import { existsSync, type FSWatcher, mkdirSync, realpathSync, rmSync, watch } from 'node:fs';
+import { existsSync, type FSWatcher, realpathSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { type AutoRecording, autoVariable } from '../../host/auto/autoRecording.ts';
 import { listAnnouncements, readAnnouncement } from '../../host/auto/inbox.ts';
+import { createFolders } from '../../host/createFolders.ts';
 import { describeSystemError } from '../../host/errors.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/nodeOptions.ts';
@@ -76,7 +77,7 @@ export class AutoRuns implements vscode.Disposable {
   }
 
   #watch(): void {
-    mkdirSync(this.#inbox, { recursive: true, mode: 0o700 });
+    createFolders(this.#inbox, 0o700);
     // The folder may have been deleted, which ends a watcher.
     this.#watcher?.close();
     this.#watcher = watch(this.#inbox, () => this.#adoptNew()).on('error', () => {});

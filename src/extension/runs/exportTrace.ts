@@ -1,9 +1,10 @@
 // Exports a trace with the bundled command line, showing progress.
 
 import { type ChildProcess, execFile } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
+import { createFolders } from '../../host/createFolders.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
@@ -47,7 +48,7 @@ function askForFile(trace: vscode.Uri, label: string, extension: string): Thenab
 export async function openInBrowser(trace: vscode.Uri, dist: string, storage: string): Promise<void> {
   const folder = join(storage, 'browser');
   // As private as the trace.
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  createFolders(folder, 0o700);
   const page = vscode.Uri.file(join(folder, 'timeline.html'));
   if (await writeExport(trace, 'html', page, dist)) await vscode.env.openExternal(page);
 }

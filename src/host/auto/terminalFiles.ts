@@ -1,8 +1,9 @@
 // Writes the two files through which terminals are recorded: a copy of `enter.cjs`, and its settings.
 
-import { mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { writePrivateFile } from '../atomicFile.ts';
+import { createFolders } from '../createFolders.ts';
 import { type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
 
 /**
@@ -12,7 +13,7 @@ import { type TerminalSettings, terminalSettingsName } from './autoRecording.ts'
  */
 export function enableTerminals(folder: string, dist: string, settings: TerminalSettings): string {
   const script = join(folder, 'enter.cjs');
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  createFolders(folder, 0o700);
   writePrivateFile(script, [readFileSync(join(dist, 'enter.cjs'))]);
   writePrivateFile(join(folder, terminalSettingsName), [Buffer.from(JSON.stringify(settings))]);
   return realpathSync(script);

@@ -5,7 +5,6 @@ import {
   copyFileSync,
   existsSync,
   lstatSync,
-  mkdirSync,
   readdirSync,
   readlinkSync,
   realpathSync,
@@ -16,6 +15,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/launch.ts';
+import { createFolders } from '../createFolders.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 
 /** A run must not commit to the user's repository. */
@@ -46,7 +46,7 @@ export class ScratchCopy {
     // The project may use files and packages of the folders above it, so their other entries are linked.
     const top = findTop(source);
     this.root = join(folder, 'copy', basename(top), relative(top, source));
-    mkdirSync(this.root, { recursive: true });
+    createFolders(this.root);
     this.#parent = realpathSync(dirname(this.root));
     for (let [from, to] = [source, this.root]; from !== top; [from, to] = [dirname(from), dirname(to)]) {
       const others = readdirSync(dirname(from)).filter((name) => name !== basename(from) && !omitted.has(name));
@@ -127,7 +127,7 @@ function stateOf(path: string): string {
 /** Replaces a link, because the next step deletes what the folder contains. */
 function makeFolder(path: string): void {
   if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === false) remove(path);
-  mkdirSync(path, { recursive: true });
+  createFolders(path);
 }
 
 /** Removes links, not their targets. */

@@ -1,14 +1,14 @@
 // Saves a trace when a trigger of a run is reported, and decides which trigger the last trace of the run has.
 
 import { isDetached, type RecordingLimits, type RunManifest } from '../../model/launch.ts';
-import { defaultLookNs } from '../../model/levels.ts';
 import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
 import { readCurrentStalls } from '../endlessStalls.ts';
 import { describeSystemError } from '../errors.ts';
-import { lookCloser } from '../lookCloser.ts';
+import type { Pace } from '../pace.ts';
 import { readManifest } from '../readRecordedRun.ts';
 import { runTimeNs } from '../runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { handleRecorderSignal } from './recorderSignal.ts';
 import { limitSavedTraces, savedTracePath } from './savedTraces.ts';
 import { describeSnapshot, saveSnapshot } from './saveSnapshot.ts';
 import { clearTrigger, isReported, markAsSaved, readTrigger, reportTrigger } from './triggerFiles.ts';
@@ -23,6 +23,8 @@ export interface SaveListener {
   onSaved?(trace: string, trigger: Trigger): void;
   /** `text`: one line. */
   onFailure?(text: string): void;
+  /** Called often while a trace is written, which blocks all timers. */
+  onProgress?(): void;
 }
 
 /** No method throws. Does not keep the process alive. */
@@ -33,30 +35,34 @@ export class FlightRecorder {
   readonly #kinds: readonly TriggerKind[];
   /** For each reported kind: what to do next, and when. */
   readonly #steps = new Map<TriggerKind, { readonly action: 'save' | 'clear'; readonly atMs: number }>();
-  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #pace: Pace;
+  #cancel: (() => void) | undefined;
 
-  constructor(folder: string, limits: RecordingLimits, listener: SaveListener) {
+  constructor(folder: string, limits: RecordingLimits, listener: SaveListener, pace: Pace) {
+    this.#pace = pace;
     this.#folder = folder;
     this.#limits = limits;
     this.#listener = listener;
     this.#kinds = triggerKinds.filter((kind) => limits.saveOn?.[kind] !== undefined);
-    const pass = (): void => this.#kinds.forEach((kind) => void valueOrNull(() => this.#advance(kind)));
-    this.#timer = this.#kinds.length === 0 ? undefined : setInterval(pass, pollMs).unref();
+    if (this.#kinds.length > 0) this.#pass();
     process.on(recorderSignal, this.#onSignal);
   }
 
-  /** Also starts a closer look. The program needs no handler for the signal, because this process gets it. */
+  #pass(): void {
+    for (const kind of this.#kinds) valueOrNull(() => this.#advance(kind));
+    // A step is due by time, also if the program is idle.
+    this.#cancel = this.#pace.after(pollMs, () => this.#pass(), { canWait: this.#steps.size === 0 });
+  }
+
+  /** The program needs no handler for the signal, because this process gets it. */
   readonly #onSignal = (): void => {
-    valueOrNull(() => lookCloser(this.#folder, defaultLookNs));
-    if (!this.#kinds.includes('signal')) return;
-    valueOrNull(() =>
-      reportTrigger(this.#folder, { kind: 'signal', atNs: runTimeNs(readManifest(this.#folder)), durationNs: 0, detail: '' }),
-    );
+    valueOrNull(() => handleRecorderSignal(this.#folder, this.#limits, runTimeNs(readManifest(this.#folder))));
+    this.#pace.report(true);
   };
 
   /** Call it when the program has ended. Returns the trigger that has not saved a trace yet, else `exit` if it applies, else null. */
   stop(ended: NonNullable<RunManifest['ended']>): Trigger | null {
-    clearInterval(this.#timer);
+    this.#cancel?.();
     process.off(recorderSignal, this.#onSignal);
     const pending = this.#kinds.flatMap((kind) => readTrigger(this.#folder, kind) ?? []).at(0);
     // A fatal error is not reported if another error has just saved a trace.
@@ -94,7 +100,8 @@ export class FlightRecorder {
     const file = savedTracePath(this.#folder, trigger.kind, new Date());
     try {
       const manifest = readManifest(this.#folder);
-      const trace = saveSnapshot(this.#folder, describeSnapshot(this.#folder, manifest, trigger, runTimeNs(manifest)), file);
+      const snapshot = describeSnapshot(this.#folder, manifest, trigger, runTimeNs(manifest));
+      const trace = saveSnapshot(this.#folder, snapshot, file, { onProgress: this.#listener.onProgress });
       markAsSaved(this.#folder, trigger.kind);
       this.#listener.onSaved?.(trace, trigger);
       valueOrNull(() => limitSavedTraces(trace, this.#limits));

@@ -1,7 +1,8 @@
 // The heartbeat of a run without a launcher. It shows whether the run was abandoned, also from another container, where pids mean nothing.
 
-import { lstatSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { lstatSync, lutimesSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { valueOrNull } from '../valueOrNull.ts';
 
 const fileName = 'heartbeat';
 export const heartbeatMs = 5000;
@@ -12,8 +13,29 @@ export function createHeartbeat(folder: string): void {
   writeFileSync(join(folder, fileName), '', { flag: 'wx', mode: 0o600 });
 }
 
-export function beat(folder: string): void {
-  utimesSync(join(folder, fileName), new Date(), new Date());
+/** The heartbeats of the runs that this process supervises. No method throws. */
+export class Heartbeats {
+  readonly #folders = new Set<string>();
+  #lastMs = 0;
+
+  start(folder: string): void {
+    this.#folders.add(folder);
+    this.beat();
+  }
+
+  stop(folder: string): void {
+    this.#folders.delete(folder);
+  }
+
+  beat(): void {
+    this.#lastMs = performance.now();
+    for (const folder of this.#folders) valueOrNull(() => lutimesSync(join(folder, fileName), new Date(), new Date()));
+  }
+
+  /** For work that blocks the timers. */
+  beatIfDue(): void {
+    if (performance.now() - this.#lastMs >= heartbeatMs) this.beat();
+  }
 }
 
 export function isBeating(folder: string): boolean {
@@ -22,13 +44,12 @@ export function isBeating(folder: string): boolean {
 
 /** The folders of this user's runs in `traces` whose heartbeat has stopped. */
 export function listAbandoned(traces: string): readonly string[] {
+  // A program that changes its user takes the folder of its run along, but not `traces`.
+  const isOwn = (path: string): boolean => process.geteuid === undefined || statSync(path).uid === process.geteuid();
   return readdirSync(traces, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(traces, name))
-    .filter(
-      (folder) =>
-        (process.geteuid === undefined || lstatSync(folder).uid === process.geteuid()) && (ageMs(folder) ?? 0) >= abandonedAfterMs,
-    );
+    .filter((folder) => (isOwn(traces) || isOwn(folder)) && (ageMs(folder) ?? 0) >= abandonedAfterMs);
 }
 
 /** Null if the run has no heartbeat. */

@@ -10,7 +10,7 @@ import { readManifest } from '../readRecordedRun.ts';
 import { writeManifest } from '../runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { isAlive } from '../writers.ts';
-import { beat, heartbeatMs, listAbandoned } from './heartbeat.ts';
+import { Heartbeats, heartbeatMs, listAbandoned } from './heartbeat.ts';
 import type { HelperRequest } from './startHelper.ts';
 
 const { folder, limits } = JSON.parse(process.argv[2]!) as HelperRequest;
@@ -21,13 +21,19 @@ function onFailure(text: string): void {
   valueOrNull(() => writeFileSync(join(traces, 'last-error.txt'), `${new Date().toISOString()} ${text}\n`, { mode: 0o600 }));
 }
 
+const heartbeats = new Heartbeats();
+
 async function adopt(run: string, program: ProcessIdentity): Promise<void> {
+  // Keeps other helpers away.
+  heartbeats.start(run);
   try {
-    const { failure } = await adoptRun({ folder: run, file: `${run}.ctrace` }, program, limits, { needsTrigger: true, onFailure });
+    const options = { needsTrigger: true, onFailure, onProgress: () => heartbeats.beatIfDue() };
+    const { failure } = await adoptRun({ folder: run, file: `${run}.ctrace` }, program, limits, options);
     if (failure !== null) onFailure(failure);
   } catch (error) {
     onFailure(`${run}: ${describeSystemError(error)}`);
   }
+  heartbeats.stop(run);
 }
 
 function programOf(run: string): ProcessIdentity | null {
@@ -39,15 +45,12 @@ function adoptAbandoned(): void {
   for (const run of listAbandoned(traces)) {
     const program = programOf(run);
     // All heartbeats are old after the machine has slept.
-    if (program === null || isAlive(program)) continue;
-    // Keeps other helpers away.
-    beat(run);
-    void adopt(run, program);
+    if (program !== null && !isAlive(program)) void adopt(run, program);
   }
 }
 
 function tick(): void {
-  valueOrNull(() => beat(folder));
+  heartbeats.beat();
   valueOrNull(adoptAbandoned);
 }
 

@@ -1,34 +1,37 @@
-// Packs what the folder of a run contains at this moment into a trace file, while the program continues.
+// Packs what the folder of a run contains at this moment into a trace file, while the program continues. Writes nothing into that folder.
 
-import { copyFileSync, linkSync, mkdtempSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { closeSync, constants, openSync } from 'node:fs';
 import type { RunManifest } from '../../model/launch.ts';
 import type { Trigger } from '../../model/triggers.ts';
 import { writePrivateFile } from '../atomicFile.ts';
 import { readCurrentStalls } from '../endlessStalls.ts';
 import { packRun } from '../packRun.ts';
-import { readRunFolder } from '../readRecordedRun.ts';
-import { listSegments, writeManifest } from '../runFolder.ts';
+import { readThreads } from '../readRecordedRun.ts';
+import { groupByThread, type ListedSegment, listSegments } from '../runFolder.ts';
 import { chooseTracePath, fileVersion } from '../tracePath.ts';
+
+interface SnapshotOptions {
+  /** Whether an existing file is replaced; otherwise the trace gets a number. */
+  readonly replaces?: boolean;
+  readonly onProgress?: (() => void) | undefined;
+}
 
 /**
  * @param manifest - of the new trace
- * @param replaces - whether an existing `file` is replaced; otherwise the trace gets a number
  * @returns the path of the trace
  * @throws the Node.js system error
  */
-export function saveSnapshot(folder: string, manifest: RunManifest, file: string, replaces = false): string {
-  const previous = replaces ? fileVersion(file) : null;
-  const snapshot = mkdtempSync(join(folder, 'saving-'));
+export function saveSnapshot(folder: string, manifest: RunManifest, file: string, { replaces, onProgress }: SnapshotOptions): string {
+  const previous = replaces === true ? fileVersion(file) : null;
+  const segments: Required<ListedSegment>[] = [];
   try {
-    for (const { path } of listSegments(folder)) keepSegment(path, join(snapshot, basename(path)));
-    writeManifest(snapshot, manifest);
-    const run = readRunFolder(snapshot);
+    for (const segment of listSegments(folder)) segments.push(...openSegment(segment));
+    const run = readThreads(manifest, groupByThread(segments));
     // A running thread has written more while its file was read. That is not an incomplete frame.
     const threads = manifest.ended === undefined ? run.threads.map((thread) => ({ ...thread, cutBytes: 0 })) : run.threads;
-    return writePrivateFile(file, packRun({ ...run, threads }), () => chooseTracePath(file, previous));
+    return writePrivateFile(file, packRun({ ...run, threads }, onProgress), () => chooseTracePath(file, previous));
   } finally {
-    rmSync(snapshot, { recursive: true, force: true });
+    for (const { descriptor } of segments) closeSync(descriptor);
   }
 }
 
@@ -38,16 +41,15 @@ export function describeSnapshot(folder: string, manifest: RunManifest, trigger:
   return { ...manifest, trigger, savedNs, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) };
 }
 
-/** A second name keeps a segment readable when its thread deletes it. Some volumes have no hard links. */
-function keepSegment(path: string, to: string): void {
+/** The owner of the folder may have replaced a segment by a link or a pipe since it was listed. */
+const readFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+
+/** A descriptor keeps a segment readable when its thread deletes it. Empty if it has just expired: readers count its records as dropped. */
+function openSegment(segment: ListedSegment): readonly Required<ListedSegment>[] {
   try {
-    linkSync(path, to);
-  } catch {
-    try {
-      copyFileSync(path, to);
-    } catch (error) {
-      // Otherwise it has just expired, and readers count its records as dropped.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-    }
+    return [{ ...segment, descriptor: openSync(segment.path, readFlags) }];
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw error;
   }
 }

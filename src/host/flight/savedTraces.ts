@@ -43,11 +43,12 @@ export function limitSavedTraces(newest: string, { bytes: runBytes }: RecordingL
 }
 
 const maxWritingMs = 600_000;
+const unfinishedName = /^\..*\.on-[a-z\d-]+\.ctrace\.\d+\.part$/;
 
-/** Deletes the temporary files of processes that were killed while they saved a trace. */
-function removeUnfinished(folder: string): void {
+/** Deletes the temporary files of processes that were killed while they saved a trace. @throws the Node.js system error */
+export function removeUnfinished(folder: string): void {
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
-    if (savedName.test(/^\.(.*)\.\d+\.part$/.exec(name)?.[1] ?? '') && Date.now() - lstatSync(path).mtimeMs > maxWritingMs) rmSync(path);
+    if (unfinishedName.test(name) && Date.now() - lstatSync(path).mtimeMs > maxWritingMs) rmSync(path);
   }
 }

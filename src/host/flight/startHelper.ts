@@ -22,10 +22,9 @@ const niceness = 10;
 /**
  * The helper does not keep this process running, and shares no stream and no process group with it.
  * @param onEnd - called with the reason if the helper ends before this process
- * @returns a function that sends a signal to the helper
  * @throws the Node.js system error
  */
-export function startHelper(dist: string, request: HelperRequest, onEnd: (why: string) => void): (signal: NodeJS.Signals) => void {
+export function startHelper(dist: string, request: HelperRequest, onEnd: (why: string) => void): void {
   createHeartbeat(request.folder);
   // `spawn` reads inherited properties, which saves a copy. It would add NODE_V8_COVERAGE again if that were missing.
   const env = Object.setPrototypeOf({ NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined }, process.env) as NodeJS.ProcessEnv;
@@ -36,5 +35,4 @@ export function startHelper(dist: string, request: HelperRequest, onEnd: (why: s
   helper.on('error', (error) => onEnd(describeSystemError(error)));
   helper.on('exit', (code, signal) => onEnd(signal ?? `exit code ${code}`));
   helper.unref();
-  return (signal) => void helper.kill(signal);
 }

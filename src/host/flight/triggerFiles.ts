@@ -10,7 +10,12 @@ const maxFileBytes = 4096;
 
 /** Has no effect if the kind has been reported already, or the folder can't be written. */
 export function reportTrigger(folder: string, trigger: Trigger): void {
-  valueOrNull(() => writeFileSync(join(folder, triggerFileName(trigger.kind)), JSON.stringify(trigger), { flag: 'wx', mode: 0o600 }));
+  try {
+    writeFileSync(join(folder, triggerFileName(trigger.kind)), JSON.stringify(trigger), { flag: 'wx', mode: 0o600 });
+  } catch (error) {
+    // A full disk leaves an empty file.
+    if ((error as NodeJS.ErrnoException).syscall === 'write') valueOrNull(() => clearTrigger(folder, trigger.kind));
+  }
 }
 
 export function isReported(folder: string, kind: TriggerKind): boolean {

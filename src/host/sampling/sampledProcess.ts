@@ -41,6 +41,19 @@ export class SampledProcess {
     this.#findThreads();
   }
 
+  /** Records that the process was idle since the last sample. Only valid if {@link isUnchanged} has said so. */
+  sampleIdle(): void {
+    for (const thread of this.#threads.values()) thread.sampleIdle();
+    if (this.#series === null) return;
+    this.#log.set(this.#series.running, 0);
+    this.#log.set(this.#series.runnable, 0);
+  }
+
+  /** Whether all threads were idle in the last sample, and still are. Much cheaper than a sample. */
+  isUnchanged(): boolean {
+    return this.refused.size === 0 && [...this.#threads.values()].every((thread) => thread.isUnchanged());
+  }
+
   /** Samples the time since the last sample. @returns false if the process has ended, and closes it */
   sample(passedNs: number): boolean {
     let running = 0;

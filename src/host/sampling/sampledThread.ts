@@ -44,6 +44,19 @@ export class SampledThread {
     return this.#last;
   }
 
+  /** Whether the thread was idle in the last sample, and still is. */
+  isUnchanged(): boolean {
+    const now = this.#wasActive ? null : this.#thread.times();
+    return now?.runNs === this.#last.runNs && now.waitNs === this.#last.waitNs;
+  }
+
+  /** Like {@link sample}, for a time in which the thread is known to have been idle. */
+  sampleIdle(): void {
+    if (this.#series === null) return;
+    this.#log.set(this.#series.running, 0);
+    this.#log.set(this.#series.runnable, 0);
+  }
+
   /** Samples the time since the last sample. Returns null if the thread has ended. */
   sample(passedNs: number): TimeShares | null {
     const now = this.#thread.times();

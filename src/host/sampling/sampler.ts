@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { samplerPid, segmentFileName } from '../../model/launch.ts';
+import { maxIdleMs, type Pace } from '../pace.ts';
 import { listSegments } from '../runFolder.ts';
 import { SampledMachine } from './sampledMachine.ts';
 import { SampledProcess } from './sampledProcess.ts';
@@ -28,10 +29,16 @@ const firstDelayMs = 20;
 const maxCpuShare = 1 / 50;
 const maxIntervalMs = 1000;
 
-/** Samples until `stop` is called. Never throws, and does not keep the process alive. */
-export function startSampling(sampling: Sampling): { stop(): void } {
+/** While all processes are idle, they are only checked for activity, at this interval. */
+const idleIntervalMs = 200;
+
+/**
+ * Samples until `stop` is called. Never throws, and does not keep the process alive.
+ * @param pace - is notified of activity; if null, idle processes are sampled like active ones
+ */
+export function startSampling(sampling: Sampling, pace: Pace | null): { stop(): void } {
   try {
-    return new Sampler(sampling);
+    return new Sampler(sampling, pace);
   } catch {
     return { stop: () => undefined };
   }
@@ -45,12 +52,16 @@ class Sampler {
   /** Processes that have ended or can't be read. */
   readonly #ignoredPids = new Set<number>();
   #timer: NodeJS.Timeout;
+  readonly #pace: Pace | null;
   #lastNs: number;
+  /** Until when all processes are known to have been idle, if that is after the last sample. */
+  #idleUntilNs = 0;
   #costNs = 0;
   #passes = 0;
   #unsampledThreads = 0;
 
-  constructor(sampling: Sampling) {
+  constructor(sampling: Sampling, pace: Pace | null) {
+    this.#pace = pace;
     this.#sampling = sampling;
     this.#lastNs = this.#now();
     const { runId, folder, proc, cpus, maxFileBytes } = sampling;
@@ -69,12 +80,30 @@ class Sampler {
   }
 
   #pass(): void {
+    const nowNs = this.#now();
+    const isIdle = this.#isIdle();
+    if (isIdle && nowNs - this.#lastNs < maxIdleMs * 1e6) {
+      this.#idleUntilNs = nowNs;
+      this.#timer = setTimeout(() => this.#pass(), idleIntervalMs).unref();
+      this.#pace?.report(false);
+    } else {
+      const continues = this.#takeSample();
+      this.#pace?.report(!isIdle || !continues);
+    }
+  }
+
+  #isIdle(): boolean {
+    return this.#pace !== null && this.#processes.size > 0 && [...this.#processes.values()].every((process) => process.isUnchanged());
+  }
+
+  /** Also schedules the next pass. @returns whether sampling continues */
+  #takeSample(): boolean {
     const before = process.cpuUsage();
     try {
       this.#sample(this.#now());
     } catch {
-      // The disk is full, or the folder was deleted. Sampling stops; earlier samples remain.
-      return;
+      // The disk is full, or the folder was deleted. Earlier samples remain.
+      return false;
     }
     // Uses CPU time instead of elapsed time, which is long on a busy machine, where samples are most useful.
     const { user, system } = process.cpuUsage(before);
@@ -83,9 +112,21 @@ class Sampler {
     this.#passes++;
     const delayMs = Math.min(maxIntervalMs, Math.max(intervalMs, costNs / 1e6 / maxCpuShare));
     this.#timer = setTimeout(() => this.#pass(), delayMs).unref();
+    return true;
+  }
+
+  /** Ends an idle time with a sample of its own, so that the activity after it is not spread over it. */
+  #sampleIdleTime(): void {
+    if (this.#idleUntilNs <= this.#lastNs) return;
+    // The mean of the machine includes the short time since then.
+    this.#machine.sample();
+    for (const process of this.#processes.values()) process.sampleIdle();
+    this.#log.commit(this.#idleUntilNs);
+    this.#lastNs = this.#idleUntilNs;
   }
 
   #sample(nowNs: number): void {
+    this.#sampleIdleTime();
     const passedNs = nowNs - this.#lastNs;
     this.#machine.sample();
     for (const [pid, process] of this.#processes) {

@@ -1,9 +1,8 @@
 // Reads and writes the files of the cache folder. The program executes their contents, so no other user may be able to write them.
 
 import type { Stats } from 'node:fs';
-import { dirname } from 'node:path';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, mkdirSync, openSync, renameSync, unlinkSync } from '../originalFs.ts';
+import { closeSync, openSync, renameSync, unlinkSync } from '../originalFs.ts';
 
 const writableByOthers = 0o022;
 
@@ -25,11 +24,13 @@ export function readCacheFile<T>(file: string, read: (descriptor: number, status
 /** How to create a file of the cache. */
 export const newCacheFile = { flag: 'wx', mode: 0o600 } as const;
 
-/** Lets `write` create a temporary file, and renames it, so that other processes never read an incomplete one. Never throws. */
+/**
+ * Lets `write` create a temporary file, and renames it, so that other processes never read an incomplete one. Never throws.
+ * Does not create the folder: the launcher has, and has checked who can write it.
+ */
 export function writeCacheFile(file: string, write: (temporary: string) => void): void {
   try {
     const temporary = `${file}.${process.pid}-${process.hrtime.bigint()}`;
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     try {
       write(temporary);
       renameSync(temporary, file);

@@ -152,13 +152,14 @@ export class StackCorrector {
     this.#correctText(site, `:${line}:${column}`, `:${original.line}:${original.column}`);
   }
 
-  /** V8 gets a method's name from the receiver's properties. It can't find Node's `_fatalException`, which the tracer has replaced. */
+  /** V8 gets a method's name from the receiver's properties. It can't find Node's `_fatalException` and `setuid`, which the tracer has replaced. */
   #correctMethod(site: object): void {
     if (this.#call('getTypeName', site) !== 'process') return;
     const name = this.#call('getFunctionName', site);
     if (name !== null && name !== 'workerOnGlobalUncaughtException') return;
-    define(site, 'getMethodName', () => '_fatalException');
-    if (name === null) this.#correctText(site, 'process.<anonymous>', 'process._fatalException');
+    const method = String(this.#call('getFileName', site)).endsWith('/does_own_process_state') ? 'setuid' : '_fatalException';
+    define(site, 'getMethodName', () => method);
+    if (name === null) this.#correctText(site, 'process.<anonymous>', `process.${method}`);
     else this.#correctText(site, `process.${name}`, `process.${name} [as _fatalException]`);
   }
 

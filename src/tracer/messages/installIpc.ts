@@ -1,20 +1,28 @@
 // Identifies the connections between a process and its children: stdio pipes at the parent, and IPC channels on both sides.
 
 import type * as childProcess from 'node:child_process';
+import type { AsyncResources } from '../asyncResources.ts';
 import { getSymbolProperty, guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
+import type { FollowedStreams } from './installStreams.ts';
 import { childPipeIdentity } from './pipeIdentity.ts';
 import type { StreamHandle, Streams } from './streams.ts';
 
+interface Channel extends StreamHandle {
+  onread(...args: unknown[]): unknown;
+}
+
+type Hook = Pick<AsyncResources, 'isEnabled'>;
+
 /** The parent's side. The keys of its channel and pipes contain the child's pid, which is known after `spawn`. */
-export function installIpc(childProcesses: typeof childProcess, streams: Streams, registerPatch: RegisterPatch): void {
+export function installIpc(childProcesses: typeof childProcess, followed: FollowedStreams, hook: Hook, registerPatch: RegisterPatch): void {
   patchMethod(childProcesses.ChildProcess.prototype, 'spawn', registerPatch, (self, _args, proceed) => {
     const result = proceed();
     guarded(() => {
       const child = self as childProcess.ChildProcess;
       const channel = channelOf(child);
-      const stream = channel && streams.of(channel);
-      if (child.pid !== undefined && stream !== undefined) streams.identify(stream, { transport: 'ipc', key: `${child.pid}p` });
-      if (child.pid !== undefined) followStdio(child, child.pid, streams);
+      if (child.pid === undefined) return;
+      if (channel !== undefined) followChannel(channel, `${child.pid}p`, followed, hook);
+      followStdio(child, child.pid, followed.streams);
     });
     return result;
   });
@@ -31,15 +39,27 @@ function followStdio(child: childProcess.ChildProcess, pid: number, streams: Str
   }
 }
 
-/** The child's side, where the channel was created before the tracer started. `patch`: patches the handle's prototypes. */
-export function followParentProcess(streams: Streams, patch: (handle: object) => void): void {
+/** The child's side, where the channel was created before the tracer started. */
+export function followParentProcess(followed: FollowedStreams, hook: Hook): void {
   const channel = channelOf(process);
-  if (channel === undefined) return;
-  patch(channel);
-  streams.identify(streams.follow(channel, channel.getAsyncId()), { transport: 'ipc', key: `${process.pid}c` });
+  if (channel !== undefined) followChannel(channel, `${process.pid}c`, followed, hook);
 }
 
-function channelOf(owner: object): StreamHandle | undefined {
+/** While the async hook is disabled, only the channel's callback reports reads. */
+function followChannel(channel: Channel, key: string, { streams, patch }: FollowedStreams, hook: Hook): void {
+  patch(channel);
+  const stream = streams.follow(channel, channel.getAsyncId());
+  streams.identify(stream, { transport: 'ipc', key });
+  const { onread } = channel;
+  let start = channel.bytesRead;
+  channel.onread = function onChannelRead(this: unknown, ...args: unknown[]): unknown {
+    if (!hook.isEnabled) guarded(() => streams.reading(stream, start));
+    start = channel.bytesRead;
+    return Reflect.apply(onread, this, args);
+  };
+}
+
+function channelOf(owner: object): Channel | undefined {
   const channel = getSymbolProperty(owner, 'kChannelHandle');
-  return typeof channel === 'object' && channel !== null ? (channel as StreamHandle) : undefined;
+  return typeof channel === 'object' && channel !== null ? (channel as Channel) : undefined;
 }

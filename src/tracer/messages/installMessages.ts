@@ -43,8 +43,8 @@ export function installMessages(dependencies: MessageDependencies): void {
   });
   guarded(() => {
     const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
-    installIpc(childProcess, followed.streams, registerPatch);
-    followParentProcess(followed.streams, followed.patch);
+    installIpc(childProcess, followed, resources, registerPatch);
+    followParentProcess(followed, resources);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));
   });
   guarded(() => installDatagrams(recorder, resources, registerPatch));

@@ -70,7 +70,8 @@ export function installStreams(
     kinds.set(handle, kind);
     return streams.add(handle as StreamHandle);
   };
-  const recordedStream = (handle: object): Stream | undefined => (resources.isEnabled ? adopt(handle) : watched.streamOfWrite(handle));
+  const recordedStream = (handle: object): Stream | undefined =>
+    resources.isEnabled ? adopt(handle) : (watched.streamOfWrite(handle) ?? streams.ofChannel(handle));
   const patch = createPrototypePatcher({ streams, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);

@@ -71,6 +71,12 @@ export class Streams {
     return this.#streams.get(handle);
   }
 
+  /** Undefined unless the handle is an IPC channel. */
+  ofChannel(handle: object): Stream | undefined {
+    const stream = this.#streams.get(handle);
+    return stream?.identity?.transport === 'ipc' ? stream : undefined;
+  }
+
   /** Records the writes of a handle that may have been used before. */
   add(handle: StreamHandle): Stream {
     const stream: Stream = {

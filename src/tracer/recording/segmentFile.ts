@@ -8,7 +8,9 @@ import { isRunFolder } from './isRunFolder.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
 const file = { close: closeSync, open: openSync, stat: fstatUnobserved, truncate: ftruncateSync, write: writeSync };
-const { O_CREAT, O_RDWR } = constants;
+const { O_CREAT, O_NOFOLLOW, O_RDWR } = constants;
+/** The folder can belong to a user with fewer rights than this process: see userChange.ts. */
+export const segmentFlags: number = O_RDWR | O_NOFOLLOW;
 
 const lastStandardDescriptor = 2;
 
@@ -67,7 +69,7 @@ export class SegmentFile {
     if (this.#isOpen()) return this.#descriptor;
     if (this.end === 0 && !isRunFolder(dirname(this.#path), this.#runId)) throw new Error('The run has ended.');
     // Only a file without frames is created: a new file would lack the first frames of a deleted one.
-    this.#descriptor = this.#descriptors.open(this.#path, this.end === 0 ? O_RDWR | O_CREAT : O_RDWR);
+    this.#descriptor = this.#descriptors.open(this.#path, this.end === 0 ? segmentFlags | O_CREAT : segmentFlags);
     const { ino, dev } = file.stat(this.#descriptor);
     this.#inode = ino;
     this.#device = dev;

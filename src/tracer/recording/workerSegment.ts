@@ -6,6 +6,7 @@ import { segmentFileName } from '../../model/launch.ts';
 import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/segment.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
 import { frameBytes } from './frameWriter.ts';
+import { segmentFlags } from './segmentFile.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
 const file = { close: closeSync, open: openSync, read: readSync, truncate: ftruncateSync, write: writeSync };
@@ -63,7 +64,7 @@ export class WorkerSegment {
   complete(folder: string, threadId: number, time: number, exitCode: number): boolean {
     const { frameStart, lost, ...before } = this.position;
     if (frameStart <= 0) return frameStart === 0;
-    const descriptor = file.open(join(folder, segmentFileName({ ...before, pid: process.pid, threadId })), 'r+');
+    const descriptor = file.open(join(folder, segmentFileName({ ...before, pid: process.pid, threadId })), segmentFlags);
     try {
       const buffered = readFrameHeader(this.buffer, 0);
       if (buffered !== null) file.write(descriptor, this.buffer, 0, frameHeaderBytes + buffered.payloadBytes, frameStart);

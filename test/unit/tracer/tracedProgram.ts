@@ -92,7 +92,7 @@ async function run(node: string, source: string, options: TracedOptions, sharedP
         runId: testManifest.runId,
         folder,
         preload: preloadFile,
-        cache: join(folder, 'cache'),
+        cache: folder,
         origin: process.hrtime.bigint().toString(),
         level: options.level ?? 'full',
         nodeOptions: environment.NODE_OPTIONS ?? null,

@@ -14,6 +14,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'code-cache-'));
   bundle = join(folder, 'bundle.cjs');
   writeFileSync(bundle, 'module.exports = "cached text";');
+  mkdirSync(join(folder, 'cache'));
   loadCachedBundle(bundle, bundle, join(folder, 'cache')).save();
   entry = join(folder, 'cache', readdirSync(join(folder, 'cache'))[0]!);
 });
@@ -53,7 +54,7 @@ it('an entry that other users can write is not executed', () => {
   expect(load().isCached).toBe(false);
 });
 
-it('the bundle loads if the cache folder cannot be created', () => {
+it('the bundle loads if the cache folder cannot be written', () => {
   const { exports, save } = loadCachedBundle(bundle, bundle, join(bundle, 'cache'));
   save();
   expect(exports).toBe('cached text');

@@ -41,7 +41,7 @@ if (!Reflect.get(threads, 'isInternalThread'))
   installLoading({
     transformer: join(folder, 'transform.cjs'),
     resolver: join(folder, 'resolve.cjs'),
-    cache: join(folder, 'cache'),
+    cache: folder,
     scope: moduleScope,
     defineSourceFile(path, sites) {
       sources.push({ path, sites });

@@ -1,0 +1,13 @@
+// What the signal of the flight recorder does, in the process that gets it: a launcher, or the program under `register`.
+
+import type { RecordingLimits } from '../../model/launch.ts';
+import { defaultLookNs } from '../../model/levels.ts';
+import { lookCloser } from '../lookCloser.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { reportTrigger } from './triggerFiles.ts';
+
+/** Starts a closer look, and reports the trigger if it is enabled. Never throws. */
+export function handleRecorderSignal(folder: string, limits: RecordingLimits, atNs: number): void {
+  valueOrNull(() => lookCloser(folder, defaultLookNs));
+  if (limits.saveOn?.signal !== undefined) reportTrigger(folder, { kind: 'signal', atNs, durationNs: 0, detail: '' });
+}
