@@ -189,9 +189,9 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
   });
 
   it.each([
-    [0o700, /^trace-concurrency: After process\.setuid, .* can't enter .*chmod o\+x.*\n$/],
-    [0o775, /^trace-concurrency: After process\.setuid, .* other users can write .*chmod go-w.*\n$/],
-  ])('keeps its folder and says why, if the folder of traces has mode %i', async (mode, line) => {
+    ['700', /^trace-concurrency: After process\.setuid, .* can't enter .*chmod o\+x.*\n$/],
+    ['775', /^trace-concurrency: After process\.setuid, .* other users can write .*chmod go-w.*\n$/],
+  ])('keeps its folder and says why, if the folder of traces has mode %s', async (mode, line) => {
     const { cwd, server } = startAsNobody('', (folder) => {
       mkdirSync(folder);
       chmodSync(folder, mode);

@@ -44,12 +44,13 @@ export function isBeating(folder: string): boolean {
 
 /** The folders of this user's runs in `traces` whose heartbeat has stopped. */
 export function listAbandoned(traces: string): readonly string[] {
-  // A program that changes its user takes the folder of its run along, but not `traces`.
   const isOwn = (path: string): boolean => process.geteuid === undefined || statSync(path).uid === process.geteuid();
+  // A program that changes from root to another user takes the folder of its run along, but not `traces`.
+  const ownsAll = process.geteuid?.() === 0 && isOwn(traces);
   return readdirSync(traces, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(traces, name))
-    .filter((folder) => (isOwn(traces) || isOwn(folder)) && (ageMs(folder) ?? 0) >= abandonedAfterMs);
+    .filter((folder) => (ownsAll || isOwn(folder)) && (ageMs(folder) ?? 0) >= abandonedAfterMs);
 }
 
 /** Null if the run has no heartbeat. */
