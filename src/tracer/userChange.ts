@@ -21,7 +21,7 @@ export function installUserChange(folder: string, note: (text: string) => void, 
     if (obstacle === null) return;
     const text = `After process.setuid, errors, slow requests and stalls save no trace, and recording is limited: ${obstacle}.`;
     note(text);
-    // Nobody would read a note in a trace that is never saved.
+    // A note is not enough, because its trace may never be saved.
     writeSync(2, `trace-concurrency: ${text}\n`);
   };
   observeCalls(process, 'setuid', registerPatch, beforeChange, () => geteuid() === 0);

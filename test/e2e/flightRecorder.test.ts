@@ -166,15 +166,15 @@ describe('a program under register', () => {
 });
 
 describe.runIf(process.getuid?.() === 0)('a program under register that changes from root to another user', () => {
-  function startAsNobody(options: string, prepare = (_traces: string): void => {}): { readonly cwd: string; readonly server: Running } {
+  function startAsRoot(options: string, prepare = (_traces: string): void => {}): { readonly cwd: string; readonly server: Running } {
     const cwd = makeFolder(files);
     chmodSync(cwd, 0o755);
     prepare(join(cwd, '.trace-concurrency'));
-    return { cwd, server: startRegistered(cwd, options, ['server.cjs', 'nobody']) };
+    return { cwd, server: startRegistered(cwd, options, ['server.cjs', 'daemon']) };
   }
 
   it('continues in new files, saves traces that only root can read, and leaves no folder', async () => {
-    const { cwd, server } = startAsNobody('--keep 2s --save-on error,signal');
+    const { cwd, server } = startAsRoot('--keep 2s --save-on error,signal');
     await request(server, '/');
     const ring = join(cwd, '.trace-concurrency', traces(cwd)[0]);
     await waitUntil(async () => (await request(server, '/')) && !readdirSync(ring).some((name) => /^[1-9]\d*-\d+-0\.segment$/.test(name)));
@@ -192,7 +192,7 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
     ['700', /^trace-concurrency: After process\.setuid, .* can't enter .*chmod o\+x.*\n$/],
     ['775', /^trace-concurrency: After process\.setuid, .* other users can write .*chmod go-w.*\n$/],
   ])('keeps its folder and says why, if the folder of traces has mode %s', async (mode, line) => {
-    const { cwd, server } = startAsNobody('', (folder) => {
+    const { cwd, server } = startAsRoot('', (folder) => {
       mkdirSync(folder);
       chmodSync(folder, mode);
     });

@@ -1,6 +1,7 @@
 // Starts the helper process of a run without a launcher, from the program.
 
 import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 import type { RecordingLimits } from '../../model/launch.ts';
@@ -30,9 +31,15 @@ export function startHelper(dist: string, request: HelperRequest, onEnd: (why: s
   const env = Object.setPrototypeOf({ NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined }, process.env) as NodeJS.ProcessEnv;
   const args = [...nodeOptions, join(dist, 'helperMain.cjs'), JSON.stringify(request)];
   const helper = spawn(process.execPath, args, { env, stdio: 'ignore', detached: true, windowsHide: true });
-  if (helper.pid !== undefined)
-    valueOrNull(() => setPriority(helper.pid!, Math.min(getPriority() + niceness, constants.priority.PRIORITY_LOW)));
+  if (helper.pid !== undefined) valueOrNull(() => lowerPriority(helper.pid!));
   helper.on('error', (error) => onEnd(describeSystemError(error)));
   helper.on('exit', (code, signal) => onEnd(signal ?? `exit code ${code}`));
   helper.unref();
+}
+
+function lowerPriority(pid: number): void {
+  const priority = Math.min(getPriority() + niceness, constants.priority.PRIORITY_LOW);
+  setPriority(pid, priority);
+  // Outside of containers, Linux may share the CPU among sessions first, and the helper has its own.
+  if (process.platform === 'linux') writeFileSync(`/proc/${pid}/autogroup`, String(priority), { flag: 'r+' });
 }
