@@ -58,13 +58,18 @@ export function walkClock({ trace, edges }: Pick<ClockIndex, 'trace' | 'edges'>,
   return frontier;
 }
 
-/** Whether `a` happened before `b`: a strict partial order in which all events of a thread are ordered. Same cost as {@link clockOf}. */
+/**
+ * Whether `a` happened before `b`: a strict partial order in which all events of a thread are ordered.
+ * O(log edges); without edge clocks, the cost of {@link walkClock}.
+ */
 export function happensBefore(index: ClockIndex, a: number, b: number): boolean {
   if (a === b) return false;
-  const { trace } = index;
-  const thread = threadOfEvent(trace, a);
-  if (thread === threadOfEvent(trace, b)) return a < b;
-  return clockOf(index, b)[thread] >= sequenceOfEvent(trace, a);
+  const { trace, edges } = index;
+  const [ofA, ofB] = [threadOfEvent(trace, a), threadOfEvent(trace, b)];
+  if (ofA === ofB) return a < b;
+  if (index.edgeClocks === null) return walkClock(index, b)[ofA] >= sequenceOfEvent(trace, a);
+  const edge = edgesUpTo(edges, ofB, b) - 1;
+  return edge >= edges.first[ofB] && index.edgeClocks[edge * trace.threads.length + ofA] >= sequenceOfEvent(trace, a);
 }
 
 /** Whether `a` and `b` are different events and neither happened before the other. */

@@ -16,6 +16,7 @@ const unknown = codeOf(activityOutcomes, 'unknown');
 /** Names are indexes into strings. */
 export class Activities {
   readonly list: ActivitySpan[] = [];
+  testCount = 0;
   readonly #open = new Map<number, ActivitySpan>();
   /** Those that have started since the last gap are at this position of the list and after it. */
   #firstAfterGap = 0;
@@ -28,6 +29,7 @@ export class Activities {
     const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
+    if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);
   }
 

@@ -12,6 +12,7 @@ import { combineLevels } from './levels.ts';
 import { describeProcesses } from './processDescriptions.ts';
 import { groupProcesses, type KnownProcess, type KnownThread } from './processes.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
+import { tooManyRows } from './rowBudget.ts';
 import { countEvents } from './rows/eventRows.ts';
 import { SampledThreads } from './sampledThreads.ts';
 import { threadEnds } from './threadEnds.ts';
@@ -84,7 +85,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     untraced,
     headless.map(({ damage }) => damage ?? 'it is not a thread header'),
     samplers,
-    live,
+    { live, isCut: inputs.some(({ damage }) => damage === tooManyRows) },
   );
   return {
     live,

@@ -10,6 +10,7 @@ import type { ThreadTasks } from './threadTasks.ts';
 
 const jobReturned = codeOf(observationKinds, 'jobReturned');
 const leaseRequested = codeOf(observationKinds, 'leaseRequested');
+const none: readonly number[] = [];
 
 /** `waiting`: the tasks that await a promise. O(observations + promises). */
 export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromise[] {
@@ -33,20 +34,27 @@ function listPending(
   ofLocks: readonly number[],
 ): PendingPromise[] {
   const { promises, tasks, aggregates } = state;
-  const awaitedBy = Map.groupBy(waiting, (task) => tasks.awaited[task]);
+  const awaitedBy = groupByAwaited(waiting, tasks.awaited);
   // At level `watch`, any other promise may have settled without a record.
-  const isKnown = (id: number): boolean => levels.level === 'full' || awaitedBy.has(id) || tasks.settleEvent[promises.owner[id]] < 0;
+  const isKnown = (id: number): boolean =>
+    levels.level === 'full' || awaitedBy[id] !== undefined || tasks.settleEvent[promises.owner[id]] < 0;
   const isPending = (id: number): boolean => promises.has(id) && promises.settleEvent[id] < 0 && isKnown(id);
   const followed = findFollowed(state);
   const losers = new Set(aggregates.losers(isPending));
-  const reached = new Set([...awaitedBy.keys(), ...losers].concat(ofLocks).filter(isPending));
+  const isReached = new Uint8Array(promises.length);
+  const reached: number[] = [];
+  const reach = (id: number): void => {
+    if (isReached[id] === 0 && isPending(id)) reached.push(id);
+    isReached[id] = 1;
+  };
+  for (const ids of [waiting.map((task) => tasks.awaited[task]), losers, ofLocks]) ids.forEach(reach);
   const list: PendingPromise[] = [];
   for (const id of reached) {
     const owner = promises.owner[id];
     const aggregate = aggregates.get(id);
     const mode = aggregate && aggregateModes[aggregate.mode];
     const needs = (aggregate?.members ?? [followed.get(owner) ?? promises.parent[id]]).filter(isPending);
-    for (const need of needs) reached.add(need);
+    needs.forEach(reach);
     list.push({
       thread,
       id,
@@ -54,13 +62,24 @@ function listPending(
       source: promises.site[id],
       createdNs: promises.createdNs[id],
       owner: tasks.kind[owner] === taskCode.promise ? -1 : owner,
-      needs,
+      // A filtered list has room for at least 17 items.
+      needs: needs.length === 0 ? none : needs.slice(),
       needsAny: mode === 'race' || mode === 'any',
       hasLostRace: losers.has(id),
-      awaitedBy: awaitedBy.get(id) ?? [],
+      awaitedBy: awaitedBy[id] ?? none,
     });
   }
   return list;
+}
+
+/** By promise. Much faster and smaller than `Map.groupBy`, because most promises have one task. */
+function groupByAwaited(waiting: readonly number[], awaited: Int32Array): readonly (readonly number[] | undefined)[] {
+  const groups: number[][] = [];
+  for (const task of waiting) {
+    if (groups[awaited[task]] === undefined) groups[awaited[task]] = [task];
+    else groups[awaited[task]].push(task);
+  }
+  return groups;
 }
 
 /** By reaction: the promise that its own promise was resolved with. V8 calls `then` on that one as the last step of the reaction. */

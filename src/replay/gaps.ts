@@ -2,6 +2,7 @@
 
 import type { ExpiredThreads, RunManifest } from '../model/launch.ts';
 import type { KnownThread } from './processes.ts';
+import { tooManyRows } from './rowBudget.ts';
 import { type GapSummary, gapDescriptions } from './threadGaps.ts';
 import type { ThreadReplay } from './threadReplay.ts';
 import type { UntracedProcess } from './untracedProcesses.ts';
@@ -10,6 +11,10 @@ import type { UntracedProcess } from './untracedProcesses.ts';
 const maxNotes = 20;
 /** Maximum number of sentences. A longer list is not readable. */
 const maxGaps = 1000;
+
+const cutText =
+  'Only a part of the trace was read, because it has far more tasks, spans or lanes than is usual for its size. ' +
+  'To read another part, choose a time range with --from and --to.';
 
 export interface Losses {
   readonly lost: number;
@@ -57,13 +62,16 @@ export function describeGaps(
   untraced: readonly UntracedProcess[],
   headless: readonly string[],
   samplers: readonly ThreadReplay[],
-  live: boolean,
+  { live, isCut }: { readonly live: boolean; readonly isCut: boolean },
 ): readonly string[] {
   const gaps: string[] = [];
-  for (const why of headless) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);
+  if (isCut) gaps.push(cutText);
+  for (const why of headless)
+    if (why !== tooManyRows) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);
   for (const { replay, header, cutBytes, damage } of threads) {
     const name = `${header.threadId === 0 ? 'The main thread' : `Thread ${header.threadId}`} of process ${header.pid} (${header.name})`;
-    if (damage !== null) gaps.push(`${name} has damaged records. Only the records before the damage were read: ${damage}.`);
+    if (damage === tooManyRows) gaps.push(`${name}: records after ${seconds(replay.state.nowNs)} were not read.`);
+    else if (damage !== null) gaps.push(`${name} has damaged records. Only the records before the damage were read: ${damage}.`);
     else if (replay.ended === null && !live && replay.bufferBytes + cutBytes > 0) {
       gaps.push(`${name} was stopped before it wrote its last records: up to ${replay.bufferBytes + cutBytes} bytes are missing.`);
     }

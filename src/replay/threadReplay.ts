@@ -20,6 +20,7 @@ import { Reactions } from './reactions.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
+import { costOfRows, type RowBudget } from './rowBudget.ts';
 import type { GrowingRange } from './rows/eventRows.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
 import type { RunRows } from './rows/runRows.ts';
@@ -60,6 +61,7 @@ const exitKind = codeOf(markKinds, 'process.exit');
 const gapKind = codeOf(spanKinds, 'gap');
 const broadcastTransport = codeOf(transports, 'broadcastChannel');
 const stallKind = codeOf(spanKinds, 'stall');
+const bytesBetweenChecks = 4096;
 /** Exit codes of Node.js when nothing is left to do: 13 if top-level code is still waiting. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, 13]);
 
@@ -81,8 +83,9 @@ export class ThreadReplay implements Records {
   /** Set if the thread closed its segment properly. */
   ended: { readonly exitCode: number; readonly lost: number } | null = null;
   #calledExit = false;
-  /** Whether it had an error that may have ended it. */
-  #hasFailed = false;
+  /** Number of its errors that may have ended it. */
+  #alarms = 0;
+  readonly budget: RowBudget;
   readonly state: ThreadTasks;
   readonly spawns: Spawn[] = [];
   readonly childExits: ChildExit[] = [];
@@ -120,6 +123,7 @@ export class ThreadReplay implements Records {
     this.levels = new Levels(level, rows.texts);
     this.#ids = new ThreadTexts(rows.texts);
     this.#observations = rows.observations;
+    this.budget = rows.budget;
     this.messages = messages;
     this.state = state;
     this.#settling = new Settling(state);
@@ -136,15 +140,54 @@ export class ThreadReplay implements Records {
    * Replays the records that start in the range [from, until) of a frame. To replay a frame in several steps, continue at the returned
    * offset. O(bytes).
    * @returns the offset after the last record
-   * @throws TraceFormatError at the first unreadable record, after replaying the records before it
+   * @throws TraceFormatError at the first unreadable record or when the budget is spent, after replaying the records before it
    */
   push(frame: Uint8Array, from = 0, until: number = frame.length): number {
-    if (from === 0) this.bytes += frame.length;
+    if (from === 0) {
+      this.bytes += frame.length;
+      this.budget.bytes += frame.length;
+    }
     try {
-      return this.#reader.read(frame, this, from, until);
+      let at = from;
+      while (at < until) at = this.#readWithinBudget(frame, at, Math.min(until, at + bytesBetweenChecks));
+      return at;
     } finally {
       this.state.events.assignTo(this.eventRanges);
     }
+  }
+
+  #readWithinBudget(frame: Uint8Array, from: number, until: number): number {
+    this.budget.check();
+    const before = this.#costOfRows();
+    try {
+      return this.#reader.read(frame, this, from, until);
+    } finally {
+      this.budget.spent += this.#costOfRows() - before;
+    }
+  }
+
+  /** Only the changes during a replay have a meaning, because some tables are shared with other threads. */
+  #costOfRows(): number {
+    const { events, promises, tasks, slices, waits, texts, groups } = this.state;
+    return costOfRows({
+      events: events.length,
+      promises: promises.length,
+      tasks: tasks.length,
+      slices: slices.added,
+      waits: waits.added,
+      messages: this.messages.length + this.sharing.notifies.length,
+      strings: texts.strings.length,
+      sites: texts.sites.length,
+      spans: this.spans.length,
+      endpoints: this.messages.endpointCount,
+      series: this.counters.series.length,
+      ignoredCalls: this.ignoredCalls.length,
+      childExits: this.childExits.length,
+      activities: this.activities.list.length,
+      possibleFindings: this.#alarms + this.activities.testCount,
+      possibleLanes: groups.own.length + this.spawns.length,
+      threads: this.header === null ? 0 : 1,
+    });
   }
 
   /** Adds an exit that only another thread has recorded. No records may follow. */
@@ -188,7 +231,7 @@ export class ThreadReplay implements Records {
 
   /** See `Thread.isFinished`. */
   get isFinished(): boolean {
-    return this.ended !== null && !this.#calledExit && (!this.#hasFailed || idleExitCodes.has(this.ended.exitCode));
+    return this.ended !== null && !this.#calledExit && (this.#alarms === 0 || idleExitCodes.has(this.ended.exitCode));
   }
 
   #takeSite(): number {
@@ -469,7 +512,7 @@ export class ThreadReplay implements Records {
     this.#event(time, eventCode.mark, text, kind, this.#takeSite());
     if (kind === noteKind) this.notes.add(text);
     if (kind === exitKind) this.#calledExit = true;
-    if (isAlarm(kind)) this.#hasFailed = true;
+    if (isAlarm(kind)) this.#alarms++;
   }
 
   span(time: number, kind: number, startedAgo: number, duration: number, text: string): void {
@@ -587,6 +630,6 @@ export class ThreadReplay implements Records {
 
   samplerEnd(time: number, endJson: string): void {
     this.state.nowNs = time;
-    if (this.sampling !== null) this.sampling = { ...this.sampling, end: parseSamplerEnd(endJson) };
+    if (this.sampling?.end === null) this.sampling = { ...this.sampling, end: parseSamplerEnd(endJson) };
   }
 }

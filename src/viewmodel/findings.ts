@@ -16,25 +16,31 @@ export interface Findings {
   readonly of: (selection: Selection) => Finding | null;
 }
 
+/** By the kind of a row, then by its index. */
+type ByEvidence = ReadonlyMap<string, ReadonlyMap<number, Finding>>;
+
 export function* createFindings(trace: Trace): Pausable<Findings> {
   const findings = yield* applyRules(trace);
-  let byEvidence: ReadonlyMap<string, Finding> | undefined;
+  let byEvidence: ByEvidence | undefined;
   return {
     list: () => findings.map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),
     of({ kind, index }) {
       byEvidence ??= indexEvidence(trace, findings);
       const task = kind === 'slice' ? trace.slices.task[index] : -1;
-      return byEvidence.get(`${kind} ${index}`) ?? byEvidence.get(`task ${task}`) ?? null;
+      return byEvidence.get(kind)?.get(index) ?? byEvidence.get('task')?.get(task) ?? null;
     },
   };
 }
 
-function indexEvidence(trace: Trace, findings: readonly Finding[]): ReadonlyMap<string, Finding> {
-  const byEvidence = new Map<string, Finding>();
+function indexEvidence(trace: Trace, findings: readonly Finding[]): ByEvidence {
+  const byEvidence = new Map<string, Map<number, Finding>>();
+  const add = (kind: string, index: number, finding: Finding): void => {
+    byEvidence.set(kind, (byEvidence.get(kind) ?? new Map()).set(index, finding));
+  };
   for (const finding of findings) {
     for (const { kind, index } of finding.evidence) {
-      byEvidence.set(`${kind} ${index}`, finding);
-      if (kind === 'wait') byEvidence.set(`task ${trace.waits.task[index]}`, finding);
+      add(kind, index, finding);
+      if (kind === 'wait') add('task', trace.waits.task[index], finding);
     }
   }
   return byEvidence;

@@ -48,9 +48,10 @@ function alignRuns(first: ComparedTrace, second: ComparedTrace, identities: Iden
   const b: Run = { name: 'B', ...second, sites: sites[1], steps: [] };
   collectSteps(a, identities);
   collectSteps(b, identities);
-  const byKey = new Map(a.steps.map((step) => [step.key, step]));
+  const byKey = new Int32Array(identities.end).fill(a.steps.length);
+  for (const [at, { key }] of a.steps.entries()) byKey[key] = at;
   for (const step of b.steps) {
-    step.twin = byKey.get(step.key) ?? null;
+    step.twin = a.steps[byKey[step.key]] ?? null;
     if (step.twin !== null) step.twin.twin = step;
   }
   return [a, b];

@@ -3,7 +3,10 @@
 import type { Trace } from '../../model/trace.ts';
 
 export class Identities {
-  readonly #numbers = new Map<string, number>();
+  /** By kind, then by name. For first occurrences: by label, then by owner. */
+  readonly #numbers = new Map<string | number, Map<string | number, number>>();
+  /** By number: that of the next occurrence; 0 if it has none yet. */
+  readonly #nexts = [0];
   readonly #commonTexts: ReadonlySet<string>;
 
   constructor(a: Trace, b: Trace) {
@@ -11,11 +14,21 @@ export class Identities {
     this.#commonTexts = new Set(b.strings.filter((text) => ofA.has(text)));
   }
 
-  /** The same positive number for the same parts. */
-  of(...parts: readonly (string | number)[]): number {
-    const key = parts.join(' ');
-    if (!this.#numbers.has(key)) this.#numbers.set(key, this.#numbers.size + 1);
-    return this.#numbers.get(key)!;
+  /** All numbers so far are smaller. */
+  get end(): number {
+    return this.#nexts.length;
+  }
+
+  /** The same positive number for the same kind and name. */
+  of(kind: string | number, name: string | number): number {
+    if (!this.#numbers.has(kind)) this.#numbers.set(kind, new Map());
+    const ofKind = this.#numbers.get(kind)!;
+    let number = ofKind.get(name);
+    if (number === undefined) {
+      number = this.#nexts.push(0) - 1;
+      ofKind.set(name, number);
+    }
+    return number;
   }
 
   /** A text that both runs contain stays as it is, so that `GET /item/1` differs from `GET /item/2`. */
@@ -25,12 +38,14 @@ export class Identities {
 
   /** Returns a function for one run that identifies the next occurrence of `label` within `owner`. */
   createCounter(): (owner: number, label: number) => number {
-    const counts = new Map<number, number>();
+    const lastByFirst: number[] = [];
     return (owner, label) => {
-      const first = this.of(owner, label);
-      const count = counts.get(first) ?? 0;
-      counts.set(first, count + 1);
-      return count === 0 ? first : this.of(owner, label, count);
+      const first = this.of(label, owner);
+      const last = lastByFirst[first];
+      if (last !== undefined && this.#nexts[last] === 0) this.#nexts[last] = this.#nexts.push(0) - 1;
+      const next = last === undefined ? first : this.#nexts[last];
+      lastByFirst[first] = next;
+      return next;
     };
   }
 }

@@ -16,7 +16,7 @@ const maxBufferedBytes = 128 * 1024;
 export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
   const { tasks, threads } = trace;
   const awaitsEnd = (node: WaitNode): boolean => !threads[node.thread].isFinished && /^(?:exit|close)$/.test(awaitedEventOf(trace, node));
-  const parents = Map.groupBy(threads.length < 2 ? [] : [...graph.byTask.values()].filter(awaitsEnd), ({ thread }) => thread);
+  const parents = Map.groupBy(threads.length < 2 ? [] : graph.byTask.values().filter(awaitsEnd), ({ thread }) => thread);
   if (parents.size === 0) return;
   const unread = findUnreadOutput(trace);
   for (let task = 0; task < tasks.count; task++) {

@@ -8,6 +8,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { isAsleep } from './addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
 import { neededTasks } from './neededTasks.ts';
+import { NodeSet } from './nodeCollections.ts';
 import { hungActivityOf, isOverdue, withActiveChild } from './overdue.ts';
 import { timerOfPromise } from './pendingTimers.ts';
 import { waitGraphOf } from './waitGraph.ts';
@@ -39,8 +40,8 @@ export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrac
   const graph = waitGraphOf(trace);
   if (graph.nodes.length === 0) return [];
   const needed = Map.groupBy(neededTasks(trace, graph), (node) => endingOf(trace, node));
-  const seen = new Set(explainedNodes(trace, graph));
-  const listed = new Set<WaitNode>();
+  const seen = new NodeSet(graph, explainedNodes(trace, graph));
+  const listed = new NodeSet(graph);
   const promises = outsidePromises(graph);
   const found = endings.flatMap((ending) => {
     const reached = reachable(needed.get(ending) ?? [], (node) => busyNeeds(trace, node, ending), seen);

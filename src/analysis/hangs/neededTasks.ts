@@ -6,6 +6,7 @@ import type { Trace } from '../../model/trace.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { isLooping } from './describeWaits.ts';
 import { lastProgress } from './lastProgress.ts';
+import { NodeSet } from './nodeCollections.ts';
 import { hungActivityOf } from './overdue.ts';
 import { pendingTimersOf } from './pendingTimers.ts';
 import { reachable, type WaitGraph, type WaitNode } from './waitNode.ts';
@@ -16,12 +17,12 @@ const reaction = codeOf(taskKinds, 'promise');
 /** Of the tasks that no other task waits for, returns those that the program needed. O(tasks + waits + graph). */
 export function neededTasks(trace: Trace, graph: WaitGraph): readonly WaitNode[] {
   const { tasks, waits } = trace;
-  const pending = [...graph.byTask.values()];
-  const awaited = new Set(
-    reachable(
-      pending.flatMap(({ needs }) => needs),
-      ({ needs }) => needs,
-    ),
+  const pending = graph.byTask.values();
+  const awaited = new NodeSet(graph);
+  reachable(
+    pending.flatMap(({ needs }) => needs),
+    ({ needs }) => needs,
+    awaited,
   );
   const outermost = pending.filter((node) => !awaited.has(node) || tasks.kind[node.task] === root);
   const dispensable = dispensableTasks(trace, graph);
@@ -64,7 +65,7 @@ function isBackground(trace: Trace, { task, wait }: WaitNode): boolean {
 function dispensableTasks(trace: Trace, { byTask, nodes }: WaitGraph): ReadonlySet<TaskIndex> {
   const { waits } = trace;
   const timers = pendingTimersOf(trace);
-  const sleepers = [...byTask.values()].filter((node) => timers.has(node.task) && !byTask.has(waits.awaited[node.wait]));
+  const sleepers = byTask.values().filter((node) => timers.has(node.task) && !byTask.has(waits.awaited[node.wait]));
   const losers = nodes.filter(({ promise }) => promise?.hasLostRace);
   const found = reachable(sleepers, ({ neededBy }) => neededBy).concat(reachable(losers, ({ needs }) => needs));
   return new Set(found.map(({ task }) => task));

@@ -14,7 +14,9 @@ import type { WaitNode } from './waitNode.ts';
 export type Victims = readonly WaitNode[] | null;
 
 function waitersOfChild(trace: Trace, { thread }: Obstacle): readonly WaitNode[] {
-  const own = [...waitGraphOf(trace).byTask.values()].filter((node) => node.thread === thread);
+  const own = waitGraphOf(trace)
+    .byTask.values()
+    .filter((node) => node.thread === thread);
   return own.filter((node) => /^(?:exit|close)$/.test(awaitedEventOf(trace, node)));
 }
 

@@ -7,6 +7,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
+import { NodeMap } from './nodeCollections.ts';
 import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
 
 const pending = codeOf(outcomes, 'pending');
@@ -16,14 +17,14 @@ const sleeping = codeOf(waitReasons, 'Atomics.wait');
 
 /** Empty while the program runs. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
-  const graph: WaitGraph = { nodes: [], byTask: new Map(), byPromise: trace.threads.map(() => new Map()) };
+  const graph: WaitGraph = { nodes: [], byTask: new NodeMap(), byPromise: trace.threads.map(() => new NodeMap()) };
   if (trace.header.ended !== null) addTasks(trace, graph);
   if (graph.nodes.length === 0) return graph;
   addPromises(trace, graph);
   addLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);
-  for (const node of graph.nodes) for (const need of node.needs) need.neededBy.push(node);
+  linkWaiters(graph.nodes);
   reduceGraph(graph.nodes);
   return graph;
 });
@@ -51,16 +52,25 @@ function addPromises({ pendingPromises }: Trace, graph: WaitGraph): void {
   }
 }
 
+/** Fills `neededBy`. The lists have their exact lengths, because one that grows reserves room for 17 items. */
+function linkWaiters(nodes: readonly WaitNode[]): void {
+  const counts = new Uint32Array(nodes.length);
+  for (const { needs } of nodes) for (const { index } of needs) counts[index]++;
+  const lists = nodes.map(({ index }) => (counts[index] === 0 ? null : new Array<WaitNode>(counts[index])));
+  for (const node of nodes)
+    for (const need of node.needs) {
+      const list = lists[need.index]!;
+      list[list.length - counts[need.index]--] = node;
+      need.neededBy = list;
+    }
+}
+
 /** Graph reduction (Holt 1972): assumes that everything outside of the graph happens, and frees each node whose needs are then met. */
 function reduceGraph(nodes: readonly WaitNode[]): void {
-  const missing = new Map<WaitNode, number>();
+  const missing = new Int32Array(nodes.length).map((_, at) => (nodes[at].needsAny ? 1 : nodes[at].needs.length));
   const freed = nodes.filter(({ needs, needsAny }) => needs.length === 0 && !needsAny);
   for (const node of freed) {
     node.isStuck = false;
-    for (const waiter of node.neededBy) {
-      const left = (missing.get(waiter) ?? (waiter.needsAny ? 1 : waiter.needs.length)) - 1;
-      missing.set(waiter, left);
-      if (left === 0) freed.push(waiter);
-    }
+    for (const waiter of node.neededBy) if (--missing[waiter.index] === 0) freed.push(waiter);
   }
 }

@@ -3,8 +3,11 @@
 import type { TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import type { PendingPromise } from '../../model/pendingPromise.ts';
 import type { LockUse } from './lock.ts';
+import type { NodeMap, NodeSet } from './nodeCollections.ts';
 
 export interface WaitNode {
+  /** Its position in the graph. */
+  readonly index: number;
   readonly thread: ThreadIndex;
   /** For a function or top-level code; otherwise −1. */
   readonly task: TaskIndex;
@@ -19,7 +22,7 @@ export interface WaitNode {
   needs: readonly WaitNode[];
   /** Whether one of `needs` is enough. If there is none, the node can't go on. */
   needsAny: boolean;
-  readonly neededBy: WaitNode[];
+  neededBy: readonly WaitNode[];
   /** Whether it can't go on, whatever happens outside of the graph. */
   isStuck: boolean;
 }
@@ -27,15 +30,30 @@ export interface WaitNode {
 export interface WaitGraph {
   readonly nodes: WaitNode[];
   /** In the order of the tasks. */
-  readonly byTask: Map<TaskIndex, WaitNode>;
+  readonly byTask: NodeMap<WaitNode>;
   /** By thread, then by id. */
-  readonly byPromise: readonly Map<number, WaitNode>[];
+  readonly byPromise: readonly NodeMap<WaitNode>[];
 }
+
+/** Shared, because a graph can have millions of nodes. */
+const none: readonly WaitNode[] = [];
 
 type Subject = Partial<Pick<WaitNode, 'task' | 'wait' | 'promise' | 'holds'>>;
 
 export function addNode(graph: WaitGraph, thread: ThreadIndex, { task = -1, wait = -1, promise = null, holds = null }: Subject): WaitNode {
-  const node = { thread, task, wait, promise, holds, request: null, needs: [], needsAny: false, neededBy: [], isStuck: true };
+  const node = {
+    index: graph.nodes.length,
+    thread,
+    task,
+    wait,
+    promise,
+    holds,
+    request: null,
+    needs: none,
+    needsAny: false,
+    neededBy: none,
+    isStuck: true,
+  };
   graph.nodes.push(node);
   if (task >= 0) graph.byTask.set(task, node);
   if (promise !== null) graph.byPromise[thread].set(promise.id, node);
@@ -46,7 +64,7 @@ export function addNode(graph: WaitGraph, thread: ThreadIndex, { task = -1, wait
 export function reachable(
   starts: readonly WaitNode[],
   next: (node: WaitNode) => readonly WaitNode[],
-  seen: Set<WaitNode> = new Set(),
+  seen: Set<WaitNode> | NodeSet = new Set(),
 ): readonly WaitNode[] {
   const found: WaitNode[] = [];
   const add = (node: WaitNode): void => {

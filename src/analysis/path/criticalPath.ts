@@ -41,8 +41,8 @@ export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBl
 
 export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: number): Pausable<readonly PathStep[]> {
   const { fromNs, toNs, last, open } = boundsOf(trace, end);
-  const search = new PathSearch(trace, fromNs, toNs);
-  if (last !== null) yield* search.search(last, open, maxBlocks);
+  const search = new PathSearch(trace, fromNs, toNs, maxBlocks);
+  if (last !== null) yield* search.search(last, open);
   return search.steps.reverse();
 }
 

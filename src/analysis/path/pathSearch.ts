@@ -19,25 +19,29 @@ const costOfStep = 1 / 10;
 const costOfRow = 1 / 1000;
 /** A few milliseconds. */
 const costBetweenPauses = 1_000;
+/** A block with up to this many steps is always complete. */
+const minStepsOfBlock = 100_000;
 
 export class PathSearch {
   /** Latest first. */
   readonly steps: PathStep[] = [];
   readonly #trace: Trace;
-  readonly #fromNs: Nanoseconds;
+  readonly #maxBlocks: number;
+  #fromNs: Nanoseconds;
   /** The path is known from this time on. */
   #nowNs: Nanoseconds;
   #chain: WaitChain | null = null;
   #cost = 0;
 
-  constructor(trace: Trace, fromNs: Nanoseconds, toNs: Nanoseconds) {
+  constructor(trace: Trace, fromNs: Nanoseconds, toNs: Nanoseconds, maxBlocks: number) {
     this.#trace = trace;
+    this.#maxBlocks = maxBlocks;
     this.#fromNs = fromNs;
     this.#nowNs = toNs;
   }
 
   /** `open`: the waits that lasted from `last` until the end of the path, the outermost first. */
-  *search(last: Point, open: readonly WaitIndex[], maxBlocks: number): Pausable<void> {
+  *search(last: Point, open: readonly WaitIndex[]): Pausable<void> {
     const trace = this.#trace;
     const thread = threadOfSlice(trace, last.block);
     for (const wait of open) this.#chain = extendChain(trace, this.#chain, wait);
@@ -45,7 +49,7 @@ export class PathSearch {
     if (innermost === undefined) this.#add('waited', { name: threadTitle(trace, thread), source: 0 }, thread, null, last.atNs);
     else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
     let pausedAtCost = 0;
-    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < maxBlocks; this.#cost++) {
+    for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < this.#maxBlocks; this.#cost++) {
       point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
       if (this.#cost < pausedAtCost + costBetweenPauses) continue;
       pausedAtCost = this.#cost;
@@ -104,22 +108,38 @@ export class PathSearch {
     const { slices } = trace;
     const thread = threadOfSlice(trace, block);
     const next = blockOf(trace, block, 1);
-    const parts: [SliceIndex, Nanoseconds][] = [];
+    const parts: SliceIndex[] = [];
+    const startsNs: Nanoseconds[] = [];
+    const addPart = (slice: SliceIndex, startNs: Nanoseconds): void => {
+      parts.push(slice);
+      startsNs.push(startNs);
+    };
     const stack: SliceIndex[] = [];
     const returnTo = (depth: number): void => {
-      for (; stack.length > Math.max(1, depth); stack.pop()) parts.push([stack.at(-2)!, slices.endNs.at(stack.at(-1)!)]);
+      for (; stack.length > Math.max(1, depth); stack.pop()) addPart(stack.at(-2)!, slices.endNs.at(stack.at(-1)!));
     };
     for (let slice = block; slice < (next < 0 ? slices.count : next); slice++, this.#cost += costOfRow) {
       if (threadOfSlice(trace, slice) !== thread) continue;
       if (slices.startNs.at(slice) >= this.#nowNs) break;
       returnTo(slices.depth[slice]);
       stack.push(slice);
-      parts.push([slice, slices.startNs.at(slice)]);
+      addPart(slice, slices.startNs.at(slice));
     }
     returnTo(1);
+    // One block can contain millions of calls. The path then starts inside of it.
+    const first = Math.max(0, parts.length - Math.max(minStepsOfBlock, Math.ceil(this.#maxBlocks / costOfStep)));
+    if (first > 0) this.#fromNs = Math.max(this.#fromNs, startsNs[first]);
     this.#cost += parts.length * costOfStep;
-    for (const [index, startNs] of parts.reverse())
-      this.#add('ran', labelOfCode(trace, slices.task[index], this.#chain), thread, { kind: 'slice', index }, Math.max(sinceNs, startNs));
+    for (let at = parts.length - 1; at >= first; at--) {
+      const index = parts[at];
+      this.#add(
+        'ran',
+        labelOfCode(trace, slices.task[index], this.#chain),
+        thread,
+        { kind: 'slice', index },
+        Math.max(sinceNs, startsNs[at]),
+      );
+    }
   }
 
   #addWait(what: PathStep['what'], task: TaskIndex, wait: WaitIndex, sinceNs: Nanoseconds): void {

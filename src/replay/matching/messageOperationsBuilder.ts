@@ -49,6 +49,10 @@ export class MessageOperationsBuilder {
     return this.#length;
   }
 
+  get endpointCount(): number {
+    return this.#endpoints.length;
+  }
+
   /** `timeNs`: time of the last record that has one. */
   endpoint(timeNs: number, transport: number, key: string): void {
     this.#open(++this.#lastId, transport, key, timeNs);

@@ -1,5 +1,6 @@
 // The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
 
+import { RowBudget } from '../rowBudget.ts';
 import type { ReplayedGroup } from '../taskGroups.ts';
 import { TraceTexts } from '../traceTexts.ts';
 import { EventRows } from './eventRows.ts';
@@ -9,6 +10,7 @@ import { TaskRows } from './taskRows.ts';
 import { WaitRows } from './waitRows.ts';
 
 export interface RunRows {
+  readonly budget: RowBudget;
   readonly texts: TraceTexts;
   readonly groups: ReplayedGroup[];
   readonly events: EventRows;
@@ -21,6 +23,7 @@ export interface RunRows {
 
 export function createRows(): Required<RunRows> {
   return {
+    budget: new RowBudget(),
     texts: new TraceTexts(),
     groups: [],
     events: new EventRows(),

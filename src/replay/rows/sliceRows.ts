@@ -11,6 +11,11 @@ export class SliceRows extends GrowableColumns {
   endNs: Float64Array = empty.float64;
   depth: Uint16Array = empty.uint16;
 
+  /** Number of calls of {@link add}. */
+  get added(): number {
+    return this.length;
+  }
+
   add(task: number, startNs: number, depth: number): number {
     const row = this.nextRow();
     this.task[row] = task;

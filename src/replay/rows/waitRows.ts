@@ -19,6 +19,11 @@ export class WaitRows extends GrowableColumns {
   /** Number of times that a debugger has stopped a thread. */
   pauseCount = 0;
 
+  /** Number of calls of {@link add}. */
+  get added(): number {
+    return this.length;
+  }
+
   add(task: number, startNs: number, reason: number, source: number): number {
     const row = this.nextRow();
     this.task[row] = task;

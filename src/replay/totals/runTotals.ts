@@ -6,6 +6,7 @@ import { assembleCounters } from '../assembleCounters.ts';
 import { assembleMetadata, type ThreadPart } from '../assembleMetadata.ts';
 import { LaneList } from '../laneList.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
+import { RowBudget } from '../rowBudget.ts';
 import { TraceTexts } from '../traceTexts.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import { messageTotals } from './messageTotals.ts';
@@ -31,7 +32,12 @@ export function totalsOf(
   { live = false, limitFor = limitRows }: TotalsOptions = {},
 ): RunTotals {
   const texts = new TraceTexts();
-  const replayed = segments.map((segment) => replayTotals(segment, { manifest, texts, limitFor }));
+  let budget = new RowBudget();
+  const replayed = segments.map((segment) => {
+    const totals = replayTotals(segment, { manifest, texts, limitFor, budget });
+    budget = totals.replay.budget;
+    return totals;
+  });
   const metadata = assembleMetadata(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
   const { parts, lanes, header } = metadata;
   const byReplay = new Map(replayed.map((totals) => [totals.replay, totals]));

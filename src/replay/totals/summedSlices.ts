@@ -32,6 +32,10 @@ export class SummedSlices extends SliceRows {
     this.#windows = windows;
   }
 
+  override get added(): number {
+    return this.count;
+  }
+
   override add(task: number, startNs: number, depth: number): number {
     this.count++;
     if (Number.isNaN(this.#tasks.startedNs[task])) this.#tasks.startedNs[task] = startNs;

@@ -20,6 +20,10 @@ export class SummedWaits extends WaitRows {
     this.#tasks = tasks;
   }
 
+  override get added(): number {
+    return this.count;
+  }
+
   override add(task: number, startNs: number, reason: number, source: number): number {
     this.count++;
     const { length } = this;

@@ -6,6 +6,7 @@ import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { ThreadInput } from '../assembleMetadata.ts';
 import type { SegmentInput } from '../replay.ts';
 import { replayFrames } from '../replayUntilDamage.ts';
+import type { RowBudget } from '../rowBudget.ts';
 import { ThreadReplay } from '../threadReplay.ts';
 import type { TraceTexts } from '../traceTexts.ts';
 import { CountedEvents } from './countedEvents.ts';
@@ -24,6 +25,8 @@ interface TotalsRun {
   readonly manifest: RunManifest;
   readonly texts: TraceTexts;
   readonly limitFor: RowLimit;
+  /** After the earlier threads. It is not changed. */
+  readonly budget: RowBudget;
 }
 
 const stallKind = codeOf(spanKinds, 'stall');
@@ -60,7 +63,7 @@ function replayOnce({ frames, cutBytes }: SegmentInput, run: TotalsRun, windows:
   const tasks = new TaskSums();
   const slices = new SummedSlices(tasks, run.manifest.excerpt?.fromNs ?? 0, windows);
   const waits = new SummedWaits(tasks);
-  const rows = { texts: run.texts, groups: [], events: new CountedEvents(), tasks, slices, waits };
+  const rows = { budget: run.budget.copy(), texts: run.texts, groups: [], events: new CountedEvents(), tasks, slices, waits };
   const replay = new ThreadReplay(run.manifest, rows, new CountedMessages());
   const removed = new RemovedTasks();
   const thread = { replay, tasks, removed, slices, waits, timers: new PendingTimers(replay.state, waits, removed) };

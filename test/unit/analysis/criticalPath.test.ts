@@ -5,8 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalPath.ts';
 import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
 import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
+import { readRun } from '../../../src/model/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { denseKinds } from '../../support/dense/denseKinds.ts';
+import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
@@ -189,4 +192,14 @@ describe('savingIfHalved', () => {
     const waits = waitsAtLine(trace, { file: trace.strings[trace.sources.file[1]], line: 2 });
     expect(savingIfHalved(trace, waits) / 1e6).toBeCloseTo(savedMs, 0);
   });
+});
+
+it('the critical path of a block with very many calls starts inside of it, and has no holes', () => {
+  const { manifest, threads } = readRun(denseTrace(denseKinds.exitSettle['calls that settle']!, 500_000));
+  const path = criticalPath(replay(manifest, threads), { kind: 'run' }, 10);
+  expect(path.length).toBeLessThanOrEqual(100_000);
+  expect(path.length).toBeGreaterThan(99_000);
+  expect(
+    path.filter((step, at) => step.what !== 'ran' || step.endNs - step.startNs !== 1 || step.startNs !== path[0]!.startNs + at),
+  ).toEqual([]);
 });

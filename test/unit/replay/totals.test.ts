@@ -6,6 +6,7 @@ import type { RunTotals } from '../../../src/model/runTotals.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
+import { RowBudget } from '../../../src/replay/rowBudget.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import type { RowLimit } from '../../../src/replay/totals/settledRows.ts';
 import { replayTotals } from '../../../src/replay/totals/threadTotals.ts';
@@ -136,7 +137,10 @@ describe('totalsOf', () => {
       records.asyncAfter(20_001, 500);
     });
     const frames = ends.map((start, frame) => ({ payload: bytes.subarray(start, ends[frame + 1]) }));
-    const { tasks } = replayTotals({ frames, cutBytes: 0 }, { manifest: testManifest, texts: new TraceTexts(), limitFor: () => 1000 });
+    const { tasks } = replayTotals(
+      { frames, cutBytes: 0 },
+      { manifest: testManifest, texts: new TraceTexts(), budget: new RowBudget(), limitFor: () => 1000 },
+    );
     expect(tasks.length).toBeLessThan(2000);
     expectSame([{ frames, cutBytes: 0 }], 'full', { limitFor: () => 1000 });
   });

@@ -1,0 +1,63 @@
+// Limits the rows that records may create, because a row of two bytes can cost a reader as much as one of a hundred.
+
+import { TraceFormatError } from '../model/errors.ts';
+
+/**
+ * The time and memory that readers need for one row, in bytes of a trace of nothing but the shortest calls. Calls, awaits, callbacks and
+ * messages cost no more than the bytes that the tracer writes for them. `npm run soak -- dense` checks the costs.
+ */
+const rowCosts = {
+  events: 1,
+  promises: 1,
+  tasks: 2,
+  slices: 2,
+  waits: 3,
+  messages: 5,
+  strings: 6,
+  sites: 15,
+  spans: 15,
+  endpoints: 15,
+  series: 15,
+  ignoredCalls: 15,
+  childExits: 15,
+  activities: 30,
+  /** Errors and tests. */
+  possibleFindings: 80,
+  /** Functions, and processes that may have no records. */
+  possibleLanes: 100,
+  threads: 400,
+} as const;
+
+type RowKind = keyof typeof rowCosts;
+const rowKinds = Object.keys(rowCosts) as readonly RowKind[];
+
+/** Up to this size, all traces have the same budget. See docs/decisions/0017-private-and-untrusted-traces.md. */
+const boundedBytes = 10e6;
+const baseBudget = 1.1 * boundedBytes;
+/** Generous, so that long runs of unusual programs stay readable. */
+const budgetPerFurtherByte = 4;
+
+/** The damage of a thread whose records were not all read because the budget was spent. */
+export const tooManyRows = 'too many rows for the size of the trace';
+
+export function costOfRows(counts: Readonly<Record<RowKind, number>>): number {
+  return rowKinds.reduce((sum, kind) => sum + rowCosts[kind] * counts[kind], 0);
+}
+
+/** Shared by the threads of a run. */
+export class RowBudget {
+  /** Of all frames so far. */
+  bytes = 0;
+  spent = 0;
+
+  /** @throws TraceFormatError with the message {@link tooManyRows} if nothing is left */
+  check(): void {
+    const budget = baseBudget + budgetPerFurtherByte * Math.max(0, this.bytes - boundedBytes);
+    if (this.spent > budget) throw new TraceFormatError('TRACE_DAMAGED', tooManyRows);
+  }
+
+  /** For a replay that may be repeated. */
+  copy(): RowBudget {
+    return Object.assign(new RowBudget(), this);
+  }
+}
