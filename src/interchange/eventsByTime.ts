@@ -80,6 +80,8 @@ function clockOfOthers(trace: Trace, clock: Uint32Array, own: number): string {
 class ThreadQueue {
   readonly #trace: Trace;
   readonly #next: number[];
+  /** By thread: the time of its next event. */
+  readonly #nextNs: Float64Array;
   readonly #heap: number[] = [];
   /** The event that the last call of {@link take} removed. */
   taken = -1;
@@ -87,6 +89,7 @@ class ThreadQueue {
   constructor(trace: Trace) {
     this.#trace = trace;
     this.#next = trace.threads.map((thread) => eventAt(thread, 1));
+    this.#nextNs = Float64Array.from(this.#next, (event) => trace.events.timeNs.at(event));
     for (let thread = 0; thread < trace.threads.length; thread++) this.#insert(thread);
   }
 
@@ -97,6 +100,7 @@ class ThreadQueue {
     if (thread === undefined) return -1;
     this.taken = this.#next[thread];
     this.#next[thread] = adjacentEvent(this.#trace, this.taken, 1);
+    this.#nextNs[thread] = this.#trace.events.timeNs.at(this.#next[thread]);
     if (this.#next[thread] < 0) {
       const last = heap.pop()!;
       if (heap.length > 0) heap[0] = last;
@@ -120,7 +124,7 @@ class ThreadQueue {
     const heap = this.#heap;
     for (let at = 0; ; ) {
       let earliest = at;
-      for (const child of [2 * at + 1, 2 * at + 2]) {
+      for (let child = 2 * at + 1; child <= 2 * at + 2; child++) {
         if (child < heap.length && this.#before(heap[child], heap[earliest])) earliest = child;
       }
       if (earliest === at) return;
@@ -130,7 +134,7 @@ class ThreadQueue {
   }
 
   #before(a: number, b: number): boolean {
-    const difference = this.#trace.events.timeNs.at(this.#next[a]) - this.#trace.events.timeNs.at(this.#next[b]);
+    const difference = this.#nextNs[a] - this.#nextNs[b];
     return difference < 0 || (difference === 0 && a < b);
   }
 

@@ -14,7 +14,7 @@ const rowCosts = {
   waits: 3,
   messages: 5,
   strings: 6,
-  sites: 15,
+  sitesAndFiles: 15,
   spans: 15,
   endpoints: 15,
   series: 15,

@@ -177,7 +177,7 @@ export class ThreadReplay implements Records {
       waits: waits.added,
       messages: this.messages.length + this.sharing.notifies.length,
       strings: texts.strings.length,
-      sites: texts.sites.length,
+      sitesAndFiles: texts.sites.length + texts.fileCount,
       spans: this.spans.length,
       endpoints: this.messages.endpointCount,
       series: this.counters.series.length,

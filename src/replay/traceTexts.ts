@@ -21,6 +21,10 @@ export class TraceTexts {
   /** By the path and the sites of a version of a file: its first source. */
   readonly #files = new Map<string, number>();
 
+  get fileCount(): number {
+    return this.#files.size;
+  }
+
   intern(text: string): number {
     let id = this.#ids.get(text);
     if (id === undefined) {

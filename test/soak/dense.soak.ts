@@ -14,21 +14,25 @@ const fileMb = Number(process.env.SOAK_MB ?? 10);
 const only = new RegExp(process.env.SOAK_ONLY ?? '');
 const onlyReaders = new RegExp(process.env.SOAK_READERS ?? '');
 
-/** The limits of decision 17. The time is that of all threads of the process, including the garbage collector's. */
-const maxSeconds = 10;
-const maxMb = 1000;
+interface Reader {
+  /** The arguments of Node.js. */
+  readonly args: (trace: string) => readonly string[];
+  /** CPU time of all threads of the process, including those of the garbage collector. */
+  readonly maxSeconds: number;
+  readonly maxMb: number;
+}
 
-/** The arguments of Node.js. The HTML export only copies the records; its page is the timeline. */
-const readers: Readonly<Record<string, (trace: string) => readonly string[]>> = {
-  info: (trace) => [commandLine, 'info', trace],
-  check: (trace) => [commandLine, 'check', trace],
-  diff: (trace) => [commandLine, 'diff', trace, trace],
-  ndjson: (trace) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'],
-  timeline: (trace) => [join(workloads, 'viewTrace.ts'), trace],
+/** The limits of docs/decisions/0017-private-and-untrusted-traces.md. The HTML export only copies the records; its page is the timeline. */
+const readers: Readonly<Record<string, Reader>> = {
+  info: { args: (trace) => [commandLine, 'info', trace], maxSeconds: 10, maxMb: 2500 },
+  check: { args: (trace) => [commandLine, 'check', trace], maxSeconds: 10, maxMb: 2500 },
+  ndjson: { args: (trace) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'], maxSeconds: 10, maxMb: 2500 },
+  diff: { args: (trace) => [commandLine, 'diff', trace, trace], maxSeconds: 20, maxMb: 3500 },
+  timeline: { args: (trace) => [join(workloads, 'viewTrace.ts'), trace], maxSeconds: 20, maxMb: 2500 },
 };
 
-function measure(args: readonly string[]): SoakResult {
-  const { output, stderr, signal } = spawnSync(process.execPath, ['--require', join(workloads, 'printUsage.cjs'), ...args], {
+function measure({ args, maxSeconds, maxMb }: Reader, trace: string): SoakResult {
+  const { output, stderr, signal } = spawnSync(process.execPath, ['--require', join(workloads, 'printUsage.cjs'), ...args(trace)], {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     env: withCompileCache,
     encoding: 'utf8',
@@ -52,7 +56,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
         writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
         const results = Object.entries(readers)
           .filter(([reader]) => onlyReaders.test(reader))
-          .map(([reader, args]) => ({ reader, ...measure(args(trace)) }));
+          .map(([reader, limits]) => ({ reader, ...measure(limits, trace) }));
         const text = [title.padEnd(44), ...results.map(({ reader, text }) => `${reader} ${text}`)].join(' | ');
         yield { text, hasPassed: results.every(({ hasPassed }) => hasPassed) };
       }

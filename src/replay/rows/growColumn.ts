@@ -10,7 +10,12 @@ export function growColumn<Type extends TypedArray>(column: Type, into: Type): T
 
 /** Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length). */
 export function keepRowsOf(column: TypedArray, rows: Uint32Array): void {
-  for (let at = 0; at < rows.length; at++) column[at] = column[rows[at]];
+  // Moves consecutive rows together, because access to single items is slow in a function that sees all types of arrays.
+  for (let from = 0, end = 1; from < rows.length; from = end++) {
+    while (end < rows.length && rows[end] === rows[end - 1] + 1) end++;
+    if (end - from === 1) column[from] = column[rows[from]];
+    else column.copyWithin(from, rows[from], rows[end - 1] + 1);
+  }
   column.fill(0, rows.length);
 }
 

@@ -103,7 +103,11 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     ),
   },
   forAwait: { iterations: same(['forAwait', 1, 0, site['for await']], ['promiseDerived', 0], ['resume', 1, 0]) },
-  promise: { promises: same(['promise']) },
+  promise: {
+    promises: same(['promise']),
+    // Totals replay such a thread twice.
+    'promises after a stall': after([['span', 1, span('stall'), 1, 1, '']], same(['promise'])),
+  },
   promiseDerived: { 'a chain of promises': after([['promise']], same(['promiseDerived', 0])) },
   settle: { 'settled promises': same(['promise'], ['settle', 1, 0]) },
   reactionStart: { reactions: after([['promise']], same(['promiseDerived', 0], ['reactionStart', 1, 0])) },
@@ -113,6 +117,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   asyncInit: {
     timers: same(['asyncInit', 1, 1, resource.Timeout, 0]),
     'file operations': same(['asyncInit', 1, 1, resource.FSREQCALLBACK, 0]),
+    'handles between nested calls': { repeat: (at) => [['asyncInit', 1, 1, resource.TCPWRAP, 0], ...nested(enter).repeat(at, 0)] },
     handles: same(['asyncInit', 1, 1, resource.TCPWRAP, 0]),
   },
   asyncBefore: { 'callbacks from a gap': same(['asyncBefore', 1, 1]) },
