@@ -14,7 +14,7 @@ const maxGaps = 1000;
 
 const cutText =
   'Only a part of the trace was read, because it has far more tasks, spans or lanes than is usual for its size. ' +
-  'To read another part, choose a time range with --from and --to.';
+  'To read another part, run check or export with --from and --to.';
 
 export interface Losses {
   readonly lost: number;
