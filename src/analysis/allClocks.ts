@@ -26,10 +26,10 @@ class ClockWalk {
   readonly #clocks: Uint32Array[];
   /** By thread: the event to visit next; −1 at its end. */
   readonly #next: number[];
-  /** Clocks of events that cause events in other threads, by event. */
-  readonly #savedClocks = new Map<number, Uint32Array>();
-  /** Number of effects that have not merged the saved clock yet, by event. */
-  readonly #pendingMerges = new Map<number, number>();
+  /** Clocks of events that cause events in other threads, one row each. All zeros until the event is visited. */
+  readonly #savedClocks: Uint32Array;
+  /** By event: its row; −1 if it has none. */
+  readonly #savedRow: Int32Array;
   readonly #ignoredCauses = new Set<number>();
 
   constructor(trace: Trace, visit: (event: EventIndex, clock: Uint32Array, thread: ThreadIndex) => void) {
@@ -37,7 +37,10 @@ class ClockWalk {
     this.#visit = visit;
     this.#clocks = trace.threads.map(() => new Uint32Array(trace.threads.length));
     this.#next = trace.threads.map((thread) => eventAt(thread, 1));
-    for (const from of findCrossThreadEdges(trace).from) this.#pendingMerges.set(from, (this.#pendingMerges.get(from) ?? 0) + 1);
+    this.#savedRow = new Int32Array(trace.events.count).fill(-1);
+    let rows = 0;
+    for (const from of findCrossThreadEdges(trace).from) if (this.#savedRow[from] < 0) this.#savedRow[from] = rows++;
+    this.#savedClocks = new Uint32Array(rows * trace.threads.length);
   }
 
   /** Visits the thread's events up to the first whose cause was not visited yet. Returns false if it visited none. */
@@ -51,7 +54,7 @@ class ClockWalk {
       const crosses = cause >= 0 && threadOfEvent(trace, cause) !== thread;
       if (crosses && !this.#merge(clock, cause, event)) break;
       clock[thread] = sequenceOfEvent(trace, event);
-      if (this.#pendingMerges.has(event)) this.#savedClocks.set(event, clock.slice());
+      if (this.#savedRow[event] >= 0) this.#savedClocks.set(clock, this.#savedRow[event] * clock.length);
       this.#visit(event, clock, thread);
     }
     this.#next[thread] = event;
@@ -60,14 +63,9 @@ class ClockWalk {
 
   #merge(clock: Uint32Array, cause: number, event: EventIndex): boolean {
     if (this.#ignoredCauses.has(event)) return true;
-    const sent = this.#savedClocks.get(cause);
-    if (sent === undefined) return false;
-    for (let thread = 0; thread < clock.length; thread++) {
-      if (sent[thread] > clock[thread]) clock[thread] = sent[thread];
-    }
-    const remaining = this.#pendingMerges.get(cause)! - 1;
-    this.#pendingMerges.set(cause, remaining);
-    if (remaining === 0) this.#savedClocks.delete(cause);
+    const start = this.#savedRow[cause] * clock.length;
+    if (this.#savedClocks[start + threadOfEvent(this.#trace, cause)] === 0) return false;
+    for (let thread = 0; thread < clock.length; thread++) clock[thread] = Math.max(clock[thread], this.#savedClocks[start + thread]);
     return true;
   }
 

@@ -1,7 +1,7 @@
 // All events of a trace in order of time, each with its vector clock as text.
 
 import { visitClocks } from '../analysis/allClocks.ts';
-import { findCrossThreadEdges } from '../analysis/crossThreadEdges.ts';
+import { type CrossThreadEdges, findCrossThreadEdges } from '../analysis/crossThreadEdges.ts';
 import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
@@ -21,7 +21,10 @@ const maxEntriesPerEvent = 64;
  * Keeps a clock only for events with a cause in another thread. O(events × log threads).
  */
 export function* eventsByTime(trace: Trace): Generator<TimedEvent, void> {
-  const merged = mergedClocks(trace);
+  const edges = findCrossThreadEdges(trace);
+  const merged = mergedClocks(trace, edges);
+  const nextEdge = edges.first.slice();
+  const width = trace.threads.length;
   const others = trace.threads.map(() => '');
   const queue = new ThreadQueue(trace);
   for (let thread = queue.take(); thread >= 0; thread = queue.take()) {
@@ -30,10 +33,9 @@ export function* eventsByTime(trace: Trace): Generator<TimedEvent, void> {
       yield { event, clock: null };
       continue;
     }
-    const clock = merged.get(event);
-    if (clock !== undefined) {
-      others[thread] = clockOfOthers(trace, clock, thread);
-      merged.delete(event);
+    if (nextEdge[thread] < edges.first[thread + 1] && edges.into[nextEdge[thread]] === event) {
+      const start = nextEdge[thread]++ * width;
+      others[thread] = clockOfOthers(trace, merged.subarray(start, start + width), thread);
     }
     const own = `"l${trace.threads[thread].lane}":${sequenceOfEvent(trace, event)}`;
     yield { event, clock: others[thread] === '' ? own : `${own},${others[thread]}` };
@@ -41,20 +43,21 @@ export function* eventsByTime(trace: Trace): Generator<TimedEvent, void> {
 }
 
 /**
- * Clocks of the events that merge the clock of another thread. Between them, only the thread's own entry changes. Null if all clocks
+ * Clocks of the events that merge the clock of another thread, one row for each edge. Between them, only the thread's own entry changes. Null if all clocks
  * together have too many entries.
  */
-function mergedClocks(trace: Trace): Map<number, Uint32Array> | null {
+function mergedClocks(trace: Trace, { into, first }: CrossThreadEdges): Uint32Array | null {
   const { threads, events } = trace;
   const limit = Math.max(maxEntries, maxEntriesPerEvent * events.count);
-  if ((findCrossThreadEdges(trace).into.length + threads.length) * threads.length > limit) return null;
-  const merged = new Map<number, Uint32Array>();
+  if ((into.length + threads.length) * threads.length > limit) return null;
+  const merged = new Uint32Array(into.length * threads.length);
+  const nextEdge = first.slice();
   const entriesOf = threads.map(() => 1);
   let entries = 0;
   visitClocks(trace, (event, clock, thread) => {
     const cause = events.cause[event];
     if (cause >= 0 && threadOfEvent(trace, cause) !== thread) {
-      merged.set(event, clock.slice());
+      merged.set(clock, nextEdge[thread]++ * threads.length);
       entriesOf[thread] = countEntries(clock);
     }
     entries += entriesOf[thread];
