@@ -1,4 +1,5 @@
 // Reads valid traces that are packed with the cheapest records, with each reader in its own process, and checks time and memory.
+// All of it takes most of an hour.
 // `SOAK_MB` sets the size of the files; `SOAK_ONLY` and `SOAK_READERS` are regular expressions that select files and readers.
 
 import { spawnSync } from 'node:child_process';
