@@ -29,9 +29,9 @@ interface PendingFunction {
 export function neverSettled(totals: RunTotals): readonly NeverSettled[] {
   const rows = new Map<number, PendingFunction>();
   for (const { group, name, source, wait } of totals.pending) {
-    // The task may have settled before the excerpt.
-    if (totals.header.excerpt !== null && !totals.threads[totals.lanes[group].thread].complete) continue;
-    if (!totals.threads[totals.lanes[group].thread].isFinished) continue;
+    const thread = totals.threads[totals.lanes[group].thread];
+    // If records are missing, the task may have ended in them.
+    if (!thread.isFinished || !thread.complete) continue;
     const row: PendingFunction = rows.get(group) ?? {
       name: totals.strings[name],
       source: sourceLocation(totals, source),

@@ -84,6 +84,7 @@ export const gapReasons = [
   'notLoaded', // the trace is an excerpt of the run
   'diskFull', // writing the records failed because the disk or the user's quota was full
   'noNewFile', // the thread's file had its maximum size, and no new one could be created
+  'stackOverflow', // the program's stack overflowed while the tracer was recording
 ] as const;
 export type GapReason = (typeof gapReasons)[number];
 

@@ -8,6 +8,7 @@ import { PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';
 import type { Recorder } from './recorder.ts';
 import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
+import { failedCalls } from './stackOverflow.ts';
 import type { StallDetector } from './stallDetector.ts';
 import { createTickWaiter, keepTickShape } from './tickShape.ts';
 
@@ -107,17 +108,23 @@ export class RecordedResources implements AsyncResources {
       init: (asyncId: number, type: string, trigger: number, resource: object) => {
         try {
           this.#init(asyncId, type, trigger, resource);
-        } catch {}
+        } catch {
+          failedCalls.count++;
+        }
       },
       before: (asyncId: number) => {
         try {
           this.#before(asyncId);
-        } catch {}
+        } catch {
+          failedCalls.count++;
+        }
       },
       after: (asyncId: number) => {
         try {
           this.#after(asyncId);
-        } catch {}
+        } catch {
+          failedCalls.count++;
+        }
       },
     };
     return createHook(callbacks);

@@ -6,11 +6,6 @@ import type { Recorder } from './recorder.ts';
 
 /** A rare duration, because Node.js keeps timers of equal duration in one list, which affects the order in which they fire. */
 const delayMs = 14;
-/**
- * Delay while the timeout is not needed: the longest that Node.js supports. If the timeout expired, restarting it would create
- * an async resource with a new id, which the program's own hooks would see.
- */
-const parkedMs = 2 ** 31 - 1;
 
 // Captured at startup, because the program may replace them.
 const { waitAsync } = Atomics;
@@ -48,19 +43,18 @@ export function startFlushTimer(recorder: Recorder, { afterActivity, beforeFlush
     // More records are likely to follow.
     if (isArmed) start();
   };
-  const timeout = setTimeout(() => {
-    runAfter(parkedMs);
+  const timeout: NodeJS.Timeout = setTimeout(() => {
+    // Linked to itself, it neither expires nor is scheduled. Restarting an expired timeout would create an async resource with a new id,
+    // which the program's own hooks would see. A scheduled one would keep the program running if Node.js miscounts its referenced
+    // timers, as it does after a stack overflow in `setTimeout`.
+    const links = timeout as unknown as Record<'_idleNext' | '_idlePrev', object>;
+    links._idleNext = links._idlePrev = timeout;
     onTimeout();
   }, delayMs).unref();
   // Captured at startup, because the program may replace the method of the prototype.
   const refresh = timeout.refresh.bind(timeout);
-  const internals = timeout as unknown as { _idleTimeout: number };
-  const runAfter = (ms: number): void => {
-    internals._idleTimeout = ms;
-    refresh();
-  };
   const start = (): void => {
-    if (cell === undefined || hasProgramHooks()) runAfter(delayMs);
+    if (cell === undefined || hasProgramHooks()) refresh();
     else recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, delayMs).value, [onTimeout]));
   };
   recorder.requestFlush = () => {

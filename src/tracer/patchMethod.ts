@@ -1,5 +1,10 @@
 // Patches functions in a way that the program can't detect: replaces them by proxies and keeps their property descriptors.
 
+import { failedCalls } from './stackOverflow.ts';
+
+// Captured at startup, because the program may replace it.
+const OriginalRangeError = RangeError;
+
 type Method = (...args: never[]) => unknown;
 
 /** Runs around each call of a patched function. Must call `proceed` once, return its result, and not throw any other error. */
@@ -44,8 +49,9 @@ export function mimicOriginal(original: object, replacement: object, registerPat
 export function guarded(action: () => void): void {
   try {
     action();
-  } catch {
-    // Not reported, because the program would see any output.
+  } catch (error) {
+    // Not printed, because the program would see any output.
+    if (error instanceof OriginalRangeError) failedCalls.count++;
   }
 }
 

@@ -5,6 +5,7 @@ import { util } from './nodeUtil.ts';
 import type { PromiseHooks } from './promiseHooks.ts';
 import { PromiseStamp } from './promiseStamp.ts';
 import type { Recorder } from './recorder.ts';
+import { failedCalls } from './stackOverflow.ts';
 import type { StallDetector } from './stallDetector.ts';
 
 const { types } = util;
@@ -35,7 +36,14 @@ export class Promises {
 
   get hooks(): PromiseHooks {
     return {
-      init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => this.#init(promise, parent),
+      // An exception that leaves a hook ends the program. `before` and `after` are called on an empty stack.
+      init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
+        try {
+          this.#init(promise, parent);
+        } catch {
+          failedCalls.count++;
+        }
+      },
       before: (promise: Promise<unknown>) => this.#before(promise),
       after: (promise: Promise<unknown>) => this.#after(promise),
       settled: (promise: Promise<unknown>) => {
@@ -43,8 +51,12 @@ export class Promises {
           this.#settled(promise);
         } catch {
           // When a module throws, V8 rejects its promise while the exception is still pending. The next call into C++, such as
-          // reading the clock, then rethrows it, and an exception that leaves a hook ends the program. Catching it clears it.
-          this.#settled(promise);
+          // reading the clock, then rethrows it. Catching it clears it.
+          try {
+            this.#settled(promise);
+          } catch {
+            failedCalls.count++;
+          }
         }
       },
     };

@@ -10,6 +10,7 @@ import type { Clock } from './clock.ts';
 import type { Mapping } from './recording/mapping.ts';
 import { type SegmentLocation, SegmentWriter } from './recording/segmentWriter.ts';
 import type { WorkerSegment } from './recording/workerSegment.ts';
+import { requireStack } from './stackOverflow.ts';
 import { TaskRecorder } from './taskRecorder.ts';
 import { Triggers } from './triggers.ts';
 
@@ -19,7 +20,7 @@ const maxBufferedNs = 20e6;
 /** Maximum length of a text in UTF-16 units. Longer texts are truncated, so that every record fits into the buffer. */
 const maxTextUnits = 16384;
 
-/** To write a record with a text, pass the length of the text to {@link begin}, or use one of the methods below. No method throws. */
+/** To write a record with a text, pass the length of the text to {@link begin}, or use one of the methods below. Methods throw only if the stack overflows. */
 export class Recorder extends TaskRecorder {
   /** Id of the site whose call creates the next promise or async resource; 0 if unknown. */
   creationSite = 0;
@@ -46,7 +47,6 @@ export class Recorder extends TaskRecorder {
   readonly #segments: SegmentWriter;
   readonly #strings = new Map<string, number>();
   #sites = 0;
-  #endpoints = 0;
   #activities = 0;
   #flushedAt: number;
   #hasEnded = false;
@@ -138,8 +138,9 @@ export class Recorder extends TaskRecorder {
   /** Defines one end of a channel. @returns its id in this thread's records */
   endpoint(transport: number, key: string): number {
     const text = truncate(key);
-    this.begin(text.length).endpoint(transport, text);
-    return ++this.#endpoints;
+    const writer = this.begin(text.length);
+    writer.endpoint(transport, text);
+    return writer.endpoints;
   }
 
   /** `site`: where the error was created; 0 if unknown, or if the mark is about something else. */
@@ -196,6 +197,7 @@ export class Recorder extends TaskRecorder {
   /** Called when the event loop starts a callback. Applies the recording policy and flushes old records. */
   startTurn(time: number): void {
     this.journal?.write();
+    this.recover();
     this.#segments.applyPolicy(time);
     if (time - this.#flushedAt > maxBufferedNs && this.hasUnwritten) this.flush();
   }
@@ -203,6 +205,7 @@ export class Recorder extends TaskRecorder {
   /** Writes the records that exist only in memory. If that fails, keeps them for the next attempt, up to a limit. */
   flush(): void {
     this.journal?.write();
+    this.recover();
     this.#flushedAt = this.clock.time;
     this.#segments.flush();
   }
@@ -212,10 +215,15 @@ export class Recorder extends TaskRecorder {
     if (this.#hasEnded) return;
     this.clock.read();
     this.begin();
+    requireStack();
     this.#hasEnded = true;
     this.#segments.end(this.clock.time, exitCode);
     this.removePromiseHooks();
     this.afterEnd();
+  }
+
+  protected override reportOverflow(records: number): void {
+    this.#segments.reportOverflow(records, this.clock.time);
   }
 
   protected override makeRoom(textBytes: number): void {

@@ -17,6 +17,7 @@ import { startFlushTimer } from './flushTimer.ts';
 import { createFullProbes } from './fullProbes.ts';
 import { installGcSpans } from './gcSpans.ts';
 import { applyIgnoredNodeOptions } from './ignoredNodeOptions.ts';
+import { createLevelProbes } from './levelProbes.ts';
 import { installLoading, type Loading } from './loading/installLoading.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { LoopCounters } from './loopCounters.ts';
@@ -110,7 +111,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const unsettled = loading?.unsettled;
   const suspended = (site: number): void => unsettled?.suspended(site);
   const full = createFullProbes(recorder, promises, suspended);
-  const ofLevel = levels?.createProbes(full, suspended) ?? full;
+  const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
   const probes = { ...ofLevel, l: withObstacles(ofLevel.l, obstacles, recorder) };
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
   installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);

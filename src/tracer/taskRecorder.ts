@@ -3,15 +3,17 @@
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
 import type { Clock } from './clock.ts';
 import { PromiseStamp } from './promiseStamp.ts';
+import { failedCalls } from './stackOverflow.ts';
 
 /**
  * The last event, while its record is pending. The next event either merges with it into one record, or causes it to be
- * written first. User code runs in between only for `promise` and `reaction`.
+ * written first. User code runs in between only for `promise` and `reaction`. It stays pending until its record is complete, because the
+ * stack can overflow in any call.
  */
 const pendingKinds = { nothing: 0, reaction: 1, promise: 2, resume: 3, exit: 4, resumeExit: 5 } as const;
 type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 
-/** Every record is written through {@link begin}, as in `recorder.begin().throwing(task)`, or a method that calls it. No method throws. */
+/** Every record is written through {@link begin}, as in `recorder.begin().throwing(task)`, or a method that calls it. Methods throw only if the stack overflows. */
 export abstract class TaskRecorder {
   readonly clock: Clock;
   protected readonly writer: RecordWriter;
@@ -37,18 +39,52 @@ export abstract class TaskRecorder {
 
   protected abstract makeRoom(textBytes: number): void;
 
+  /** Writes a gap of this many records. */
+  protected abstract reportOverflow(records: number): void;
+
   /** The writer, with room for one record whose texts have `textUnits` UTF-16 units. */
   begin(textUnits = 0): RecordWriter {
     this.journal?.write();
+    this.#ensureRoom(textUnits * 3);
+    return this.#writerAfterPending();
+  }
+
+  #ensureRoom(textBytes: number): void {
+    this.recover();
     const { output } = this.writer;
-    if (output.length + textUnits * 3 > output.limit) this.makeRoom(textUnits * 3);
-    if (this.#pending !== pendingKinds.nothing) this.writePending();
+    if (output.length + textBytes > output.limit) this.makeRoom(textBytes);
+  }
+
+  #writerAfterPending(): RecordWriter {
+    if (this.#pending !== pendingKinds.nothing) this.#writePending();
     return this.writer;
+  }
+
+  /** Writes a gap if the stack has overflowed since the last record. @throws RangeError if it is still almost full */
+  protected recover(): void {
+    if (failedCalls.count !== 0 || this.writer.output.isRecordOpen) this.#writeGap();
+  }
+
+  #writeGap(): void {
+    this.reportOverflow(Math.max(1, failedCalls.count) + (this.#pending === pendingKinds.nothing ? 0 : 1));
+    this.#pending = pendingKinds.nothing;
+    failedCalls.count = 0;
+  }
+
+  /** Completes everything before the next pending event. */
+  #finishPrevious(): void {
+    this.recover();
+    this.#writerAfterPending();
   }
 
   /** Number of promise ids assigned so far. */
   get promises(): number {
     return this.#pending === pendingKinds.promise ? this.writer.promises + 1 : this.writer.promises;
+  }
+
+  /** The last task id that has a record or was skipped. At level `watch`, it can be lower than {@link lastTask}. */
+  get writtenTasks(): number {
+    return this.writer.tasks;
   }
 
   /** Whether a reaction has started and nothing has been recorded since. */
@@ -58,7 +94,7 @@ export abstract class TaskRecorder {
 
   /** Records a promise with no parent and no known creation site. @returns its id */
   promise(): number {
-    if (this.#pending !== pendingKinds.nothing) this.writePending();
+    this.#finishPrevious();
     this.#pending = pendingKinds.promise;
     return this.writer.promises + 1;
   }
@@ -67,12 +103,12 @@ export abstract class TaskRecorder {
 
   /** @returns the id of the coroutine */
   enter(site: number): number {
-    const followsPromise = this.#pending === pendingKinds.promise;
-    if (followsPromise) this.#pending = pendingKinds.nothing;
-    const writer = this.begin().at(this.clock);
-    if (followsPromise) writer.promiseEnterNow(site);
-    else writer.enterNow(site);
-    return ++this.lastTask;
+    this.#ensureRoom(0);
+    if (this.#pending === pendingKinds.promise) this.writer.at(this.clock).promiseEnterNow(site);
+    else this.#writerAfterPending().at(this.clock).enterNow(site);
+    this.#pending = pendingKinds.nothing;
+    this.lastTask = this.writer.tasks;
+    return this.lastTask;
   }
 
   suspend(task: number, site: number, awaited: number): void {
@@ -81,7 +117,7 @@ export abstract class TaskRecorder {
 
   /** Records the start of a reaction. If it is a continuation, {@link markReactionAsContinuation} discards that record. */
   startReaction(promise: object): void {
-    if (this.#pending !== pendingKinds.nothing) this.writePending();
+    this.#finishPrevious();
     this.#pending = pendingKinds.reaction;
     this.#pendingTime = this.clock.time;
     this.reaction = promise;
@@ -99,35 +135,35 @@ export abstract class TaskRecorder {
 
   /** As {@link resume}, if the coroutine's next probe follows without measurable time. */
   resumeBeforeInstantProbe(task: number): void {
-    if (this.#pending !== pendingKinds.nothing) this.writePending();
+    this.#finishPrevious();
     this.#setPending(pendingKinds.resume, task);
   }
 
   exit(task: number): void {
-    const followsResume = this.#isResumeOf(task);
-    if (followsResume) this.#pending = pendingKinds.nothing;
-    const writer = this.begin().at(this.clock);
-    if (followsResume) writer.resumeExitNow(task);
-    else writer.exitNow(task);
+    this.#ensureRoom(0);
+    if (this.#isResumeOf(task)) this.writer.at(this.clock).resumeExitNow(task);
+    else this.#writerAfterPending().at(this.clock).exitNow(task);
+    this.#pending = pendingKinds.nothing;
   }
 
   /** As {@link exit}, if the next event is the settling of the coroutine's promise. */
   exitBeforeSettle(task: number): void {
     if (this.#isResumeOf(task)) this.#pending = pendingKinds.resumeExit;
     else {
-      if (this.#pending !== pendingKinds.nothing) this.writePending();
+      this.#finishPrevious();
       this.#setPending(pendingKinds.exit, task);
     }
   }
 
   settle(promise: number): void {
+    this.#ensureRoom(0);
     const pending = this.#pending;
     const followsExit = (pending === pendingKinds.exit || pending === pendingKinds.resumeExit) && this.clock.time === this.#pendingTime;
-    if (followsExit) this.#pending = pendingKinds.nothing;
-    const writer = this.begin().at(this.clock);
+    const writer = (followsExit ? this.writer : this.#writerAfterPending()).at(this.clock);
     if (!followsExit) writer.settleNow(promise);
     else if (pending === pendingKinds.exit) writer.exitSettleNow(this.#pendingTask, promise);
     else writer.resumeExitSettleNow(this.#pendingTask, promise);
+    this.#pending = pendingKinds.nothing;
   }
 
   #isResumeOf(task: number): boolean {
@@ -141,15 +177,15 @@ export abstract class TaskRecorder {
   }
 
   /** Writes the pending record. Every frame reserves room for one. */
-  protected writePending(): void {
+  #writePending(): void {
     const pending = this.#pending;
-    this.#pending = pendingKinds.nothing;
     const { writer } = this;
     if (pending === pendingKinds.promise) writer.promise(0);
     else if (pending === pendingKinds.resume) writer.resume(this.#pendingTime, this.#pendingTask);
     else if (pending === pendingKinds.exit) writer.exit(this.#pendingTime, this.#pendingTask);
     else if (pending === pendingKinds.resumeExit) writer.at({ time: this.#pendingTime }).resumeExitNow(this.#pendingTask);
     else if (pending === pendingKinds.reaction) this.#writeReactionStart();
+    this.#pending = pendingKinds.nothing;
     if (writer.output.length > writer.output.limit) this.makeRoom(0);
   }
 

@@ -19,6 +19,8 @@ export class ByteWriter {
   #closedRecords = 0;
   /** Offset of the current frame's header. */
   frameAt = 0;
+  /** Whether a record was started and not completed. Between two records, this means that an exception has interrupted the writer. */
+  isRecordOpen = false;
   #words: Int32Array;
   #isOrdered = true;
 
@@ -77,12 +79,20 @@ export class ByteWriter {
     const word = frameAt >> 2;
     this.length = end;
     this.count += records;
+    this.isRecordOpen = false;
     words[word + 1] = this.count | openFrame;
     const bytes = end - frameAt - frameHeaderBytes;
     // The record count must be visible before the length. Compiled code and x86 CPUs keep the order of stores; other CPUs need an atomic
     // store.
     if (this.#isOrdered) words[word] = bytes;
     else Atomics.store(words, word, bytes);
+  }
+
+  /** Removes the bytes of an incomplete record, and counts `records` records that were not written. */
+  skip(records: number): void {
+    this.length = this.frameAt + frameHeaderBytes + (this.count === 0 ? 0 : this.#words[this.frameAt >> 2]!);
+    this.#closedRecords += records;
+    this.isRecordOpen = false;
   }
 
   /**

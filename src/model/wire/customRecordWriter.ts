@@ -10,6 +10,11 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
   #asyncId = 0;
   #endpoints = 0;
 
+  /** The last endpoint id that was assigned. */
+  get endpoints(): number {
+    return this.#endpoints;
+  }
+
   protected ids(ids: readonly number[]): void {
     this.output.unsigned(ids.length);
     for (let index = 0; index < ids.length; index++) this.output.unsigned(ids[index]!);

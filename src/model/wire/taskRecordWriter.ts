@@ -45,6 +45,16 @@ export class TaskRecordWriter {
     return this.#promises;
   }
 
+  /** The last task id that was assigned or skipped. */
+  get tasks(): number {
+    return this.#tasks;
+  }
+
+  /** Assigns a promise id without a record. A checkpoint must follow. */
+  skipPromise(): void {
+    this.#promises++;
+  }
+
   protected get taskState(): Pick<StreamState, 'tasks' | 'task' | 'promises'> {
     return { tasks: this.#tasks, task: this.#task, promises: this.#promises };
   }
@@ -62,6 +72,7 @@ export class TaskRecordWriter {
   }
 
   protected beginRecord(opcode: number): void {
+    this.output.isRecordOpen = true;
     this.output.byte(opcode);
   }
 
@@ -80,6 +91,7 @@ export class TaskRecordWriter {
     const elapsed = time - this.#time;
     // V8 keeps 31-bit integers in registers. The fraction that is truncated here becomes part of the next difference.
     const whole = elapsed > maxSmallDifference ? Math.floor(elapsed) : elapsed > 0 ? elapsed | 0 : 0;
+    this.output.isRecordOpen = true;
     this.#elapsed = whole;
     this.#time += whole;
   }
@@ -202,9 +214,9 @@ export class TaskRecordWriter {
 
   skipTasks(count: number): void {
     const { output } = this;
+    this.beginRecord(op.skipTasks);
     this.#tasks += count;
-    output.bytes[output.length] = op.skipTasks;
-    output.commit(putUnsigned(output.bytes, output.length + 1, count), 1);
+    output.commit(putUnsigned(output.bytes, output.length, count), 1);
   }
 
   turnEnd(time: Nanoseconds): void {

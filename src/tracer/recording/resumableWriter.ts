@@ -2,6 +2,7 @@
 
 import type { Checkpoint, Site } from '../../model/wire/records.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
+import { requireStack } from '../stackOverflow.ts';
 
 interface OpenEndpoint {
   readonly transport: number;
@@ -107,6 +108,7 @@ export class ResumableWriter extends RecordWriter {
   }
 
   override string(text: string): void {
+    requireStack();
     const start = this.output.length;
     super.string(text);
     this.#definitions.push(this.output.bytes.slice(start, this.output.length));
@@ -114,6 +116,7 @@ export class ResumableWriter extends RecordWriter {
   }
 
   override sourceFile(path: string, sites: readonly Site[]): void {
+    requireStack();
     const start = this.output.length;
     super.sourceFile(path, sites);
     this.#definitions.push(this.output.bytes.slice(start, this.output.length));
@@ -121,6 +124,7 @@ export class ResumableWriter extends RecordWriter {
   }
 
   override shared(bytes: number, key: string): void {
+    requireStack();
     const start = this.output.length;
     super.shared(bytes, key);
     this.#definitions.push(this.output.bytes.slice(start, this.output.length));
@@ -128,13 +132,14 @@ export class ResumableWriter extends RecordWriter {
   }
 
   override series(time: number, kind: number, pid: number, osThread: number, name: string): void {
+    requireStack();
     super.series(time, kind, pid, osThread, name);
     this.#series.push({ kind, pid, osThread, name });
   }
 
   override endpoint(transport: number, key: string): void {
     super.endpoint(transport, key);
-    this.#openEndpoints.set(this.state.endpoints, { transport, key, sent: 0, received: 0, isChanged: true });
+    this.#openEndpoints.set(this.endpoints, { transport, key, sent: 0, received: 0, isChanged: true });
   }
 
   override endpointKey(endpoint: number, key: string): void {

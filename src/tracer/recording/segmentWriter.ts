@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/launch.ts';
 import { codeOf, type GapReason, gapReasons } from '../../model/vocabulary.ts';
+import { requireStack } from '../stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';
 import { type FrameWriter, frameBytes } from './frameWriter.ts';
@@ -24,7 +25,7 @@ const retryIntervalNs = 1e9;
 /** Free space that an attempt requires. */
 const retryBytes = 4 * frameBytes;
 
-/** No method throws. */
+/** Methods throw only if the stack is almost full, and have no effect then. */
 export class SegmentWriter {
   readonly writer: ResumableWriter = new ResumableWriter();
   readonly #location: SegmentLocation;
@@ -82,8 +83,26 @@ export class SegmentWriter {
 
   /** Makes room for a record with `textBytes` bytes of text. */
   makeRoom(textBytes: number, time: number): void {
+    requireStack();
     this.applyPolicy(time);
     this.#ensureRoom(textBytes);
+  }
+
+  /** Writes a gap for `records` records that were lost in a stack overflow. The last of them may be incomplete. */
+  reportOverflow(records: number, time: number): void {
+    requireStack();
+    const { writer } = this;
+    writer.output.skip(records);
+    // Its id may be in use.
+    writer.skipPromise();
+    if (this.#gap !== null) return;
+    this.#losses.lost += records;
+    this.#ensureRoom(0);
+    // The gap starts with the last complete record.
+    writer.gapStart(0, codeOf(gapReasons, 'stackOverflow'));
+    writer.startGap();
+    this.#writeCheckpoint(time, false);
+    this.#shareFrame();
   }
 
   /** Starts or ends a gap, or rotates the file, if the policy requires it at `time`. */
@@ -91,9 +110,12 @@ export class SegmentWriter {
     this.#time = time;
     if (this.#isBusy) return;
     this.#isBusy = true;
-    if (this.#gap === 'lost') this.#retry(time);
-    else this.#followPolicy(time);
-    this.#isBusy = false;
+    try {
+      if (this.#gap === 'lost') this.#retry(time);
+      else this.#followPolicy(time);
+    } finally {
+      this.#isBusy = false;
+    }
   }
 
   #followPolicy(time: number): void {
@@ -105,6 +127,7 @@ export class SegmentWriter {
   }
 
   flush(): void {
+    requireStack();
     this.#frames.flush();
     this.#shareFrame();
   }
@@ -198,6 +221,7 @@ export class SegmentWriter {
   /** Continues to write if that is possible again, for example because the user has deleted files. */
   #retry(time: number): void {
     if (time < this.#retryAt) return;
+    requireStack();
     this.#retryAt = time + retryIntervalNs;
     if (!this.#file.hasSpace(retryBytes)) return;
     this.#losses.stop();
@@ -208,6 +232,7 @@ export class SegmentWriter {
 
   /** Starts a gap because the policy requires it. */
   #startGap(reason: GapReason, time: number): void {
+    requireStack();
     this.#ensureRoom(0);
     this.writer.gapStart(time, codeOf(gapReasons, reason));
     if (!this.#frames.close()) return this.#startLosing();
@@ -217,12 +242,14 @@ export class SegmentWriter {
   }
 
   #endGap(time: number): void {
+    requireStack();
     this.#gap = null;
     this.#openFrames();
     this.#writeCheckpoint(time, false);
   }
 
   #rotate(time: number): void {
+    requireStack();
     const next = this.#createFile(this.#fileIndex + 1);
     if (!next.hasSpace(0)) {
       // Out of descriptors, or without the right to create files (`process.setuid`): the thread continues in the same file if it can.

@@ -1,6 +1,7 @@
 // The probes that have run at level `watch` since the last record, and which of them become records.
 
 import type { Recorder } from '../recorder.ts';
+import { failedCalls } from '../stackOverflow.ts';
 import { type EntryKind, type EntryWriter, entryKinds } from './entryWriter.ts';
 
 const maxEntries = 4096;
@@ -55,15 +56,22 @@ export class Entries {
     const values = this.#values;
     const length = this.#length;
     this.#length = 0;
-    let at = this.#findKept(0, length);
-    while (at < length) {
-      const next = this.#findKept(at + width, length);
-      const isShortWait = next < length && values[next + fields.task] === values[at + fields.task] && isWait(values[at]!, values[next]!);
-      if (!isShortWait) this.#writeEntry(at);
-      at = isShortWait ? this.#findKept(next + width, length) : next;
+    let at = 0;
+    try {
+      // Only after a stack overflow are there ids to skip here.
+      this.#writer.skipTo(this.firstTask - 1);
+      at = this.#findKept(0, length);
+      while (at < length) {
+        const next = this.#findKept(at + width, length);
+        const isShortWait = next < length && values[next + fields.task] === values[at + fields.task] && isWait(values[at]!, values[next]!);
+        if (!isShortWait) this.#writeEntry(at);
+        at = isShortWait ? this.#findKept(next + width, length) : next;
+      }
+      this.#writer.skipTo(this.#recorder.lastTask);
+    } finally {
+      failedCalls.count += (length - at) / width;
+      this.firstTask = this.#recorder.lastTask + 1;
     }
-    this.#writer.skipTo(this.#recorder.lastTask);
-    this.firstTask = this.#recorder.lastTask + 1;
   }
 
   #findKept(from: number, length: number): number {

@@ -20,8 +20,6 @@ export type EntryKind = (typeof entryKinds)[keyof typeof entryKinds];
 export class EntryWriter {
   readonly #recorder: Recorder;
   readonly #awaitedCalls: AwaitedCalls;
-  /** The id that the last `enter` record has, or that was skipped last. */
-  #writtenTask = 0;
   /** The recorded calls that have not returned yet, the innermost last: for each its task, site and promise. */
   readonly #calls: number[] = [];
   #callsLength = 0;
@@ -34,9 +32,8 @@ export class EntryWriter {
     this.#awaitedCalls = awaitedCalls;
   }
 
-  /** To be called when no task is running, and all ids so far have been written or skipped. */
+  /** To be called when no task is running. */
   reset(): void {
-    this.#writtenTask = this.#recorder.lastTask;
     this.#callsLength = this.#returnedPromise = 0;
   }
 
@@ -59,8 +56,8 @@ export class EntryWriter {
 
   /** The ids up to `task` that have no `enter` record belong to dropped calls. */
   skipTo(task: number): void {
-    if (task > this.#writtenTask) this.#recorder.begin().skipTasks(task - this.#writtenTask);
-    this.#writtenTask = task;
+    const count = task - this.#recorder.writtenTasks;
+    if (count > 0) this.#recorder.begin().skipTasks(count);
   }
 
   /** Each recorded task gets a promise, by which its caller's wait refers to it. */
@@ -68,7 +65,6 @@ export class EntryWriter {
     this.skipTo(task - 1);
     const writer = this.#recorder.begin();
     writer.at(this.#recorder.clock).promiseEnterNow(site);
-    this.#writtenTask = task;
     this.#calls[this.#callsLength++] = task;
     this.#calls[this.#callsLength++] = site;
     this.#calls[this.#callsLength++] = writer.promises;

@@ -4,7 +4,7 @@ import type { LevelOption } from '../../model/levels.ts';
 import { codeOf, siteKinds } from '../../model/vocabulary.ts';
 import type { Site } from '../../model/wire/records.ts';
 import type { RecordedResources } from '../asyncResources.ts';
-import type { Probes } from '../probes.ts';
+import type { WatchProbes } from '../levelProbes.ts';
 import { installPromiseHooks } from '../promiseHooks.ts';
 import type { Promises } from '../promises.ts';
 import type { Recorder } from '../recorder.ts';
@@ -33,7 +33,7 @@ interface Dependencies {
 export interface Levels extends Pick<LevelSwitch, 'update' | 'startRequest'> {
   /** `first`: id of the file's first site. */
   addSites(first: number, sites: readonly Site[]): void;
-  createProbes(full: Probes, topLevelSuspended: (site: number) => void): Probes;
+  createProbes(topLevelSuspended: (site: number) => void): WatchProbes;
 }
 
 /** The first call of `update` enables the hooks, if the first level has any. */
@@ -56,7 +56,7 @@ export function installLevels(dependencies: Dependencies): Levels {
         if (kind === call && name.startsWith('Atomics.')) atomicsSites.add(first + index);
       });
     },
-    createProbes: (full, topLevelSuspended) => createWatchProbes({ recorder, journal, full, atomicsSites, topLevelSuspended }),
+    createProbes: (topLevelSuspended) => createWatchProbes({ recorder, journal, atomicsSites, topLevelSuspended }),
   };
 }
 

@@ -1,0 +1,18 @@
+// Keeps the recording intact when the program's stack overflows inside the tracer. See docs/decisions/0011-gaps-and-checkpoints.md.
+
+/** Calls of the tracer that have failed since the last gap. A plain field, because a `catch` may have no stack left for a call. */
+export const failedCalls = { count: 0 };
+
+// Captured at startup, because the program may replace it.
+const { apply } = Reflect;
+/** As arguments, these take 56 KB of the stack. V8 needs 40 KB to compile a function at its first call. */
+const padding: readonly number[] = new Array<number>(7000).fill(0);
+const doNothing = (): void => {};
+
+/**
+ * To be called before work that must not be interrupted. Takes about 3 µs.
+ * @throws RangeError if the stack is almost full
+ */
+export function requireStack(): void {
+  apply(doNothing, undefined, padding);
+}
