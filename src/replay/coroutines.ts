@@ -125,6 +125,7 @@ export class Coroutines {
 
   enter(time: number, site: number): void {
     const thread = this.#thread;
+    thread.suspendAwaitingIterations();
     thread.nowNs = time;
     this.#settling.forget();
     const kind = thread.texts.sites[site]?.kind === asyncGeneratorSite ? taskCode['async generator'] : taskCode['async function'];

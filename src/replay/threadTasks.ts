@@ -321,6 +321,11 @@ export class ThreadTasks {
     while ((this.stack.top?.forAwaitSite ?? -1) >= 0) this.#endFrame(this.pop()!);
   }
 
+  /** As {@link suspendIterations}, but only if they have subscribed to a promise. Until then, they may be calling their iterator. */
+  suspendAwaitingIterations(): void {
+    while ((this.stack.top?.forAwaitSite ?? -1) >= 0 && this.stack.top!.awaitCandidates.length > 0) this.#endFrame(this.pop()!);
+  }
+
   #endFrame({ task, forAwaitSite, lastAwaited, awaitCandidates }: StackFrame): void {
     const kind = this.tasks.kind[task];
     if (forAwaitSite >= 0) {

@@ -64,7 +64,7 @@ async function afterTightLoop() {
 }
 async function main() {
   for (let round = 0; round < 3; round++) {
-    await Promise.all([caller(), catches(), awaitsSomethingElse(), iterates()]); // long
+    await Promise.all([iterates(), caller(), catches(), awaitsSomethingElse()]); // long
     await waitsWithinTurn(); // long
   }
   await afterTightLoop(); // long
