@@ -5,8 +5,8 @@ import type { Recorder } from './recorder.ts';
 import { failedCalls } from './stackOverflow.ts';
 
 /** The probes that differ at level `watch`. They need not return the value that they take. */
-export type WatchProbes = Pick<Probes, 'e' | 'k'> & {
-  readonly [Name in 'x' | 'c' | 'r' | 'y' | 't' | 's' | 'w' | 'f']: (...args: Parameters<Probes[Name]>) => void;
+export type WatchProbes = Pick<Probes, 'e' | 'b' | 'k'> & {
+  readonly [Name in 'x' | 'c' | 'r' | 'q' | 'y' | 't' | 's' | 'w' | 'f']: (...args: Parameters<Probes[Name]>) => void;
 };
 
 type Unary = (task: number) => void;
@@ -53,14 +53,14 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
   return {
     ...full,
     e: (site) => (recorder.journal === undefined ? full.e(site) : watch.e(site)),
-    b: (site) => (recorder.journal === undefined ? full.b(site) : watch.e(site)),
+    b: (site) => (recorder.journal === undefined ? full.b(site) : watch.b(site)),
     x: unary(full.x, watch.x),
     c: unary(full.c, watch.c),
     s: ternary(full.s, watch.s),
     w: ternary(full.w, watch.w),
     f: ternary(full.f, watch.f),
     r: binary(full.r, watch.r),
-    q: binary(full.q, watch.r),
+    q: binary(full.q, watch.q),
     y: binary(full.y, watch.y),
     t: binary(full.t, watch.t),
     k: binary(full.k, watch.k),

@@ -1,11 +1,11 @@
-// Patches functions in a way that the program can't detect: replaces them by proxies and keeps their property descriptors.
+// Patches functions in a way that the program can't detect: replaces them by proxies or wrappers, and keeps their property descriptors.
 
 import { failedCalls } from './stackOverflow.ts';
 
 // Captured at startup, because the program may replace it.
 const OriginalRangeError = RangeError;
 
-type Method = (...args: never[]) => unknown;
+export type Method = (...args: never[]) => unknown;
 
 /** Runs around each call of a patched function. Must call `proceed` once, return its result, and not throw any other error. */
 export type Interceptor = (self: unknown, args: readonly unknown[], proceed: () => unknown) => unknown;
@@ -27,10 +27,24 @@ export function replaceFunction(
   registerPatch: RegisterPatch,
   createHandler: (original: Method) => ProxyHandler<Method>,
 ): unknown {
+  return replace(owner, name, registerPatch, (original) => new Proxy(original, createHandler(original)));
+}
+
+/**
+ * As {@link replaceFunction}, with a plain function that gets the properties of the original. For methods that are called for each
+ * request: V8 can inline it, whereas a proxy adds 0.5 µs to a call.
+ */
+export function wrapMethod(owner: object, name: PropertyKey, registerPatch: RegisterPatch, wrap: (original: Method) => Method): unknown {
+  return replace(owner, name, registerPatch, (original) =>
+    Object.defineProperties(wrap(original), Object.getOwnPropertyDescriptors(original)),
+  );
+}
+
+function replace(owner: object, name: PropertyKey, registerPatch: RegisterPatch, create: (original: Method) => Method): unknown {
   const property = Object.getOwnPropertyDescriptor(owner, name);
   const original: unknown = property?.value;
   if (property === undefined || typeof original !== 'function') return original;
-  const replacement = new Proxy(original as Method, createHandler(original as Method));
+  const replacement = create(original as Method);
   mimicOriginal(original, replacement, registerPatch);
   const isReplaced = Reflect.defineProperty(owner, name, { ...property, value: replacement });
   return isReplaced ? replacement : original;

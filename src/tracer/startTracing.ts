@@ -144,8 +144,13 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   attempt('workers', () =>
     installWorkerThreads(recorder, contract, (source) => loading?.instrumentForThread(source), memory?.flag, registerPatch),
   );
-  const requests = attempt('requests', () => new Requests(recorder, () => levels?.startRequest()));
-  attempt('messages', () =>
+  const onRequest = (handle: object): void => {
+    levels?.startRequest();
+    streams?.onRequest(handle);
+    stacks?.onRequest();
+  };
+  const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, onRequest));
+  const streams = attempt('messages', () =>
     installMessages({
       recorder,
       resources,

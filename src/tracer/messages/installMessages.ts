@@ -9,7 +9,7 @@ import { installDatagrams } from './installDatagrams.ts';
 import { installHttp2 } from './installHttp2.ts';
 import { followParentProcess, installIpc } from './installIpc.ts';
 import { installContextMoves, installPorts } from './installPorts.ts';
-import { installStreams } from './installStreams.ts';
+import { type FollowedStreams, installStreams } from './installStreams.ts';
 import { followOwnStdio, followParent, installWorkers } from './installWorkers.ts';
 import type { MessageRecorder, SharedMemoryTracker } from './messageRecorder.ts';
 import { Ports } from './ports.ts';
@@ -30,7 +30,7 @@ export interface MessageDependencies {
 }
 
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
-export function installMessages(dependencies: MessageDependencies): void {
+export function installMessages(dependencies: MessageDependencies): FollowedStreams | undefined {
   const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose, onConnectionEnd } = dependencies;
   guarded(() => {
     const ports = new Ports(recorder);
@@ -41,11 +41,14 @@ export function installMessages(dependencies: MessageDependencies): void {
     followParent(workerThreads, ports, recorder);
     if (givenStdio.length > 0) followOwnStdio(ports, resources.current(), workerThreads.threadId, givenStdio, recorder, registerPatch);
   });
+  let streams: FollowedStreams | undefined;
   guarded(() => {
     const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
+    streams = followed;
     installIpc(childProcess, followed, resources, registerPatch);
     followParentProcess(followed, resources);
     guarded(() => installHttp2(followed, recorder, resources, registerPatch));
   });
   guarded(() => installDatagrams(recorder, resources, registerPatch));
+  return streams;
 }

@@ -1,7 +1,7 @@
 // Patches Node's stream handles to record the writes, connections and closing of sockets and pipes.
 
 import type { AsyncResources } from '../asyncResources.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patchMethod.ts';
 import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
@@ -10,14 +10,17 @@ import { tcpIdentity } from './socketIdentity.ts';
 import { type Identity, type Stream, type StreamHandle, Streams } from './streams.ts';
 import { WatchedHttp } from './watchedHttp.ts';
 
-/** For each write method, the number of bytes that a call writes. The first argument is the request. */
-const writtenBytes: Readonly<Record<string, (args: readonly unknown[]) => number>> = {
-  writeBuffer: (args) => (args[1] as Uint8Array).byteLength,
-  writev: (args) => chunksByteLength(args[1] as readonly unknown[], args[2] === true),
-  writeUtf8String: (args) => Buffer.byteLength(args[1] as string),
-  writeAsciiString: (args) => (args[1] as string).length,
-  writeLatin1String: (args) => (args[1] as string).length,
-  writeUcs2String: (args) => (args[1] as string).length * 2,
+// Captured at startup, because the program may replace it.
+const { apply } = Reflect;
+
+/** For each write method, the number of bytes that a call writes, from its second and third argument. */
+const writtenBytes: Readonly<Record<string, (data: unknown, areBuffers: unknown) => number>> = {
+  writeBuffer: (data) => (data as Uint8Array).byteLength,
+  writev: (data, areBuffers) => chunksByteLength(data as readonly unknown[], areBuffers === true),
+  writeUtf8String: (data) => Buffer.byteLength(data as string),
+  writeAsciiString: (data) => (data as string).length,
+  writeLatin1String: (data) => (data as string).length,
+  writeUcs2String: (data) => (data as string).length * 2,
 };
 const writeNames = Object.keys(writtenBytes);
 
@@ -40,6 +43,8 @@ export interface FollowedStreams {
   readonly streams: Streams;
   /** Patches the prototypes of a handle that was created before the tracer started. */
   readonly patch: (handle: object) => void;
+  /** To be called when an HTTP server has received the header of a request. */
+  onRequest(handle: object): void;
 }
 
 /** Records all stream handles created after this call. `externalPipes`: ids of stdio pipes to processes outside the run. */
@@ -70,9 +75,10 @@ export function installStreams(
     kinds.set(handle, kind);
     return streams.add(handle as StreamHandle);
   };
+  const isRecording = (handle: object): boolean => resources.isEnabled || watched.isRecording || streams.ofChannel(handle) !== undefined;
   const recordedStream = (handle: object): Stream | undefined =>
-    resources.isEnabled ? adopt(handle) : (watched.streamOfWrite(handle) ?? streams.ofChannel(handle));
-  const patch = createPrototypePatcher({ streams, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
+    resources.isEnabled ? adopt(handle) : (streams.ofChannel(handle) ?? watched.streamOfWrite(handle));
+  const patch = createPrototypePatcher({ streams, isRecording, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
@@ -98,7 +104,7 @@ export function installStreams(
   });
   const watched = new WatchedHttp({ recorder, resources, streams, adopt, patch });
   http.listenToUndici(streams);
-  return { streams, patch };
+  return { streams, patch, onRequest: (handle) => watched.onRequest(handle) };
 }
 
 function identifyHandle(handle: StreamHandle, kind: string | undefined, pipes: PipeIdentities): Identity | null {
@@ -111,6 +117,8 @@ type Servers = WeakMap<object, number>;
 
 interface PatchDependencies {
   readonly streams: Streams;
+  /** A cheap check before {@link recordedStream}. */
+  isRecording(handle: object): boolean;
   /** Undefined if the writes of this handle are not recorded at the moment. */
   recordedStream(handle: object): Stream | undefined;
   readonly servers: Servers;
@@ -139,18 +147,24 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
   };
 }
 
-function patchWrite(owner: object, name: string, { streams, recordedStream, recorder, registerPatch }: PatchDependencies): void {
+function patchWrite(owner: object, name: string, dependencies: PatchDependencies): void {
+  const { streams, isRecording, recordedStream, recorder, registerPatch } = dependencies;
   const measure = writtenBytes[name]!;
-  replaceFunction(owner, name, registerPatch, () => ({
-    apply(target, handle: object, args) {
-      guarded(() => {
-        const stream = recordedStream(handle);
-        if (stream === undefined) return;
-        streams.writing(stream, recorder.now(), measure(args), stream.identity?.transport === 'ipc' && isNodeInternal(args[1]));
-      });
-      return Reflect.apply(target, handle, args);
-    },
-  }));
+  const record = (handle: object, data: unknown, areBuffers: unknown): void =>
+    guarded(() => {
+      const stream = recordedStream(handle);
+      if (stream === undefined) return;
+      streams.writing(stream, recorder.now(), measure(data, areBuffers), stream.identity?.transport === 'ipc' && isNodeInternal(data));
+    });
+  wrapMethod(owner, name, registerPatch, (original) => {
+    const methods = {
+      write(this: object, ...args: unknown[]): unknown {
+        if (isRecording(this)) record(this, args[1], args[2]);
+        return apply(original, this, args);
+      },
+    };
+    return methods.write;
+  });
 }
 
 function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch, onClose, onEnd }: PatchDependencies): void {
@@ -162,7 +176,7 @@ function patchClose(owner: object, { streams, servers, pipes, recorder, register
       guarded(() => onEnd(handle));
       const server = servers.get(handle);
       if (server !== undefined) guarded(() => recorder.begin().asyncCancel(recorder.now(), server));
-      return Reflect.apply(target, handle, args);
+      return apply(target, handle, args);
     },
   }));
 }
@@ -171,7 +185,7 @@ function patchEnd(owner: object, name: string, { registerPatch, onEnd }: PatchDe
   replaceFunction(owner, name, registerPatch, () => ({
     apply(target, handle: object, args) {
       guarded(() => onEnd(handle));
-      return Reflect.apply(target, handle, args);
+      return apply(target, handle, args);
     },
   }));
 }
@@ -181,9 +195,9 @@ function patchConnect(owner: object, { streams, pipes, recorder, registerPatch }
   replaceFunction(owner, 'connect', registerPatch, () => ({
     apply(target, handle: object, args) {
       const path: unknown = args[1];
-      if (typeof path !== 'string' || args.length !== 2 || streams.of(handle) === undefined) return Reflect.apply(target, handle, args);
+      if (typeof path !== 'string' || args.length !== 2 || streams.of(handle) === undefined) return apply(target, handle, args);
       const start = recorder.now();
-      const result = Reflect.apply(target, handle, args);
+      const result = apply(target, handle, args);
       guarded(() => pipes.connected(handle, path, start, recorder.now()));
       return result;
     },
@@ -193,7 +207,7 @@ function patchConnect(owner: object, { streams, pipes, recorder, registerPatch }
 function patchOpen(owner: object, { streams, pipes, registerPatch }: PatchDependencies): void {
   replaceFunction(owner, 'open', registerPatch, () => ({
     apply(target, handle: object, args) {
-      const result = Reflect.apply(target, handle, args);
+      const result = apply(target, handle, args);
       const fd: unknown = args[0];
       if (typeof fd === 'number' && streams.of(handle) !== undefined) guarded(() => pipes.opened(handle, fd));
       return result;

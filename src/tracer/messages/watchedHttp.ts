@@ -42,11 +42,6 @@ export class WatchedHttp {
     // A client may do nothing else that reads the clock.
     for (const channel of ['http.client.request.created', 'undici:request:create'])
       subscribe(channel, () => parts.resources.isEnabled || parts.recorder.now());
-    this.#onHandle('http.server.request.start', (handle) => {
-      // Also for Unix sockets, which can't be adopted: their requests end when they are closed.
-      parts.patch(handle);
-      this.#receive(handle);
-    });
     this.#onHandle('http.client.request.start', parts.patch, 'request');
     this.#onHandle('http.client.response.finish', (handle) => this.#receive(handle), 'response');
     this.#onHandle('undici:client:sendHeaders', (handle, { request }) => {
@@ -55,13 +50,19 @@ export class WatchedHttp {
     });
     subscribe('undici:request:headers', ({ request }) => {
       const handle = this.#undiciHandles.get(request as object);
-      if (handle !== undefined && this.#isRecording()) this.#receive(handle);
+      if (handle !== undefined && this.isRecording) this.#receive(handle);
     });
   }
 
-  /** To be called before a write while the async hook is disabled. Returns undefined if the write is not to be recorded. */
+  onRequest(handle: object): void {
+    if (!this.isRecording) return;
+    // Also for Unix sockets, which can't be adopted: their requests end when they are closed.
+    this.#parts.patch(handle);
+    this.#receive(handle);
+  }
+
+  /** To be called before a write while {@link isRecording}. Returns undefined if the write is not to be recorded. */
   streamOfWrite(handle: object): Stream | undefined {
-    if (!this.#isRecording()) return undefined;
     if (!dataProperty(ownerOf(handle), '_httpMessage') && !this.#undiciHandles.has(handle)) return undefined;
     const stream = this.#parts.adopt(handle);
     if (stream === undefined) return undefined;
@@ -78,14 +79,14 @@ export class WatchedHttp {
     return this.#pauses + this.#parts.resources.interruptions;
   }
 
-  #isRecording(): boolean {
+  get isRecording(): boolean {
     return !this.#parts.resources.isEnabled && this.#parts.recorder.clock.time >= this.#pausedUntilNs;
   }
 
   /** `owner`: the property of the channel's message that has the socket, unless the message itself has it. */
   #onHandle(channel: string, listener: (handle: object, message: Readonly<Record<string, unknown>>) => void, owner?: string): void {
     subscribe(channel, (message) => {
-      const handle = this.#isRecording() && ((owner === undefined ? message : message[owner]) as WithSocket).socket?._handle;
+      const handle = this.isRecording && ((owner === undefined ? message : message[owner]) as WithSocket).socket?._handle;
       if (handle) listener(handle, message);
     });
   }

@@ -52,10 +52,10 @@ export class Requests {
   readonly #pathName = createNameLimit();
   readonly #routeName = createNameLimit();
 
-  readonly #onStart: () => void;
+  readonly #onStart: (handle: object) => void;
 
-  /** @param onStart - called for each request, after a reading of the clock */
-  constructor(recorder: Recorder, onStart: () => void) {
+  /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
+  constructor(recorder: Recorder, onStart: (handle: object) => void) {
     this.#onStart = onStart;
     this.#recorder = recorder;
     subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
@@ -74,7 +74,7 @@ export class Requests {
     if (!handle) return;
     const url = request.url!;
     const startNs = this.#recorder.now();
-    this.#onStart();
+    this.#onStart(handle);
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;

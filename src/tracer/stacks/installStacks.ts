@@ -12,7 +12,7 @@ import type { StallDetector } from '../stallDetector.ts';
 import { type OnConnectionEnd, recordConnectionEnds } from './connectionEnds.ts';
 import { followHandles } from './handleOrigins.ts';
 import { OpenHandles } from './openHandles.ts';
-import { installSecondAnswers } from './secondAnswers.ts';
+import { watchAnswers } from './secondAnswers.ts';
 import { sampleStalls } from './stallStacks.ts';
 import { UserStacks } from './userStacks.ts';
 
@@ -29,6 +29,8 @@ interface StackDependencies {
 export interface StackRecords {
   readonly handles: OpenHandles;
   readonly onConnectionEnd: OnConnectionEnd;
+  /** To be called when an HTTP server has received a request. */
+  onRequest(): void;
 }
 
 /** Undefined if stacks can't be read. */
@@ -50,7 +52,7 @@ export function installStacks({
     obstacles.watch(handle, () => stacks.siteOf(frame), stateOfChild);
   });
   watchResponses(obstacles, stacks);
-  installSecondAnswers(recorder, stacks, loading.registerPatch);
+  const onRequest = watchAnswers(recorder, stacks, loading.registerPatch);
   stallDetector.listener = watchdog && sampleStalls(watchdog, contract, recorder, stacks);
-  return { handles, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
+  return { handles, onRequest, onConnectionEnd: recordConnectionEnds(recorder, stacks, origins) };
 }

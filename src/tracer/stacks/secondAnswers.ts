@@ -3,7 +3,6 @@
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
-import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
@@ -17,15 +16,16 @@ const tracerFrames = 3;
 /** How often the budget for stacks is renewed because a first answer had none. */
 const maxRenewals = 20;
 
-/** Patches `node:http` when a request arrives, so that other programs don't load it. At level `watch`, removes the patches again. */
-export function installSecondAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): void {
+/**
+ * Returns the function to call when a request arrives. It patches `node:http`, which other programs then need not load. At level `watch`,
+ * it removes the patches again.
+ */
+export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPatch: RegisterPatch): () => void {
   let removers: readonly (() => void)[] = [];
-  subscribe('http.server.request.start', () => {
-    const isFull = recorder.journal === undefined;
-    if (isFull === removers.length > 0) return;
+  const toggle = (): void => {
     removers.forEach((remove) => void remove());
     removers = [];
-    if (!isFull) return;
+    if (recorder.journal !== undefined) return;
     const { OutgoingMessage, ServerResponse } = process.getBuiltinModule('node:http');
     const answers = new Answers(recorder, stacks);
     removers = [
@@ -33,7 +33,8 @@ export function installSecondAnswers(recorder: Recorder, stacks: UserStacks, reg
       patchAnswer(OutgoingMessage.prototype, 'setHeader', answers, registerPatch),
       patchAnswer(ServerResponse.prototype, 'writeHead', answers, registerPatch),
     ];
-  });
+  };
+  return () => void ((recorder.journal === undefined) !== removers.length > 0 && toggle());
 }
 
 /** @returns a function that removes the patch, unless the program has replaced it */

@@ -21,6 +21,8 @@ const slots = 1024;
 const { nodeTiming } = performance;
 
 export class Journal {
+  /** Whether the next probe follows without measurable time, according to the transformer. */
+  isNextInstant = false;
   readonly #recorder: Recorder;
   readonly #turns: Turns;
   readonly #count: Int32Array;
@@ -60,12 +62,18 @@ export class Journal {
   }
 
   add(kind: EntryKind, task: number, site: number): void {
-    if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#readClock(kind, task);
-    this.addInstant(kind, task, site);
+    if (this.isNextInstant) this.isNextInstant = false;
+    else if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#readClock(kind, task);
+    this.#append(kind, task, site);
   }
 
   /** As {@link add}, for a probe that follows the last one without measurable time, or whose record has no time. */
   addInstant(kind: EntryKind, task: number, site: number): void {
+    this.isNextInstant = false;
+    this.#append(kind, task, site);
+  }
+
+  #append(kind: EntryKind, task: number, site: number): void {
     const entries = this.#entries;
     if (entries.isFull) this.write();
     if (entries.isEmpty) this.#open();

@@ -28,6 +28,11 @@ export function createWatchProbes({ recorder, journal, atomicsSites, topLevelSus
       journal.add(entryKinds.enter, recorder.lastTask + 1, site);
       return ++recorder.lastTask;
     },
+    b(site) {
+      journal.add(entryKinds.enter, recorder.lastTask + 1, site);
+      journal.isNextInstant = true;
+      return ++recorder.lastTask;
+    },
     x: (task) => journal.add(entryKinds.exit, task, 0),
     s: suspend,
     f: suspend,
@@ -36,6 +41,10 @@ export function createWatchProbes({ recorder, journal, atomicsSites, topLevelSus
       journal.addInstant(entryKinds.suspendOnCall, task, site);
     },
     r: (task) => journal.add(entryKinds.resume, task, 0),
+    q(task) {
+      journal.add(entryKinds.resume, task, 0);
+      journal.isNextInstant = true;
+    },
     y: (task) => journal.add(entryKinds.resumeYield, task, 0),
     c(task) {
       // After a rejected `await`, this is the task's first probe.
