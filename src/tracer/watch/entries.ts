@@ -4,18 +4,22 @@ import type { Recorder } from '../recorder.ts';
 import { failedCalls } from '../stackOverflow.ts';
 import { type EntryKind, type EntryWriter, entryKinds } from './entryWriter.ts';
 
-const maxEntries = 4096;
-const fields = { kind: 0, task: 1, site: 2, time: 3 } as const;
-const width = 4;
+const maxEntries = 2048;
+/** The code of an entry has its kind in the lowest bits, then a bit that says whether it has a time, then its site. */
+const kindMask = 7;
+const hasTime = 8;
+const siteShift = 4;
 
 /** Drops each task that starts and ends among the entries, and each wait in which no other recorded task runs. */
 export class Entries {
   /** Tasks with a lower id have records. The others are new. */
   firstTask = 0;
+  length = 0;
   readonly #recorder: Recorder;
   readonly #writer: EntryWriter;
-  readonly #values = new Float64Array(maxEntries * width);
-  #length = 0;
+  readonly #codes = new Int32Array(maxEntries);
+  readonly #tasks = new Float64Array(maxEntries);
+  readonly #times = new Float64Array(maxEntries);
   /** By id of a new task, counted from {@link firstTask}: 1 if it has ended. */
   readonly #hasEnded = new Uint8Array(maxEntries);
 
@@ -24,12 +28,8 @@ export class Entries {
     this.#writer = writer;
   }
 
-  get isEmpty(): boolean {
-    return this.#length === 0;
-  }
-
-  get isFull(): boolean {
-    return this.#length === maxEntries * width;
+  get free(): number {
+    return maxEntries - this.length;
   }
 
   /** To be called when no task is running and there are no entries: at the start of level `watch`, and of each turn. */
@@ -38,66 +38,68 @@ export class Entries {
     this.firstTask = this.#recorder.lastTask + 1;
   }
 
-  /** Its time is the clock's last reading. */
+  /** Adds an entry with the time of the previous one. */
   add(kind: EntryKind, task: number, site: number): void {
-    const values = this.#values;
-    const at = this.#length;
-    values[at + fields.kind] = kind;
-    values[at + fields.task] = task;
-    values[at + fields.site] = site;
-    values[at + fields.time] = this.#recorder.clock.time;
-    this.#length = at + width;
+    const at = this.length++;
+    this.#codes[at] = kind | (site << siteShift);
+    this.#tasks[at] = task;
     if (kind === entryKinds.enter) this.#hasEnded[task - this.firstTask] = 0;
     else if (kind === entryKinds.exit && task >= this.firstTask) this.#hasEnded[task - this.firstTask] = 1;
   }
 
+  /** Adds an entry at the clock's last reading. */
+  addWithTime(kind: EntryKind, task: number, site: number): void {
+    const at = this.length;
+    this.add(kind, task, site);
+    this.#codes[at]! |= hasTime;
+    this.#times[at] = this.#recorder.clock.time;
+  }
+
   /** Writes the records and removes all entries. Changes the clock's last reading. */
   write(): void {
-    const values = this.#values;
-    const length = this.#length;
-    this.#length = 0;
+    const { length } = this;
+    this.length = 0;
     let at = 0;
     try {
       // Only after a stack overflow are there ids to skip here.
       this.#writer.skipTo(this.firstTask - 1);
       at = this.#findKept(0, length);
       while (at < length) {
-        const next = this.#findKept(at + width, length);
-        const isShortWait = next < length && values[next + fields.task] === values[at + fields.task] && isWait(values[at]!, values[next]!);
+        const next = this.#findKept(at + 1, length);
+        const isShortWait = next < length && this.#isWait(at, next);
         if (!isShortWait) this.#writeEntry(at);
-        at = isShortWait ? this.#findKept(next + width, length) : next;
+        at = isShortWait ? this.#findKept(next + 1, length) : next;
       }
       this.#writer.skipTo(this.#recorder.lastTask);
     } finally {
-      failedCalls.count += (length - at) / width;
+      failedCalls.count += length - at;
       this.firstTask = this.#recorder.lastTask + 1;
     }
   }
 
   #findKept(from: number, length: number): number {
     let at = from;
-    while (at < length && this.#isDropped(at)) at += width;
+    while (at < length && this.#isDropped(at)) at++;
     return at;
   }
 
   #isDropped(at: number): boolean {
-    const index = this.#values[at + fields.task]! - this.firstTask;
+    const index = this.#tasks[at]! - this.firstTask;
     return index >= 0 && this.#hasEnded[index | 0] === 1;
   }
 
-  #writeEntry(at: number): void {
-    const values = this.#values;
-    // Set first, because a new file that starts here gets this time.
-    this.#recorder.clock.time = values[at + fields.time]!;
-    this.#writer.write(
-      values[at + fields.kind]! | 0,
-      values[at + fields.task]!,
-      values[at + fields.site]! | 0,
-      at > 0 && this.#isDropped(at - width),
-    );
+  #isWait(first: number, second: number): boolean {
+    const kind = this.#codes[first]! & kindMask;
+    if (kind !== entryKinds.suspend && kind !== entryKinds.suspendOnCall) return false;
+    return (this.#codes[second]! & kindMask) === entryKinds.resume && this.#tasks[first] === this.#tasks[second];
   }
-}
 
-function isWait(first: number, second: number): boolean {
-  return (first === entryKinds.suspend || first === entryKinds.suspendOnCall) && second === entryKinds.resume;
+  #writeEntry(at: number): void {
+    const codes = this.#codes;
+    let timed = at;
+    while ((codes[timed]! & hasTime) === 0) timed--;
+    // Set first, because a new file that starts here gets this time.
+    this.#recorder.clock.time = this.#times[timed]!;
+    this.#writer.write(codes[at]! & kindMask, this.#tasks[at]!, codes[at]! >> siteShift, at > 0 && this.#isDropped(at - 1));
+  }
 }

@@ -21,8 +21,6 @@ const slots = 1024;
 const { nodeTiming } = performance;
 
 export class Journal {
-  /** Whether the next probe follows without measurable time, according to the transformer. */
-  isNextInstant = false;
   readonly #recorder: Recorder;
   readonly #turns: Turns;
   readonly #count: Int32Array;
@@ -32,7 +30,10 @@ export class Journal {
   /** Whether a reader takes some task as running, or may do so. */
   #isTurnOpen = false;
   #isMainScript = false;
+  /** How many more entries can be added without a time. 0 if there are none, because the first one needs a time. */
   #unreadProbes = 0;
+  /** The position of an entry that needs no reading of the clock. */
+  #instantEntry = -1;
   #isTight = false;
   #readings = 0;
   // -0 makes V8 store these fields as doubles from the start.
@@ -62,28 +63,41 @@ export class Journal {
   }
 
   add(kind: EntryKind, task: number, site: number): void {
-    if (this.isNextInstant) this.isNextInstant = false;
-    else if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#readClock(kind, task);
-    this.#append(kind, task, site);
+    if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#addNow(kind, task, site);
+    else this.#entries.add(kind, task, site);
   }
 
   /** As {@link add}, for a probe that follows the last one without measurable time, or whose record has no time. */
   addInstant(kind: EntryKind, task: number, site: number): void {
-    this.isNextInstant = false;
-    this.#append(kind, task, site);
+    if (--this.#unreadProbes < 0) this.#addAtLastReading(kind, task, site);
+    else this.#entries.add(kind, task, site);
   }
 
-  #append(kind: EntryKind, task: number, site: number): void {
+  /** The next probe follows without measurable time. */
+  expectInstant(): void {
+    this.#instantEntry = this.#entries.length;
+  }
+
+  #addNow(kind: EntryKind, task: number, site: number): void {
+    if (this.#instantEntry !== this.#entries.length) this.#readClock(kind, task);
+    this.#addAtLastReading(kind, task, site);
+    if (this.#isTight) this.#unreadProbes = maxUnreadProbes;
+  }
+
+  #addAtLastReading(kind: EntryKind, task: number, site: number): void {
     const entries = this.#entries;
-    if (entries.isFull) this.write();
-    if (entries.isEmpty) this.#open();
-    entries.add(kind, task, site);
+    if (entries.free <= maxUnreadProbes) this.write();
+    if (entries.length === 0) this.#open();
+    entries.addWithTime(kind, task, site);
+    this.#unreadProbes = 0;
   }
 
   /** Records the tasks that are in progress. Called before every other record, which then belongs to the task that is running. */
   write(): void {
     const hasTurnEnded = this.#count[0] !== this.#turn;
-    if (this.#entries.isEmpty && !hasTurnEnded) return;
+    if (this.#entries.length === 0 && !hasTurnEnded) return;
+    this.#unreadProbes = 0;
+    this.#instantEntry = -1;
     const recorder = this.#recorder;
     const { time } = recorder.clock;
     recorder.journal = undefined;
@@ -125,7 +139,6 @@ export class Journal {
     if (isNewTurn || this.#startsCallback(kind, task)) this.#turns.startCallback();
     if (this.#readings++ === 0) this.#firstReadingNs = time;
     else if (this.#readings === tightProbes) this.#measurePace();
-    this.#unreadProbes = this.#isTight ? maxUnreadProbes : 0;
   }
 
   /** Whether the event loop may have called another callback since the last probe. */

@@ -30,7 +30,7 @@ export function createWatchProbes({ recorder, journal, atomicsSites, topLevelSus
     },
     b(site) {
       journal.add(entryKinds.enter, recorder.lastTask + 1, site);
-      journal.isNextInstant = true;
+      journal.expectInstant();
       return ++recorder.lastTask;
     },
     x: (task) => journal.add(entryKinds.exit, task, 0),
@@ -43,7 +43,7 @@ export function createWatchProbes({ recorder, journal, atomicsSites, topLevelSus
     r: (task) => journal.add(entryKinds.resume, task, 0),
     q(task) {
       journal.add(entryKinds.resume, task, 0);
-      journal.isNextInstant = true;
+      journal.expectInstant();
     },
     y: (task) => journal.add(entryKinds.resumeYield, task, 0),
     c(task) {
