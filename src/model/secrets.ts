@@ -159,8 +159,12 @@ const parameter = /([?&;#](?:[\w.[\]%-]{0,60}(?:\[|%5B))?([\w.-]{1,60})(?:\]|%5D
 /** A user with a password that can contain `/`, `?` or `#`. Not a drive or the port of a web server: `http://localhost:3000/@vite`. */
 const userAndPassword = /(?<!file):\/\/(?!(?<=(?:http|ws)s?:\/\/)[\w.-]*:\d+[/?#,])[\w.%+~-]*:[^\s@"']{1,200}(?:@[^\s/?#@"']*)*@/gi;
 
+/** Every secret has one of these characters, or is a token, which has at least 14. Saves time on the paths of most requests. */
+const mayHaveSecret = /[@=]|[\w.-]{14}/;
+
 /** Masks tokens, user names with passwords, and secret parameters: `https://***@host/?token=***`. */
 export function maskUrls(text: string): string {
+  if (!mayHaveSecret.test(text)) return text;
   const withoutTokens = text.replaceAll(token, mask);
   if (!/[@=]/.test(text)) return withoutTokens;
   return withoutTokens

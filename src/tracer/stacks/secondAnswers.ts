@@ -4,14 +4,14 @@ import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { guarded, type RegisterPatch, wrapMethod } from '../patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import { withRaisedStackTraceLimit } from '../stackTraceLimit.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
 
 const firstAnswer: number = codeOf(observationKinds, 'firstAnswer');
 const secondAnswer: number = codeOf(observationKinds, 'secondAnswer');
-/** The proxy trap, {@link withRaisedStackTraceLimit} and the function that it calls. */
+/** The wrapper, {@link withRaisedStackTraceLimit} and the function that it calls. */
 const tracerFrames = 3;
 /** How often the budget for stacks is renewed because a first answer had none. */
 const maxRenewals = 20;
@@ -40,16 +40,13 @@ export function watchAnswers(recorder: Recorder, stacks: UserStacks, registerPat
 /** @returns a function that removes the patch, unless the program has replaced it */
 function patchAnswer(owner: object, name: string, answers: Answers, registerPatch: RegisterPatch): () => void {
   const original = dataProperty(owner, name);
-  const patch = replaceFunction(owner, name, registerPatch, () => ({
-    apply(target, message: { readonly finished: boolean }, args: unknown[]) {
-      guarded(() => {
-        if (!message.finished && name === 'end') answers.first(message);
-        // Another `end` without data is harmless.
-        else if (message.finished && args[0] && typeof args[0] !== 'function') answers.second(message);
-      });
-      return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(target, message, args as never[]));
-    },
-  }));
+  const isEnd = name === 'end';
+  const patch = wrapMethod(owner, name, registerPatch, (method) => {
+    return function (this: { readonly finished: boolean } | undefined, ...args: never[]) {
+      if (isEnd || this?.finished === true) guarded(() => answers.onAnswer(this!, args[0]));
+      return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(method, this, args));
+    };
+  });
   return () => void (dataProperty(owner, name) === patch && Reflect.set(owner, name, original));
 }
 
@@ -69,12 +66,19 @@ class Answers {
     this.#captureSecond = stacks.createCapture();
   }
 
-  first(message: object): void {
+  /** To be called before `end`, and before other methods if the message has ended. */
+  onAnswer(message: { readonly finished: boolean }, data: unknown): void {
+    if (!message.finished) this.#onFirst(message);
+    // Another `end` without data is harmless.
+    else if (data && typeof data !== 'function') this.#onSecond(message);
+  }
+
+  #onFirst(message: object): void {
     const frames = this.#captureFirst();
     if (frames !== undefined) this.#first.set(message, frames);
   }
 
-  second(message: object): void {
+  #onSecond(message: object): void {
     const isResponse = dataProperty(message, 'req') !== undefined;
     if (!isResponse || this.#reported.has(message)) return;
     this.#reported.add(message);
