@@ -238,10 +238,10 @@ interface EventTable {
   readonly source: Column<EventIndex, SourceIndex>;
   /**
    * The event that directly caused this one: the send of a receive, the spawn of a start, the exit of a join, the settle or create of a
-   * wake.
+   * wake. The wake with which a server accepts a connection is caused by the create of the client's `connect`, if that is known.
    */
   readonly cause: Column<EventIndex, EventIndex>;
-  /** For a mark, code in markKinds; for a send or receive, code in transports; otherwise 0. */
+  /** For a mark, code in markKinds; for a send, a receive, or a wake that a `connect` caused, code in transports; otherwise 0. */
   readonly detail: Column<EventIndex>;
 }
 

@@ -74,7 +74,7 @@ export interface TimeSpent {
   readonly knownFromNs: Nanoseconds | null;
   /** The largest ones first. They may add up to less than the total. */
   readonly parts: readonly ActionTotal[];
-  /** A sentence about what made all parts longer. */
+  /** Sentences about what made all parts longer, or makes them uncertain. */
   readonly note?: string | undefined;
 }
 

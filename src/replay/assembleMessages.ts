@@ -1,4 +1,4 @@
-// Creates the message table, and adds names and causes to the events of matched messages.
+// Creates the message table, and adds names and causes to the events of matched messages and connections.
 
 import type { MessageTable } from '../model/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../model/vocabulary.ts';
@@ -22,6 +22,7 @@ export function assembleMessages(paired: PairedMessages, { events, texts }: RunR
     if (send[row] >= 0) events.link(send[row], -1, name[row], transport[row]);
     if (receive[row] >= 0) events.link(receive[row], send[row], name[row], transport[row]);
   }
+  for (const { connect, accept, transport: name } of paired.accepts) events.link(accept, connect, 0, codeOf(transports, name));
   const order = previous === undefined ? byTime : keepMessageIndexes(byTime, table, previous);
   for (const column of Object.values(table)) if (ArrayBuffer.isView(column)) reorder(column as TypedArray, order);
   return table;

@@ -2,13 +2,15 @@
 
 import type { RunMetadata } from './assembleMetadata.ts';
 import { visitMessages } from './matching/matchMessages.ts';
-import type { MatchedMessage, ThreadMessages } from './matching/messageOperations.ts';
+import type { MatchedAccept, MatchedMessage, ThreadMessages } from './matching/messageOperations.ts';
 import { type WakeMessage, type WakingThread, wakeMessages } from './synchronization/wakeMessages.ts';
 
 export interface PairedMessages {
   /** By thread. */
   readonly threads: readonly ThreadMessages[];
   readonly matched: readonly MatchedMessage[];
+  /** They order events, but are not messages. */
+  readonly accepts: readonly MatchedAccept[];
   readonly wakes: readonly WakeMessage[];
 }
 
@@ -33,12 +35,14 @@ export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessa
   );
   const isLoaded = isInExcerpt(metadata, threads);
   const withBuffers: MatchedMessage[] = [];
-  visitMessages(threads, (message) => {
+  const accepts: MatchedAccept[] = [];
+  const visitLoaded = (message: MatchedMessage): void => {
     if (!isLoaded(message)) return;
     visit(message);
     if (metadata.known[message.sendThread]?.replay.sharing.sent.has(message.sendRow)) withBuffers.push(message);
-  });
-  return { threads, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers) };
+  };
+  visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));
+  return { threads, accepts, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers) };
 }
 
 /** Some threads have records before the start of an excerpt. The other side of their messages is not loaded. */

@@ -1,5 +1,6 @@
 // The state of an async resource during replay.
 
+import type { Opening } from './matching/messageOperations.ts';
 import type { ResourceType } from './resourceTypes.ts';
 
 export interface Resource {
@@ -17,4 +18,6 @@ export interface Resource {
   isOpen: boolean;
   /** Whether a server has accepted a connection. */
   hasClients: boolean;
+  /** Of a socket. */
+  opening?: Opening;
 }

@@ -1,6 +1,7 @@
 // Replays the records of Node's async resources: timers, immediates, ticks, files, sockets, DNS.
 
 import { outcomeCode, reasonCode, taskCode } from './codes.ts';
+import type { Opening } from './matching/messageOperations.ts';
 import type { Resource } from './resourceState.ts';
 import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { RowReplacer } from './rows/rowReplacer.ts';
@@ -20,6 +21,7 @@ export interface ResourceStore {
 }
 
 const unknownType = resourceType('');
+const connectTypes: ReadonlySet<ResourceType> = new Set(['TCPCONNECTWRAP', 'PIPECONNECTWRAP'].map(resourceType));
 
 export class Resources {
   readonly #thread: ThreadTasks;
@@ -29,6 +31,8 @@ export class Resources {
   /** See {@link forgetSettled}; null if it was not called. */
   #repeating: Set<number> | null = null;
   #store: ResourceStore | null = null;
+  /** The socket that a server has accepted, until the next callback. */
+  #accepted: Resource | null = null;
 
   constructor(thread: ThreadTasks, settling: Settling, stalls: Stalls) {
     this.#thread = thread;
@@ -75,7 +79,8 @@ export class Resources {
     const thread = this.#thread;
     const type = resourceType(typeName);
     const creator = this.#find(trigger);
-    if (creator !== undefined && this.#isAccepted(type, creator)) {
+    const isAccepted = creator !== undefined && this.#isAccepted(type, creator);
+    if (isAccepted) {
       creator.hasClients = true;
       thread.beginOnEmptyStack(time, true);
     }
@@ -87,12 +92,19 @@ export class Resources {
     const resource: Resource = { type, createdNs: time, parent, site, task: -1, reentryCount: 0, server, isOpen: true, hasClients: false };
     if (type.life === 'listener') resource.server = resource;
     this.#resources.set(asyncId, resource);
+    if (isAccepted) this.#accepted = resource;
     if (type.life === 'handle') return;
     const kind = this.#kindOf(type, site);
     const task = thread.create(kind, thread.groups.groupOf(kind, type.name, site), parent);
     resource.task = task;
     const wait = thread.openWait(task, time, reasonCode.start, site);
     if (type.life === 'queued') thread.readyBy(wait, thread.tasks.createEvent[task]);
+    if (creator !== undefined && connectTypes.has(type))
+      creator.opening = { kind: 'connect', event: thread.tasks.createEvent[task], timeNs: time };
+  }
+
+  openingOf(asyncId: number): Opening | undefined {
+    return this.#resources.get(asyncId)?.opening;
   }
 
   /** Whether Node.js created a socket for an incoming connection. It does so before it calls the server back, on an empty stack. */
@@ -124,6 +136,8 @@ export class Resources {
     else this.#reopenSettled(resource.task);
     if (thread.stack.depth === 0) this.#stalls.beforeCallback(resource, idleNs);
     thread.wake(resource.task, thread.tasks.createEvent[resource.task]);
+    if (this.#accepted?.server === resource) this.#accepted.opening = { kind: 'accept', event: thread.stack.top!.event, timeNs: time };
+    this.#accepted = null;
   }
 
   #unknown(createdNs: number, asyncId: number): Resource {

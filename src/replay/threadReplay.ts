@@ -441,6 +441,10 @@ export class ThreadReplay implements Records {
     this.messages.endpointKey(endpoint, key);
   }
 
+  endpointHandle(endpoint: number, asyncId: number): void {
+    this.messages.setOpening(endpoint, this.#resources.openingOf(asyncId));
+  }
+
   endpointClosed(time: number, endpoint: number): void {
     this.state.nowNs = time;
     this.messages.endpointClosed(time, endpoint);

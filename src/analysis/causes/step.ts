@@ -14,7 +14,7 @@ export interface Moment {
 /** `count`: the number of equal steps of a loop that it represents. */
 export type Step = { readonly from: Moment; readonly to: Moment; readonly count?: number } & (
   | { readonly kind: 'event'; readonly event: EventIndex }
-  /** `event` is a receive, a join or the start of a thread. */
+  /** `event` is a receive, an accept, a join or the start of a thread. */
   | { readonly kind: 'arrived'; readonly event: EventIndex }
   | { readonly kind: 'ran' | 'resumed'; readonly slice: SliceIndex }
   /** The slice ended a wait of another task, as the release of a lock does. */

@@ -1,4 +1,4 @@
-// Arrivals: the events at which a thread receives a message, or learns that another thread has ended.
+// Arrivals: the events at which a thread receives a message, accepts a connection of a known client, or learns that another thread has ended.
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
@@ -10,13 +10,21 @@ import { threadOfSlice } from './blocks.ts';
 
 const receiveKind = codeOf(eventKinds, 'receive');
 const joinKind = codeOf(eventKinds, 'join');
+const wakeKind = codeOf(eventKinds, 'wake');
 /** A block can receive any number of messages, and a path can visit it many times. */
 const maxArrivals = 16;
 
-const arrivalsByThread = oncePerTrace(({ threads, events: { kind, ranges } }) => {
-  const arrivals = threads.map((): EventIndex[] => []);
+/** Whether it starts the callback of a server, and its cause is the `connect` of the client. */
+export function isAccept({ events }: Trace, event: EventIndex): boolean {
+  return events.kind[event] === wakeKind && events.detail[event] !== 0;
+}
+
+const arrivalsByThread = oncePerTrace((trace) => {
+  const { kind, ranges } = trace.events;
+  const arrivals = trace.threads.map((): EventIndex[] => []);
   for (const { first, end, thread } of ranges)
-    for (let event = first; event < end; event++) if (kind[event] === receiveKind || kind[event] === joinKind) arrivals[thread].push(event);
+    for (let event = first; event < end; event++)
+      if (kind[event] === receiveKind || kind[event] === joinKind || isAccept(trace, event)) arrivals[thread].push(event);
   return arrivals;
 });
 

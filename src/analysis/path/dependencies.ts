@@ -5,14 +5,14 @@ import { aggregateOfWait } from '../../model/taskHistory.ts';
 import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { arrivalsIn } from './arrivals.ts';
+import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
-import { endOfPreviousCommand, presumedCauses } from './presumedCauses.ts';
+import { endOfPreviousCommand, guessCause, type PresumedCause, presumedCauses } from './presumedCauses.ts';
 
-export interface Dependency extends Point {
+export interface Dependency extends PresumedCause {
   /** What happened from this point until the block started, if it is the last dependency. */
   readonly what: 'waited' | 'ready' | 'message' | 'started';
-  /** The receive, join or spawn; otherwise −1. */
+  /** The receive, accept, join or spawn; otherwise −1. */
   readonly event: EventIndex;
   /** True if no record shows that the block needed this point: a presumed cause, or the previous callback of the same handle. */
   readonly isPresumed: boolean;
@@ -22,9 +22,16 @@ export interface Dependency extends Point {
 export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Dependency[] {
   const { slices, waits, events, tasks, threads } = trace;
   const found: Dependency[] = [];
-  const add = (what: Dependency['what'], point: Point | null, event = -1, isPresumed = false): void => {
+  const add = (what: Dependency['what'], point: PresumedCause | null, event = -1, isPresumed = false): void => {
     if (point !== null && point.block >= 0 && startsBefore(trace, point.block, block))
-      found.push({ what, event, isPresumed, block: point.block, atNs: Math.min(point.atNs, slices.startNs.at(block)) });
+      found.push({
+        what,
+        event,
+        isPresumed,
+        isGuess: point.isGuess === true,
+        block: point.block,
+        atNs: Math.min(point.atNs, slices.startNs.at(block)),
+      });
   };
   if (taskKinds[tasks.kind[slices.task[block]]] === 'root' && slices.previous[block] < 0) {
     const spawn = events.cause[eventAt(threads[threadOfSlice(trace, block)], 1)] ?? -1;
@@ -37,20 +44,32 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   for (const arrival of arrivalsIn(trace, block))
     add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
   const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
-  if (!hasCause) for (const point of presumedCauses(trace, block, wait)) add('waited', point, -1, true);
-  const since = startOfWait(trace, block);
+  const since: PresumedCause | null = (hasCause ? null : causeOfUnknownHandle(trace, block)) ?? startOfWait(trace, block);
+  // The code in which the wait began is more than a guess.
+  for (const point of hasCause ? [] : presumedCauses(trace, block, wait))
+    add('waited', point?.isGuess && point.block === since?.block ? { ...point, isGuess: since.isGuess === true } : point, -1, true);
   const isNextCallback = taskKinds[tasks.kind[slices.task[block]]] === 'io' && slices.previous[block] >= 0;
-  if (found.length === 0 || !isAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since, -1, isNextCallback);
+  if (found.length === 0 || !isUnknownAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since, -1, isNextCallback);
   return found.sort((a, b) => b.atNs - a.atNs);
 }
 
-/** A server accepts a connection whenever the client is ready. That edge is not recorded, but the one of the first message is. */
-function isAccept({ slices, tasks, strings }: Trace, point: Point | null): boolean {
-  return point !== null && /^(?:tcp|pipe) server$/.test(strings[tasks.name[slices.task[point.block]]]);
+/** A server accepts a connection whenever the client is ready. If that edge is unknown, the one of the first message says more. */
+function isUnknownAccept(trace: Trace, point: Point | null): boolean {
+  const { slices, tasks, strings } = trace;
+  const isServer = point !== null && /^(?:tcp|pipe) server$/.test(strings[tasks.name[slices.task[point.block]]]);
+  return isServer && !arrivalsIn(trace, point.block).some((event) => isAccept(trace, event));
 }
 
 function startsBefore(trace: Trace, a: SliceIndex, b: SliceIndex): boolean {
   return threadOfSlice(trace, a) === threadOfSlice(trace, b) ? a < b : trace.slices.startNs.at(a) < trace.slices.startNs.at(b);
+}
+
+/** The wait of a handle whose creation was not recorded, such as the IPC channel of a child process, has no start. */
+function causeOfUnknownHandle(trace: Trace, block: SliceIndex): PresumedCause | null {
+  const { slices, tasks } = trace;
+  const [task, startNs] = [slices.task[block], slices.startNs.at(block)];
+  const isUnknown = taskKinds[tasks.kind[task]] === 'io' && tasks.parent[task] < 0 && tasks.createdNs.at(task) === startNs;
+  return isUnknown ? guessCause(trace, pointOfThread(trace, tasks.thread[task], startNs), startNs) : null;
 }
 
 /** Where the task of a block was suspended or created. */

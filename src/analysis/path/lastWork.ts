@@ -1,15 +1,19 @@
 // Finds the code that matters among the last blocks of a thread.
 
-import type { SliceIndex } from '../../model/indexes.ts';
+import type { SliceIndex, TaskIndex } from '../../model/indexes.ts';
+import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, endOfBlock, type Point } from './blocks.ts';
+import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { blockOf, endOfBlock, type Point, threadOfSlice } from './blocks.ts';
 import { isPeriodic } from './periodicWork.ts';
 
 /** A timer that ends later than this after other code has kept its thread alive, or has done real work. */
 const maxSkippedNs = 10e6;
 const maxSkippedBlocks = 64;
+/** Calls without records, such as `kill` and `close`, take effect within this time. */
+const maxEffectDelayNs = 100e6;
+const maxSearchedEvents = 1000;
 const minStallNs = 10e6;
 /** A callback that is due follows the previous one without a break. */
 const maxBreakNs = 2e6;
@@ -25,13 +29,30 @@ export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
   return endOfBlock(trace, last);
 }
 
-/** The last point up to `last` that did not run by the clock alone. Null if there is none nearby. */
-export function lastPossibleCause(trace: Trace, last: Point | null): Point | null {
+/** The last point up to `last` that may have caused a callback at `atNs`, and did not run by the clock alone. Null if there is none nearby. */
+export function lastPossibleCause(trace: Trace, last: Point | null, atNs: Nanoseconds): Point | null {
   for (let point = last, skipped = 0; point !== null && point.block >= 0 && skipped < maxSkippedBlocks; skipped++) {
-    if (!isPeriodic(trace, point.block) && !isInternalTimer(trace, point.block)) return point;
+    const isByClock = isPeriodic(trace, point.block) || isInternalTimer(trace, point.block);
+    if (!isByClock && (atNs - point.atNs < maxEffectDelayNs || reachesOutside(trace, point.block))) return point;
     point = endOfBlock(trace, blockOf(trace, point.block, -1));
   }
   return null;
+}
+
+/** Whether a block has handled or started I/O, sent a message, or started a thread. True if it has too many events to search. */
+function reachesOutside(trace: Trace, block: SliceIndex): boolean {
+  const { slices, tasks, events } = trace;
+  const isIo = (task: TaskIndex): boolean => taskKinds[tasks.kind[task]] === 'io';
+  const thread = trace.threads[threadOfSlice(trace, block)];
+  const first = countEventsBefore(trace, thread, slices.startNs.at(block));
+  const end = countEventsBefore(trace, thread, slices.endNs.at(block) + 1);
+  if (isIo(slices.task[block]) || end - first > maxSearchedEvents) return true;
+  for (let at = first + 1; at <= end; at++) {
+    const event = eventAt(thread, at);
+    const kind = eventKinds[events.kind[event]];
+    if (kind === 'send' || kind === 'spawn' || (kind === 'create' && isIo(events.task[event]))) return true;
+  }
+  return false;
 }
 
 /** The end of a long block that a callback followed without a break, so that it was already due. Null if there is none after `sinceNs`. */

@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
 import type { Pausable } from '../pausable.ts';
-import { arrivalsIn } from './arrivals.ts';
+import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { stallBefore } from './lastWork.ts';
@@ -85,7 +85,9 @@ export class PathSearch {
     else {
       const since = startOfWaitForTick(trace, block, this.#chain, latest.atNs) ?? latest;
       if (latest.what === 'waited') this.#addStall(block, wait, since.atNs);
+      const count = this.steps.length;
       this.#addWait(latest.what, slices.task[block], wait, since.atNs);
+      if (latest.isGuess && this.steps.length > count) this.steps[count] = { ...this.steps[count], isGuess: true };
       return since;
     }
     return latest ?? null;
@@ -152,7 +154,7 @@ export class PathSearch {
     const isJoin = eventKinds[events.kind[index]] === 'join';
     const name = isJoin
       ? threadTitle(this.#trace, threadOfEvent(this.#trace, events.cause[index]))
-      : strings[events.name[index]] || nameOf(transports, events.detail[index]);
+      : strings[events.name[index]] || `${nameOf(transports, events.detail[index])}${isAccept(this.#trace, index) ? ' connection' : ''}`;
     const label = { name, source: events.source[index] };
     this.#add(isJoin ? 'waited' : 'message', label, threadOfEvent(this.#trace, index), { kind: 'event', index }, sinceNs);
   }

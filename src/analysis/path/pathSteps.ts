@@ -17,9 +17,11 @@ export interface PathStep {
   readonly thread: ThreadIndex;
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
-  /** The slice that ran, the wait, or the receive, join or spawn. Null if the trace has no row for this time. */
+  /** The slice that ran, the wait, or the receive, accept, join or spawn. Null if the trace has no row for this time. */
   readonly row: { readonly kind: 'slice' | 'wait' | 'event'; readonly index: number } | null;
   readonly chain: WaitChain | null;
+  /** Set for a wait whose cause is unknown. The path continues with the code that ran last before it, which may be unrelated. */
+  readonly isGuess?: boolean;
 }
 
 /** The waits in user code that could not end before a step, from the innermost to the outermost. */

@@ -20,8 +20,13 @@ const closesWithChild = /^(?:pipe|message)$/;
 /** The handles that a parent can close or signal. */
 const sharedWithParent = /^(?:pipe|message|signal|tcp socket)$/;
 
+export interface PresumedCause extends Point {
+  /** True if nothing speaks for it, except that it was the last code to run before the thread became idle. */
+  readonly isGuess?: boolean;
+}
+
 /** `wait`: the one before the block. Empty for timers and operations, which take their time from when they were started. */
-export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex): readonly (Point | null)[] {
+export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex): readonly (PresumedCause | null)[] {
   const { slices, tasks, waits, header } = trace;
   const task = slices.task[block];
   if (isCallback(trace, block))
@@ -32,7 +37,7 @@ export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex)
 }
 
 /** A handle may have been idle for long. Its callback answers the code that waits for it or else, like a `close` event, the last code that ran. */
-function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null)[] {
+function causesOfHandle(trace: Trace, block: SliceIndex): readonly (PresumedCause | null)[] {
   const { slices, waits, events, threads, tasks, strings } = trace;
   const thread = threadOfSlice(trace, block);
   const startNs = slices.startNs.at(block);
@@ -45,7 +50,13 @@ function causesOfHandle(trace: Trace, block: SliceIndex): readonly (Point | null
   const { creator } = threads[thread];
   const previous = endOfBlock(trace, blockOf(trace, block, -1));
   const parent = creator >= 0 && sharedWithParent.test(handle) ? pointOfThread(trace, creator, startNs) : null;
-  return [lastPossibleCause(trace, previous), child, lastPossibleCause(trace, parent)];
+  return [child, guessCause(trace, previous, startNs), guessCause(trace, parent, startNs)];
+}
+
+/** The code up to `last` that may have caused a callback at `atNs`. */
+export function guessCause(trace: Trace, last: Point | null, atNs: Nanoseconds): PresumedCause | null {
+  const point = lastPossibleCause(trace, last, atNs);
+  return point && { ...point, isGuess: atNs - point.atNs >= maxBreakNs };
 }
 
 /** In `a && b`, the shell starts `b` when `a` has ended. Returns the last code of `a`. */

@@ -40,6 +40,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   end: { opcode: 44, fields: ['time', 'signed', 'unsigned'] },
   endpointKey: { opcode: 51, fields: ['unsigned', 'text'] },
   endpointClosed: { opcode: 52, fields: ['time', 'unsigned'] },
+  endpointHandle: { opcode: 58, fields: ['unsigned', 'unsigned'] },
   span: { opcode: 61, fields: ['time', 'byte', 'rounded', 'rounded', 'text'] },
   abort: { opcode: 62, fields: ['time'] },
   abortEnd: { opcode: 63, fields: ['time'] },

@@ -8,11 +8,11 @@ import { matchBroadcasts } from './matchBroadcasts.ts';
 import { matchDatagrams } from './matchDatagrams.ts';
 import { matchPorts } from './matchPorts.ts';
 import { matchStreams } from './matchStreams.ts';
-import { MessageCreator, type MessageSink } from './messageList.ts';
-import type { MatchedMessage, ThreadMessages } from './messageOperations.ts';
+import { type ConnectionSink, MessageCreator } from './messageList.ts';
+import type { MatchedAccept, MatchedMessage, ThreadMessages } from './messageOperations.ts';
 import { listThreadEndpoints, type ThreadEndpoint } from './threadEndpoints.ts';
 
-const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[], messages: MessageSink) => void>> = {
+const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[], messages: ConnectionSink) => void>> = {
   ports: matchPorts,
   broadcasts: matchBroadcasts,
   datagrams: matchDatagrams,
@@ -36,8 +36,12 @@ export function matchMessages(threads: readonly ThreadMessages[]): readonly Matc
  * several senders are possible. Reads in the middle of a long write are not messages; only the read that completes the write is.
  * O(operations + endpoints log endpoints), plus the messages of broadcasts.
  */
-export function visitMessages(threads: readonly ThreadMessages[], visit: (message: MatchedMessage) => void): void {
-  const messages = new MessageCreator(visit);
+export function visitMessages(
+  threads: readonly ThreadMessages[],
+  visit: (message: MatchedMessage) => void,
+  visitAccept?: (accept: MatchedAccept) => void,
+): void {
+  const messages = new MessageCreator(visit, visitAccept);
   const groups = Map.groupBy(
     listThreadEndpoints(threads),
     ({ of, index }): string => transportTraits[of.endpoints[index].transport].matching,

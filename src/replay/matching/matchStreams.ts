@@ -4,19 +4,20 @@ import type { UnmatchedReason } from '../../model/vocabulary.ts';
 import { describePeer } from './describePeer.ts';
 import { Conversation, isHttp2, type MessageNames } from './httpConversation.ts';
 import { matchHeaders } from './matchHeaders.ts';
-import { type MessageSink, undeliveredReason } from './messageList.ts';
+import { type ConnectionSink, type MessageSink, undeliveredReason } from './messageList.ts';
 import { messageOperationKinds } from './messageOperations.ts';
 import type { Connection, StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 /** Adds the messages of sockets, pipes and IPC channels. O(operations). */
-export function matchStreams(connections: readonly Connection[], messages: MessageSink): void {
+export function matchStreams(connections: readonly Connection[], messages: ConnectionSink): void {
   for (const { near, far } of connections) {
     if (isHttp2(near)) matchHeaders(near, far, messages);
     if (far === null || far === 'ambiguous') {
       addUnmatchedSide(near, far === null ? 'peerNotTraced' : 'ambiguous', messages);
       continue;
     }
+    messages.connected(near.threadEndpoints[0], far.threadEndpoints[0]);
     const conversation = new Conversation(near, far);
     matchDirection(near, far, conversation, messages);
     matchDirection(far, near, conversation, messages);

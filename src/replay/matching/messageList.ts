@@ -1,7 +1,7 @@
 // Creates matched and unmatched messages from the results of matching.
 
 import type { Transport, UnmatchedReason } from '../../model/vocabulary.ts';
-import type { MatchedMessage } from './messageOperations.ts';
+import type { MatchedAccept, MatchedMessage } from './messageOperations.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 export interface MessageFacts {
@@ -18,12 +18,27 @@ export interface MessageSink {
   received(receiver: ThreadEndpoint, receiveRow: number, reason: UnmatchedReason, facts: MessageFacts): void;
 }
 
-/** Calls `add` for each message. */
-export class MessageCreator implements MessageSink {
-  readonly #add: (message: MatchedMessage) => void;
+export interface ConnectionSink extends MessageSink {
+  /** The two sides of a connection. */
+  connected(one: ThreadEndpoint, other: ThreadEndpoint): void;
+}
 
-  constructor(add: (message: MatchedMessage) => void) {
+/** Calls `add` for each message, and `addAccept` for each connection whose `connect` and accept are known. */
+export class MessageCreator implements ConnectionSink {
+  readonly #add: (message: MatchedMessage) => void;
+  readonly #addAccept: ((accept: MatchedAccept) => void) | undefined;
+
+  constructor(add: (message: MatchedMessage) => void, addAccept?: (accept: MatchedAccept) => void) {
     this.#add = add;
+    this.#addAccept = addAccept;
+  }
+
+  connected(one: ThreadEndpoint, other: ThreadEndpoint): void {
+    const [{ opening: near, transport }, { opening: far }] = [one.of.endpoints[one.index], other.of.endpoints[other.index]];
+    const [connect, accept] = near?.kind === 'connect' ? [near, far] : [far, near];
+    if (connect?.kind !== 'connect' || accept?.kind !== 'accept') return;
+    const isInOrder = one.thread === other.thread ? connect.event < accept.event : connect.timeNs <= accept.timeNs;
+    if (isInOrder) this.#addAccept?.({ transport, connect: connect.event, accept: accept.event });
   }
 
   pair(

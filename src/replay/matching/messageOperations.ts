@@ -16,6 +16,22 @@ export interface MessageEndpoint {
   readonly received: number;
   /** The known HTTP messages in the stream. `offset` counts bytes in the direction of the `mark`. */
   readonly http: readonly HttpName[];
+  /** Undefined if it is not a socket, or if this was not recorded. */
+  readonly opening?: Opening | undefined;
+}
+
+/** The event with which one side opened a connection: the creation of a client's request, or the start of a server's callback. */
+export interface Opening {
+  readonly kind: 'connect' | 'accept';
+  readonly event: number;
+  readonly timeNs: number;
+}
+
+/** The events of both sides of a connection. */
+export interface MatchedAccept {
+  readonly transport: Transport;
+  readonly connect: number;
+  readonly accept: number;
 }
 
 export interface HttpName {

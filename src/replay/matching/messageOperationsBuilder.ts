@@ -8,6 +8,7 @@ import {
   type MessageEndpoint,
   type MessageOperationKind,
   messageOperationKinds,
+  type Opening,
   type ThreadMessages,
 } from './messageOperations.ts';
 
@@ -17,6 +18,7 @@ interface OpenEndpoint {
   key: string;
   readonly openedNs: number;
   closedNs: number | null;
+  opening: Opening | undefined;
   readonly http: HttpName[];
   /** Number of messages so far, including those in gaps. */
   sent: number;
@@ -60,7 +62,8 @@ export class MessageOperationsBuilder {
 
   #open(id: number, code: number, key: string, openedNs: number): number {
     const transport = transports[code] ?? 'pipe';
-    const index = this.#endpoints.push({ code, transport, key, openedNs, closedNs: null, http: [], sent: 0, received: 0 }) - 1;
+    const endpoint = { code, transport, key, openedNs, closedNs: null, opening: undefined, http: [], sent: 0, received: 0 };
+    const index = this.#endpoints.push(endpoint) - 1;
     this.#indexOf.set(id, index);
     return index;
   }
@@ -103,6 +106,11 @@ export class MessageOperationsBuilder {
   endpointKey(endpoint: number, key: string): void {
     const known = this.#endpoints[this.#find(endpoint)];
     if (known !== undefined) known.key = key;
+  }
+
+  setOpening(endpoint: number, opening: Opening | undefined): void {
+    const known = this.#endpoints[this.#find(endpoint)];
+    if (known !== undefined) known.opening = opening;
   }
 
   endpointClosed(timeNs: number, endpoint: number): void {

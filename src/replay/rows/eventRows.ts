@@ -22,7 +22,7 @@ export class EventRows extends GrowableColumns {
   source: Uint32Array = empty.uint32;
   cause: Int32Array = empty.int32;
   detail: Uint8Array = empty.uint8;
-  /** For each call of {@link link}: the event, and its name and detail before. */
+  /** For each call of {@link link}: the event, and its cause, name and detail before. */
   readonly #unlinked: number[] = [];
 
   /** Assigns the events that were added since the last call to the thread with these ranges. */
@@ -62,7 +62,7 @@ export class EventRows extends GrowableColumns {
 
   /** Adds what other threads have recorded about an event. Keeps its cause for −1, and its name for 0. */
   link(event: number, cause: number, name = 0, detail = 0): void {
-    this.#unlinked.push(event, this.name[event], this.detail[event]);
+    this.#unlinked.push(event, this.cause[event], this.name[event], this.detail[event]);
     if (cause >= 0) this.cause[event] = cause;
     if (name !== 0) this.name[event] = name;
     this.detail[event] = detail;
@@ -71,10 +71,10 @@ export class EventRows extends GrowableColumns {
   /** Reverts all calls of {@link link}, because later records can change how events match. */
   unlinkAll(): void {
     const saved = this.#unlinked;
-    for (let at = saved.length - 3; at >= 0; at -= 3) {
-      this.cause[saved[at]] = -1;
-      this.name[saved[at]] = saved[at + 1];
-      this.detail[saved[at]] = saved[at + 2];
+    for (let at = saved.length - 4; at >= 0; at -= 4) {
+      this.cause[saved[at]] = saved[at + 1];
+      this.name[saved[at]] = saved[at + 2];
+      this.detail[saved[at]] = saved[at + 3];
     }
     saved.length = 0;
   }

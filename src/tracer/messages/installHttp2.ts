@@ -110,17 +110,24 @@ class Http2Names {
     const handle = getSymbolProperty(stream, 'kHandle');
     const followedStream = typeof handle === 'object' && handle !== null ? this.#streams.of(handle) : undefined;
     if (followedStream === undefined) return undefined;
-    const key = followedStream.identity === null ? keyOf(stream) : null;
+    const socket = followedStream.identity === null ? socketOf(stream) : undefined;
+    const key = socket === undefined ? null : keyOf(stream, socket);
     if (key !== null) this.#streams.identify(followedStream, { transport: 'http2', key });
-    return this.#streams.ensureIdentified(followedStream) ? followedStream : undefined;
+    if (!this.#streams.ensureIdentified(followedStream)) return undefined;
+    // The first stream stands for its connection.
+    if (socket !== undefined && stream.id === 1) this.#streams.recordHandle(followedStream.endpoint, socket);
+    return followedStream;
   }
 }
 
-/** `<local address>><peer address> <stream id>`; null if the connection's socket has no addresses. */
-function keyOf({ id, session }: Http2Stream): string | null {
+function socketOf({ session }: Http2Stream): StreamHandle | undefined {
   const socket = session && getSymbolProperty(session, 'socket');
-  const handle = (socket as { readonly _handle?: StreamHandle } | undefined)?._handle;
-  const identity = handle && tcpIdentity(handle, 'tcp');
+  return (socket as { readonly _handle?: StreamHandle | null } | undefined)?._handle ?? undefined;
+}
+
+/** `<local address>><peer address> <stream id>`; null if the connection's socket has no addresses. */
+function keyOf({ id }: Http2Stream, socket: StreamHandle): string | null {
+  const identity = tcpIdentity(socket, 'tcp');
   return identity && id !== undefined ? `${identity.key} ${id}` : null;
 }
 

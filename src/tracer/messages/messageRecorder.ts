@@ -3,7 +3,10 @@
 import { codeOf, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
 
-type MessageRecords = Pick<Records, 'endpointKey' | 'endpointClosed' | 'send' | 'receive' | 'write' | 'read' | 'http' | 'asyncCancel'>;
+type MessageRecords = Pick<
+  Records,
+  'endpointKey' | 'endpointHandle' | 'endpointClosed' | 'send' | 'receive' | 'write' | 'read' | 'http' | 'asyncCancel'
+>;
 
 export interface MessageRecorder {
   /** True while the tracer itself works on the program's thread. */

@@ -10,6 +10,8 @@ export interface StreamHandle {
   readonly bytesRead: number;
   readonly bytesWritten: number;
   readonly fd?: number;
+  /** Of a TLS handle: that of its socket. */
+  readonly _parent?: Partial<StreamHandle> | null;
   getAsyncId(): number;
 }
 
@@ -181,7 +183,16 @@ export class Streams {
     if (identity === null) return false;
     stream.identity = identity;
     stream.endpoint = defineEndpoint(this.#recorder, identity.transport, identity.key);
+    if (identity.transport === 'tcp' || identity.transport === 'tls' || identity.transport === 'unix')
+      this.recordHandle(stream.endpoint, stream.handle);
     return true;
+  }
+
+  /** Records which socket an endpoint uses. Without the async hook, its `connect` or accept has no records. */
+  recordHandle(endpoint: number, handle: StreamHandle): void {
+    if (!this.#resources.isEnabled) return;
+    const asyncId = (handle._parent ?? handle).getAsyncId?.() ?? 0;
+    if (asyncId > 0) this.#recorder.begin().endpointHandle(endpoint, asyncId);
   }
 
   #internalEndpoint(stream: Stream): number {

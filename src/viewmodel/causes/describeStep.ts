@@ -2,6 +2,7 @@
 
 import type { Moment, Step } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { isAccept } from '../../analysis/path/arrivals.ts';
 import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
@@ -102,6 +103,8 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: Step): 
   if (kind === 'start' && cause >= 0) return { ...wordEvent(index, cause), text: t('{0} started up', shortThreadName(trace, to.thread)) };
   const own = { ...wordEvent(index, event), source: sourceOfEvent(trace, cause) };
   if (kind === 'join') return { ...own, text: t('{0} exited', shortThreadName(trace, from.thread)) };
+  if (isAccept(trace, event))
+    return { ...own, text: t('connection from {0} to {1}', shortThreadName(trace, from.thread), receiverText(index, from.atNs, to)) };
   if (own.select.kind !== 'message') return own;
   const receiver = cause < 0 ? shortThreadName(trace, to.thread) : receiverText(index, from.atNs, to);
   if (cause < 0 || trace.messages.name[own.select.index] !== 0)

@@ -21,6 +21,7 @@ export type ActionKind =
   | 'await'
   | 'timer'
   | 'io'
+  | 'unknown'
   | 'child'
   | 'blocked'
   | 'ready'
@@ -51,6 +52,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     label: translatable('{0} waited for I/O'),
     short: translatable('I/O in {0}'),
     cost: translatable('waiting for I/O in {0}'),
+  },
+  unknown: {
+    state: 'waiting',
+    label: translatable('{0} waited for an unknown cause'),
+    short: translatable('waiting in {0}'),
+    cost: translatable('waiting in {0}'),
   },
   child: {
     state: 'waiting',

@@ -8,6 +8,7 @@ import type { LaneIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
+import { formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { hasRunFailed } from '../overview.ts';
 import { allTime } from '../statistics/laneTimes.ts';
@@ -17,7 +18,7 @@ import { criticalSteps } from './criticalSteps.ts';
 import { gotStuck, headlineOf } from './headline.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
-import { binSteps, totalsByAction, totalTime } from './steps.ts';
+import { type ActionStep, binSteps, totalsByAction, totalTime } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
@@ -52,7 +53,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
   const ofRun = {
     ...whole,
-    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace) },
+    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path) },
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
     lastOutput: endsWithReport ? null : lastOutputOf(index),
     noFindings: failure ?? describeNoFindings(trace),
@@ -69,9 +70,11 @@ function describeUnexplainedFailure(trace: Trace): string | null {
   return requests === null ? null : t('{0}. No other problems found.', requests);
 }
 
-function noteOnTime(trace: Trace): string | undefined {
+function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefined {
   const level = trace.header.level !== 'full' && t('At the watch level, a wait includes the code that it waited for.');
-  return [level, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
+  const guess = path.findLast(({ presumesTimer }) => presumesTimer);
+  const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
+  return [level, doubt, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

@@ -27,7 +27,10 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
   const actionOf = createActions();
   const steps: ActionStep[] = [];
+  /** The end of the last wait for a timer, unless a message has followed it. */
+  let timerEndNs = -1;
   for (const step of yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks)) {
+    const wait = step.row?.kind === 'wait' ? step.row.index : -1;
     steps.push({
       fromNs: step.startNs,
       toNs: step.endNs,
@@ -35,13 +38,16 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
       hue: hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
       waiter: waiterOf(trace, step),
+      presumesTimer: step.isGuess && timerEndNs > trace.waits.startNs.at(wait),
     });
+    if (step.what === 'message') timerEndNs = -1;
+    else if (step.what === 'waited' && wait >= 0 && kindOfWait(trace, trace.waits.task[wait]) === 'timer') timerEndNs = step.endNs;
     if (steps.length % stepsBetweenPauses === 0) yield;
   }
   return steps;
 }
 
-function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs, endNs }: PathStep, actionOf: ActionOf): Action {
+function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs, endNs, isGuess }: PathStep, actionOf: ActionOf): Action {
   const { tasks, slices, waits, events } = trace;
   const threadName = shortThreadName(trace, thread);
   const subject = location === null || anonymous.test(name) ? threadName : name;
@@ -64,7 +70,7 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
     case 'waited':
       if (row === null) return actionOf('wait', subject, location);
       if (row.kind === 'event') return actionOf('exit', shortThreadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
-      return actionOf(kindOfWait(trace, waits.task[row.index]), subject, location);
+      return actionOf(isGuess ? 'unknown' : kindOfWait(trace, waits.task[row.index]), subject, location);
   }
 }
 

@@ -12,6 +12,8 @@ export interface ActionStep extends TimeRange {
   readonly select: StoryItem;
   /** The function that the step is named after, if `select` belongs to a timer or another callback that it waited for. */
   readonly waiter?: LaneIndex | undefined;
+  /** Whether it is a wait with an unknown cause, and the path is only presumed to lead through the timer before it. */
+  readonly presumesTimer?: boolean | undefined;
 }
 
 /** The largest first. `steps` are in order of time. O(steps in the range). */

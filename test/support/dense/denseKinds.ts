@@ -137,6 +137,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     'used sockets': { repeat: (at) => [endpoint('tcp', name(at)), ['write', 1, at + 1, 0, 1]] },
   },
   endpointKey: {},
+  endpointHandle: {},
   endpointClosed: {},
   endpointSnapshot: {},
   send: {
