@@ -2,6 +2,7 @@
 
 import type { Theme } from '../theme/theme.ts';
 import { type Scale, xOf } from './scale.ts';
+import { setFont, textWidth } from './text.ts';
 
 interface AxisTick {
   readonly timeNs: number;
@@ -16,7 +17,7 @@ export interface AxisData {
 export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: Scale, theme: Theme): void {
   ctx.fillStyle = theme.background;
   ctx.fillRect(0, 0, scale.width, scale.height);
-  ctx.font = `11px ${theme.font}`;
+  setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   // The view can move away from the time that the pointer was on.
   const cursorX = data.cursor === null ? -1 : xOf(scale, data.cursor.timeNs);
@@ -28,7 +29,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
     ctx.fillRect(x, scale.height - 8, 1, 8);
     ctx.fillStyle = theme.dim;
     // Omits a label that doesn't fit, because a truncated time would be misleading.
-    const right = x + 4 + ctx.measureText(label).width;
+    const right = x + 4 + textWidth(ctx, label);
     const isCovered = box !== null && right > box.left && x < box.left + box.width;
     if (right <= scale.width && !isCovered) ctx.fillText(label, x + 4, scale.height / 2);
   }
@@ -37,7 +38,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
 
 function cursorBox(ctx: CanvasRenderingContext2D, cursor: AxisTick, scale: Scale): { readonly left: number; readonly width: number } {
   const x = xOf(scale, cursor.timeNs);
-  const width = ctx.measureText(cursor.label).width + 12;
+  const width = textWidth(ctx, cursor.label) + 12;
   const left = Math.min(Math.max(x - width / 2, 0), Math.max(0, scale.width - width));
   return { left, width };
 }

@@ -5,6 +5,7 @@ import { grayHue } from '../../src/layout/hue.ts';
 import type { Theme } from '../theme/theme.ts';
 import { hatchOf } from './hatch.ts';
 import { barHeightOf, barTopOf, type Scale, visibleRowRange } from './scale.ts';
+import { setFont, textWidth } from './text.ts';
 
 const areaOpacity = 0.32;
 /** For the part between the mean and the peak. */
@@ -93,11 +94,11 @@ export function drawCounterScales(ctx: CanvasRenderingContext2D, rows: readonly 
 }
 
 export function drawScaleLabel(ctx: CanvasRenderingContext2D, text: string, y: number, theme: Theme): void {
-  ctx.font = `10px ${theme.font}`;
+  setFont(ctx, `10px ${theme.font}`);
   ctx.textBaseline = 'top';
   ctx.globalAlpha = 0.75;
   ctx.fillStyle = theme.background;
-  ctx.fillRect(2, y - 1, ctx.measureText(text).width + 4, 12);
+  ctx.fillRect(2, y - 1, textWidth(ctx, text) + 4, 12);
   ctx.globalAlpha = 1;
   ctx.fillStyle = theme.dim;
   ctx.fillText(text, 4, y);

@@ -4,9 +4,9 @@ import type { Row } from '../../src/layout/geometry.ts';
 import { grayHue } from '../../src/layout/hue.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
-import { fitText } from './drawSlices.ts';
 import { hatchOf } from './hatch.ts';
 import { middleOf, type Scale, visibleRowRange, xOf, yOf } from './scale.ts';
+import { fitText, setFont, textWidth } from './text.ts';
 
 const padding = 8;
 const swatchWidth = 14;
@@ -27,7 +27,7 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   const lastStrip = background.rows.slice(first, last).findLastIndex(({ kind }) => kind === 'thread');
   const gridTop = lastStrip < 0 ? 0 : yOf(scale, first + lastStrip + 1);
   for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), gridTop, 1, scale.height);
-  ctx.font = `11px ${theme.font}`;
+  setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (let at = first; at < last; at++) {
     const { kind, rowInGroup, startsBlock, note, hasLegend } = background.rows[at];
@@ -51,7 +51,7 @@ function drawStrengths(ctx: CanvasRenderingContext2D, y: number, scale: Scale, t
   ] as const;
   let x = padding;
   for (const [style, text] of entries) {
-    const end = x + swatchWidth + 5 + ctx.measureText(text).width;
+    const end = x + swatchWidth + 5 + textWidth(ctx, text);
     if (end > scale.width) return;
     ctx.fillStyle = theme.background;
     ctx.fillRect(x - padding, y - 8, end - x + 2 * padding, 16);

@@ -23,23 +23,6 @@ export function drawSlices(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
   }
 }
 
-const widths = new Map<string, number>();
-
-/** Truncates the text with an ellipsis to fit. Returns an empty string if fewer than three letters fit. */
-export function fitText(ctx: CanvasRenderingContext2D, text: string, width: number): string {
-  const key = `${ctx.font}\n${text}`;
-  let full = widths.get(key);
-  if (full === undefined) {
-    full = ctx.measureText(text).width;
-    if (widths.size > 5_000) widths.clear();
-    widths.set(key, full);
-  }
-  if (full <= width) return text;
-  // Estimated from the average letter width, which is much faster than measuring every possible length.
-  const letters = Math.floor(((width - 8) / full) * text.length);
-  return letters < 3 ? '' : `${text.slice(0, letters)}…`;
-}
-
 /** Marks an error in addition to the red outline, so that it does not depend on color alone. */
 export function drawFlag(ctx: CanvasRenderingContext2D, left: number, top: number, theme: Theme): void {
   ctx.fillStyle = theme.alarm;

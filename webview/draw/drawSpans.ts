@@ -6,8 +6,9 @@ import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
-import { drawFlag, fitText } from './drawSlices.ts';
+import { drawFlag } from './drawSlices.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale } from './scale.ts';
+import { fitText, setFont } from './text.ts';
 import { drawTag, tagFont, tagHeight, tagWidth } from './threads/tags.ts';
 
 export function drawSpans(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
@@ -85,7 +86,7 @@ function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height,
   ctx.fillRect(left, top, width, height);
   ctx.globalAlpha = 1;
   if (width < minNamedWidth || height < minNamedHeight) return;
-  ctx.font = `11px ${theme.font}`;
+  setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   ctx.fillStyle = theme.foreground;
   ctx.fillText(fitText(ctx, `${outcomeSigns[outcome]} ${name}`, width - 2 * textPadding), left + textPadding, top + height / 2);
@@ -112,7 +113,7 @@ function drawUnderline(ctx: CanvasRenderingContext2D, box: Box, theme: Theme): v
 /** Explains a part of a strip that is wide enough. */
 function drawCaption(ctx: CanvasRenderingContext2D, text: string, box: Box, theme: Theme): void {
   if (box.width < minNamedWidth) return;
-  ctx.font = tagFont(theme);
+  setFont(ctx, tagFont(theme));
   const width = tagWidth(ctx, text);
   const tag = { text, width, left: box.left + (box.width - width) / 2, top: Math.round(box.top + (box.height - tagHeight) / 2) };
   if (width + 2 * textPadding <= box.width) drawTag(ctx, tag, theme.dim, theme);

@@ -5,6 +5,7 @@ import type { Theme } from '../theme/theme.ts';
 import { fillBars } from './fillBars.ts';
 import { hatchOf } from './hatch.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
+import { setFont, textWidth } from './text.ts';
 
 /** Leaves room for the flag of a finding. */
 const labelIndent = 22;
@@ -20,18 +21,18 @@ export function drawWaits(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scal
 }
 
 function drawWaitLabels(ctx: CanvasRenderingContext2D, { waitLabels = [], originNs }: Tile, scale: Scale, theme: Theme): void {
-  ctx.font = `11px ${theme.font}`;
+  setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (const { from, to, row, hue, texts } of waitLabels) {
     if (!isRowVisible(scale, row)) continue;
     const left = Math.round(Math.max(0, xOf(scale, originNs + from))) + labelIndent;
     const room = Math.min(scale.width, xOf(scale, originNs + to)) - left - labelPadding;
-    const text = texts.find((each) => ctx.measureText(each).width <= room);
+    const text = texts.find((each) => textWidth(ctx, each) <= room);
     if (text === undefined) continue;
     const y = barTopOf(scale, row) + barHeightOf(scale, row) / 2;
     // Covers the line that waits have in high contrast.
     ctx.fillStyle = theme.hues[hue].waiting;
-    if (theme.outlined) ctx.fillRect(left - labelPadding, y - 2, ctx.measureText(text).width + 2 * labelPadding, 4);
+    if (theme.outlined) ctx.fillRect(left - labelPadding, y - 2, textWidth(ctx, text) + 2 * labelPadding, 4);
     ctx.fillStyle = theme.foreground;
     ctx.fillText(text, left, y + 0.5);
   }

@@ -2,6 +2,7 @@
 
 import type { Theme } from '../../theme/theme.ts';
 import type { Scale } from '../scale.ts';
+import { setFont, textWidth } from '../text.ts';
 import type { Box, CauseShapes, Spot } from './causeShapes.ts';
 
 const labelHeight = 18;
@@ -10,8 +11,10 @@ const labelPadding = 6;
 const minDashedHeight = 8;
 
 export function drawCauses(ctx: CanvasRenderingContext2D, { boxes, segments, markers }: CauseShapes, scale: Scale, theme: Theme): void {
+  // Setting a font makes the browser update the styles of the page.
+  if (boxes.length + segments.length + markers.length === 0) return;
   ctx.save();
-  ctx.font = `12px ${theme.font}`;
+  setFont(ctx, `12px ${theme.font}`);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const box of boxes) drawBox(ctx, box, theme);
@@ -77,7 +80,7 @@ function drawLabel(ctx: CanvasRenderingContext2D, { center, texts, maxWidth }: L
   const y = Math.round(center.y - labelHeight / 2);
   if (y < -labelHeight || y > scale.height) return;
   for (const text of texts) {
-    const width = ctx.measureText(text).width + 2 * labelPadding;
+    const width = textWidth(ctx, text) + 2 * labelPadding;
     const x = Math.max(0, Math.min(scale.width - width, center.x - width / 2));
     const covers = (other: Box): boolean => x < other.x + other.width && other.x < x + width && Math.abs(other.y - y) < labelHeight;
     if (width > Math.min(maxWidth, scale.width) || taken.some(covers)) continue;

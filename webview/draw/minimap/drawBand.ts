@@ -4,6 +4,7 @@ import type { CssPixels, Nanoseconds } from '../../../src/model/units.ts';
 import type { BandSegment } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import type { Theme } from '../../theme/theme.ts';
+import { setFont, textWidth } from '../text.ts';
 import { joinRepeats } from './joinRepeats.ts';
 
 export interface BandScale {
@@ -47,7 +48,7 @@ export function drawBand(ctx: CanvasRenderingContext2D, { segments, highlighted 
 }
 
 function drawLabels(ctx: CanvasRenderingContext2D, { segments, highlighted }: Band, scale: BandScale, theme: Theme): void {
-  ctx.font = `600 11px ${theme.font}`;
+  setFont(ctx, `600 11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   const y = scale.top + scale.height / 2;
   for (const segment of segments) {
@@ -60,7 +61,7 @@ function drawLabels(ctx: CanvasRenderingContext2D, { segments, highlighted }: Ba
     const isFaded = highlighted !== null && highlighted !== largest.action.id;
     // Covers the gaps between repeats.
     ctx.fillStyle = runningNs > 0 ? colors.fill : colors.waiting;
-    if (!isFaded) ctx.fillRect(left + padding, y - 5, ctx.measureText(label).width, 11);
+    if (!isFaded) ctx.fillRect(left + padding, y - 5, textWidth(ctx, label), 11);
     ctx.globalAlpha = isFaded ? fadedAlpha : 1;
     ctx.fillStyle = runningNs > 0 ? colors.text : theme.foreground;
     ctx.fillText(label, left + padding, y + 0.5);
@@ -73,5 +74,5 @@ function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns } }
   const { shortLabel } = action;
   const [word] = shortLabel.split(' ');
   const labels = [`${shortLabel}  ${formatDuration(ns)}`, shortLabel, word, ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`)];
-  return labels.find((label) => ctx.measureText(label).width <= width) ?? '';
+  return labels.find((label) => textWidth(ctx, label) <= width) ?? '';
 }

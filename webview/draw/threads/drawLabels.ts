@@ -2,9 +2,9 @@
 
 import type { Tile } from '../../../src/layout/geometry.ts';
 import type { Theme } from '../../theme/theme.ts';
-import { fitText } from '../drawSlices.ts';
 import { spanShape } from '../drawSpans.ts';
 import { barTopOf, isRowVisible, type Scale } from '../scale.ts';
+import { fitText, setFont } from '../text.ts';
 import { drawTag, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from './tags.ts';
 
 /** A text that may use the pixels from `left` to `right`. */
@@ -25,7 +25,7 @@ const gap = 16;
 
 /** Returns what it has drawn. */
 export function drawLabels(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): readonly Tag[] {
-  ctx.font = tagFont(theme);
+  setFont(ctx, tagFont(theme));
   function shorten(label: Label): Label {
     const text = fitText(ctx, label.text, label.right - label.left - 2 * tagPadding);
     return { ...label, text, right: label.left + tagWidth(ctx, text) };

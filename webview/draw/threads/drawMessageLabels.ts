@@ -4,6 +4,7 @@ import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { barHeightOf, barTopOf, type Scale } from '../scale.ts';
+import { setFont } from '../text.ts';
 import { slowPaths, type VisibleMessages } from './drawMessages.ts';
 import type { MessagePath } from './messagePaths.ts';
 import { drawTag, fitsAmong, type Tag, tagFont, tagHeight, tagWidth } from './tags.ts';
@@ -18,7 +19,7 @@ export function drawMessageLabels(
   scale: Scale,
   theme: Theme,
 ): void {
-  ctx.font = tagFont(theme);
+  setFont(ctx, tagFont(theme));
   const total = totalTag(ctx, messages, scale);
   if (total !== null) drawTag(ctx, total, theme.dim, theme);
   const tags = total === null ? [...taken] : [...taken, total];

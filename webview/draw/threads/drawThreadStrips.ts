@@ -5,9 +5,9 @@ import { grayHue } from '../../../src/layout/hue.ts';
 import type { BusyColumns, Interval, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
 import { countBefore } from '../../../src/model/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
-import { fitText } from '../drawSlices.ts';
 import { fillColumns } from '../fillColumns.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
+import { fitText, setFont, textWidth } from '../text.ts';
 
 /** So that the shortest slice is still visible. */
 const minColumnHeight = 2;
@@ -16,6 +16,13 @@ const minSolidWidth = 3;
 const minShortenedWidth = 56;
 const textPadding = 5;
 
+/** By pixel. Shared by all strips, because allocating them takes longer than filling them. */
+interface Buffers {
+  readonly shares: Float32Array;
+  readonly busy: Uint8Array;
+  readonly user: Uint8Array;
+}
+
 export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
   const scale = scaleOf(tile, screen);
   for (const strip of tile.threads) if (isRowVisible(scale, strip.row)) drawLives(ctx, strip, scale, theme);
@@ -23,9 +30,11 @@ export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, scree
 
 export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
   const scale = scaleOf(tile, screen);
+  const pixels = Math.ceil(scale.width);
+  const buffers = { shares: new Float32Array(pixels), busy: new Uint8Array(pixels), user: new Uint8Array(pixels) };
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
-    drawColumns(ctx, strip, scale, theme);
+    drawColumns(ctx, strip, buffers, scale, theme);
     drawNames(ctx, strip, scale, theme);
   }
 }
@@ -54,8 +63,8 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
 }
 
 /** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
-function sharesByPixel({ from, to, share }: BusyColumns, { fromNs, nsPerPixel, width }: Scale): Float32Array {
-  const shares = new Float32Array(Math.ceil(width));
+function sharesByPixel({ from, to, share }: BusyColumns, { fromNs, nsPerPixel }: Scale, shares: Float32Array): Float32Array {
+  shares.fill(0);
   const end = countBefore(from.length, (i) => from[i] <= fromNs + shares.length * nsPerPixel);
   for (let i = countBefore(end, (each) => to[each] < fromNs); i < end; i++) {
     let left = Math.max(0, (from[i] - fromNs) / nsPerPixel);
@@ -70,11 +79,11 @@ function sharesByPixel({ from, to, share }: BusyColumns, { fromNs, nsPerPixel, w
   return shares;
 }
 
-function heightsOf(shares: Float32Array, fullHeight: number): Uint8Array {
-  const heights = new Uint8Array(shares.length);
-  for (let x = 0; x < shares.length; x++)
-    if (shares[x] > 0) heights[x] = Math.max(minColumnHeight, Math.round(Math.min(1, shares[x]) * fullHeight));
-  return heights;
+function fillHeights(heights: Uint8Array, shares: Float32Array, fullHeight: number): void {
+  for (let x = 0; x < shares.length; x++) {
+    const height = shares[x] < 1 ? (shares[x] * fullHeight + 0.5) | 0 : fullHeight;
+    heights[x] = shares[x] > 0 && height < minColumnHeight ? minColumnHeight : height;
+  }
 }
 
 /** Lowers or raises the columns that are hidden to their left neighbor, so that they need no rectangles of their own. */
@@ -83,10 +92,11 @@ function levelHidden(heights: Uint8Array, inFront: Uint8Array): Uint8Array {
   return heights;
 }
 
-function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
+function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares, busy, user }: Buffers, scale: Scale, theme: Theme): void {
   const fullHeight = barHeightOf(scale, strip.row);
   const bottom = barTopOf(scale, strip.row) + fullHeight;
-  const [busy, user] = [strip.busy, strip.user].map((columns) => heightsOf(sharesByPixel(columns, scale), fullHeight));
+  fillHeights(busy, sharesByPixel(strip.busy, scale, shares), fullHeight);
+  fillHeights(user, sharesByPixel(strip.user, scale, shares), fullHeight);
   ctx.fillStyle = theme.hues[grayHue].fill;
   fillColumns(ctx, levelHidden(busy, user), bottom);
   ctx.fillStyle = theme.hues[strip.hue].fill;
@@ -96,7 +106,7 @@ function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: S
 function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Scale, theme: Theme): void {
   const [top, height] = [barTopOf(scale, strip.row), barHeightOf(scale, strip.row)];
   if (strip.labels.length === 0) return;
-  ctx.font = `600 12px ${theme.font}`;
+  setFont(ctx, `600 12px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (const label of strip.labels) {
     const [left, width] = pixelsOf(label, scale);
@@ -106,8 +116,9 @@ function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, scale: Sca
     // Separates the slice from the next one.
     ctx.fillStyle = colors.calling;
     ctx.fillRect(left + width - 1, top, 1, height);
-    const shortened = room < minShortenedWidth ? '' : fitText(ctx, label.texts.at(-1)!, room);
-    const text = label.texts.find((text) => fitText(ctx, text, room) === text) ?? shortened;
+    const whole = label.texts.find((text) => textWidth(ctx, text) <= room);
+    const text = whole ?? (room < minShortenedWidth ? '' : fitText(ctx, label.texts.at(-1)!, room));
+    if (text === '') continue;
     ctx.fillStyle = colors.text;
     ctx.fillText(text, left + textPadding + 1, top + height / 2 + 0.5);
   }

@@ -2,6 +2,7 @@
 
 import type { Theme } from '../../theme/theme.ts';
 import type { Scale } from '../scale.ts';
+import { textWidth } from '../text.ts';
 
 export interface Tag {
   readonly text: string;
@@ -18,7 +19,7 @@ export function tagFont(theme: Theme): string {
 }
 
 export function tagWidth(ctx: CanvasRenderingContext2D, text: string): number {
-  return ctx.measureText(text).width + 2 * tagPadding;
+  return textWidth(ctx, text) + 2 * tagPadding;
 }
 
 /** Whether the tag is completely on screen and covers no other one. */

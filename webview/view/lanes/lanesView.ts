@@ -42,6 +42,8 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
   const renderer = createCanvasRenderer(scene, focus);
   let width = 1;
   let height = 1;
+  /** The scene and the pointer can both request the top layer for the same frame. */
+  let focusedFor: { readonly state: ViewState; readonly theme: Theme } | null = null;
 
   const scale = (): Scale => {
     const { window, scrollTop, rows, rowOptions } = store.get();
@@ -60,6 +62,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       height = Math.max(1, timeline.clientHeight);
       renderer.resize(width, height, devicePixelRatio);
       axis.measure();
+      focusedFor = null;
     },
     paintScene(tile, theme) {
       const { rows, detail, window, causes } = store.get();
@@ -77,6 +80,8 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       labels.show(store.get(), now, tile);
     },
     paintFocus(theme) {
+      if (focusedFor?.state === store.get() && focusedFor.theme === theme) return;
+      focusedFor = { state: store.get(), theme };
       const { position, range, cursorNs, selection } = store.get();
       const selected = position === null || selection?.kind === 'lane' ? null : { interval: position, row: position.row };
       const causes = causeShapes(store.get(), scale());
@@ -114,6 +119,8 @@ function createScroller(
   const spacer = element('div', { class: 'spacer' });
   const scroller = element('div', { class: 'lanes' }, spacer, pane);
   const maxScrollTop = (): number => Math.max(0, totalHeight(store.get().rows) - height());
+  /** Reading the position of the scroll bar in each frame would force a layout. */
+  let syncedFor = '';
   scroller.addEventListener('scroll', () => {
     if (scroller.scrollTop !== Math.round(store.get().scrollTop)) store.update({ scrollTop: scroller.scrollTop });
   });
@@ -125,6 +132,9 @@ function createScroller(
     },
     syncScroll() {
       const { rows, scrollTop } = store.get();
+      const inputs = `${totalHeight(rows)} ${height()} ${scrollTop}`;
+      if (inputs === syncedFor) return;
+      syncedFor = inputs;
       spacer.style.height = `${totalHeight(rows)}px`;
       if (scrollTop > maxScrollTop()) store.update({ scrollTop: maxScrollTop() });
       const wanted = Math.round(Math.min(scrollTop, maxScrollTop()));
