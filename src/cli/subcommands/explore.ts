@@ -11,6 +11,7 @@ import { readCount, readMs } from '../explore/optionValues.ts';
 import type { Installation } from '../installation.ts';
 import type { ParsedOptions } from '../options.ts';
 import { printableJson } from '../printable.ts';
+import { readProgram } from '../readProgram.ts';
 import { readQuantity } from '../recordingOptions.ts';
 import { styleFor } from '../style.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -51,15 +52,9 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
 }
 
 function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'onProgress'> {
-  const [first, ...rest] = parsed.positionals;
-  if (first === undefined) throw new UsageError(`expected a ${parsed.hasSeparator ? 'command' : 'program'} to run, found nothing`);
   const searchMs = readMs(parsed, 'for');
   return {
-    kind: parsed.hasSeparator ? 'command' : 'program',
-    command: [first, ...rest],
-    cwd: process.cwd(),
-    environment: process.env,
-    node: parsed.values.get('node'),
+    ...readProgram(parsed),
     isInPlace: parsed.flags.has('in-place'),
     seed: readQuantity(parsed, 'seed', (text) => (/^\d{1,12}$/.test(text) ? Number(text) : null), 'a whole number') ?? 0,
     maxRuns: readCount(parsed, 'runs') ?? (searchMs === null ? defaultRuns : null),

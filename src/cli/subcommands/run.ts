@@ -17,11 +17,11 @@ import type { ParsedOptions } from '../options.ts';
 import { writeOutput } from '../output.ts';
 import { printable } from '../printable.ts';
 import { showProgress } from '../progress.ts';
+import { readProgram } from '../readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../runReport.ts';
 import { printSaves } from '../savedText.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
@@ -56,14 +56,8 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {
-  const [first, ...rest] = parsed.positionals;
-  if (first === undefined) throw new UsageError(`expected a ${parsed.hasSeparator ? 'command' : 'program'} to run, found nothing`);
   return {
-    kind: parsed.hasSeparator ? 'command' : 'program',
-    command: [first, ...rest],
-    cwd: process.cwd(),
-    environment: process.env,
-    node: parsed.values.get('node'),
+    ...readProgram(parsed),
     out: parsed.values.get('out'),
     ...readRecordingOptions(parsed),
     saving: printSaves(parsed.flags.has('quiet')),
