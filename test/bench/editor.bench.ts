@@ -11,6 +11,7 @@ import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { findChromium } from './timelinePage.ts';
 import { makeMix } from './workloads/makeMix.ts';
 
 const commandLine = join(import.meta.dirname, '../../dist/cli.cjs');
@@ -18,6 +19,7 @@ const events = Number(process.env.BENCH_EVENTS ?? 1e6);
 const megabyte = 1e6;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  process.env.CHROMIUM_PATH = await findChromium();
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   const extension = packExtension();
   recordTraces(folder);

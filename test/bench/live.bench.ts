@@ -9,6 +9,7 @@ import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
+import { findChromium } from './timelinePage.ts';
 
 const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
 const seconds = Number(process.env.BENCH_SECONDS ?? 10);
@@ -35,6 +36,7 @@ for (let done = 0; Date.now() < start + ${seconds * 1000}; await sleep(5)) {
 const callsPerSecond = 14_000;
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  process.env.CHROMIUM_PATH = await findChromium();
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   writeFileSync(join(folder, 'small.mjs'), shortProgram);
   writeFileSync(join(folder, 'busy.mjs'), busyProgram);

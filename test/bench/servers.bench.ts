@@ -22,7 +22,8 @@ const warmUpRounds = 10;
 /** V8 shrinks the heap of a process that is idle some seconds after its start, and then compiles much of its code again. */
 const settleMs = 12_000;
 
-const variants = ['watch', 'closer look', 'full', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
+/** `request times` and `empty hooks` are the lower bounds of `watch` and `full`. */
+const variants = ['watch', 'closer look', 'full', 'request times', 'empty hooks', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
 type Variant = (typeof variants)[number];
 
 interface Server {
@@ -49,15 +50,18 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
     const options = { command: [], cwd: root, environment: process.env, level, preload: join(root, 'dist/preload.cjs') };
     return [[], programEnvironment(process.env, prepareRun(folder, options).contract)];
   };
+  const preload = (file: string): readonly string[] => ['--require', join(import.meta.dirname, 'peers', file)];
   const peer = (file: string, environment: NodeJS.ProcessEnv = {}): Launch => {
     const PEERS = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
-    return [['--require', join(import.meta.dirname, 'peers', file)], { ...process.env, ...environment, PEERS }];
+    return [preload(file), { ...process.env, ...environment, PEERS }];
   };
   const datadog = { DD_TRACE_AGENT_URL: `http://127.0.0.1:${agentPort}`, DD_INSTRUMENTATION_TELEMETRY_ENABLED: 'false' };
   const launches: Readonly<Record<Variant, () => Launch>> = {
     watch: () => traced('watch'),
     'closer look': () => traced('watch'),
     full: () => traced('full'),
+    'request times': () => [preload('requestTimes.cjs'), process.env],
+    'empty hooks': () => [preload('emptyHooks.cjs'), process.env],
     '--cpu-prof': () => [['--cpu-prof', `--cpu-prof-dir=${folder}`], process.env],
     OpenTelemetry: () => peer('openTelemetry.cjs'),
     'dd-trace': () => peer('datadog.cjs', { ...datadog, DD_REMOTE_CONFIGURATION_ENABLED: 'false', DD_TRACE_STARTUP_LOGS: 'false' }),

@@ -30,9 +30,13 @@ interface Finder {
   ensureChromium(): string;
 }
 
-export async function launchBrowser(): Promise<Browser> {
+export async function findChromium(): Promise<string> {
   const { ensureChromium } = (await import(new URL('../../scripts/ensureChromium.mjs', import.meta.url).href)) as Finder;
-  return chromium.launch({ executablePath: ensureChromium(), args: launchArguments });
+  return ensureChromium();
+}
+
+export async function launchBrowser(): Promise<Browser> {
+  return chromium.launch({ executablePath: await findChromium(), args: launchArguments });
 }
 
 /** Opens a page file and waits until slices are on screen. */
