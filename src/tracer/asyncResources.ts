@@ -3,6 +3,7 @@
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { ranSinceReading } from './clock.ts';
 import { util } from './nodeUtil.ts';
+import { OwnResources } from './ownResources.ts';
 import { getSymbolProperty, guarded } from './patchMethod.ts';
 import { PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';
@@ -45,6 +46,7 @@ export class RecordedResources implements AsyncResources {
   readonly #types: ResourceTypeTable;
   /** Pending ticks whose creation was recorded. */
   readonly #ticks = new PendingTicks();
+  readonly own: OwnResources = new OwnResources();
   lastAsyncId = 0;
   isEnabled = false;
   readonly #hook = this.#createHook();
@@ -55,20 +57,10 @@ export class RecordedResources implements AsyncResources {
   readonly #earlierIds = new Set<number>();
   #onEarlier: EarlierResource = () => {};
   readonly #watched = new Map<number, BeforeCallback>();
-  /** Async ids of resources that the tracer created while {@link Recorder.isSuppressed} was set. */
-  readonly #suppressedIds = new Set<number>();
-  /** The tracer's flush timer. */
-  #timer: object | undefined;
-  /** Async id of that timer. Changes whenever it is restarted after it has fired. */
-  #timerId = 0;
-  /** Async id of the tracer's inspector session, if it has one. */
-  #sessionId = -1;
   #depth = 0;
   /** When the recording policy was last checked. */
   #checkedAt = Number.NEGATIVE_INFINITY;
   readonly #includesPromises = getSymbolProperty(this.#hook, 'kNoPromiseHook') !== true;
-  /** Wrappers around the callbacks of the program's own async hooks. */
-  readonly #filters = new WeakSet<object>();
 
   constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
@@ -130,27 +122,6 @@ export class RecordedResources implements AsyncResources {
     return createHook(callbacks);
   }
 
-  /** Wraps the callbacks of one of the program's async hooks, so that it doesn't see the tracer's timer and inspector session. */
-  hideTimerFrom(hook: object): void {
-    for (const name of ['before', 'after']) {
-      const symbol = Object.getOwnPropertySymbols(hook).find(({ description }) => description === name);
-      const callback: unknown = symbol === undefined ? undefined : Reflect.get(hook, symbol);
-      if (symbol === undefined || typeof callback !== 'function' || this.#filters.has(callback)) continue;
-      const filter = (...args: readonly unknown[]): void => {
-        if (args[0] !== this.#timerId && args[0] !== this.#sessionId) Reflect.apply(callback, hook, args);
-      };
-      this.#filters.add(filter);
-      Reflect.set(hook, symbol, filter);
-    }
-  }
-
-  /** Excludes the tracer's timer from the trace. */
-  hideTimer(timer: object): void {
-    this.#timer = timer;
-    const id: unknown = getSymbolProperty(timer, 'asyncId');
-    if (typeof id === 'number') this.#timerId = id;
-  }
-
   current(): object {
     return executionAsyncResource();
   }
@@ -185,16 +156,8 @@ export class RecordedResources implements AsyncResources {
       this.lastAsyncId = asyncId;
       return;
     }
-    if (resource === this.#timer) {
-      this.#timerId = asyncId;
-      return;
-    }
     const recorder = this.#recorder;
-    if (recorder.isSuppressed) {
-      if (type === 'INSPECTORJSBINDING') this.#sessionId = asyncId;
-      this.#suppressedIds.add(asyncId);
-      return;
-    }
+    if (this.own.claim(asyncId, type, resource, recorder.isSuppressed)) return;
     this.lastAsyncId = asyncId;
     const { nameId, listeners } = this.#types.get(type);
     const { clock, creationSite } = recorder;
@@ -209,9 +172,7 @@ export class RecordedResources implements AsyncResources {
   }
 
   #isHidden(asyncId: number): boolean {
-    if (asyncId === this.#timerId) return true;
-    if (this.#suppressedIds.size !== 0 && this.#suppressedIds.has(asyncId)) return true;
-    return this.#includesPromises && types.isPromise(executionAsyncResource());
+    return this.own.has(asyncId) || (this.#includesPromises && types.isPromise(executionAsyncResource()));
   }
 
   #before(asyncId: number): void {

@@ -17,7 +17,7 @@ export function createHookEnabler(recorder: Recorder, resources: RecordedResourc
   // Once a first hook was enabled, V8 may track the running continuation from its start. Later hooks must then see its end.
   let isFirst = true;
   return (hook, proceed) => {
-    guarded(() => resources.hideTimerFrom(hook));
+    guarded(() => resources.own.hideTimerFrom(hook));
     const { reaction } = recorder;
     const hidesEnd = isFirst && reaction !== undefined && (recorder.isContinuation || isCalledByNode());
     isFirst = false;

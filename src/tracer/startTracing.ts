@@ -90,7 +90,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   });
   const stallDetector = new StallDetector(recorder);
   const resources = new RecordedResources(recorder, stallDetector);
-  resources.hideTimer(timeout);
+  resources.own.hideTimer(timeout);
   const promises = new Promises(recorder, stallDetector);
   // A debugger needs the hooks of level `full` to follow tasks.
   const levels: Levels | undefined =
