@@ -2,7 +2,7 @@
 
 import { writeSync } from 'node:fs';
 import { openAtomicFile } from '../host/atomicFile.ts';
-import { describeSystemError, HostError } from '../host/errors.ts';
+import { reportAsUnwritable } from '../host/errors.ts';
 
 /** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
 export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, mode?: number): Promise<void> {
@@ -13,14 +13,6 @@ export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> 
     reportAsUnwritable(out, () => file.finish());
   } finally {
     file.discard();
-  }
-}
-
-function reportAsUnwritable<Result>(out: string, act: () => Result): Result {
-  try {
-    return act();
-  } catch (error) {
-    throw new HostError('OUTPUT_UNWRITABLE', `${out}: cannot be written: ${describeSystemError(error)}`, { cause: error });
   }
 }
 

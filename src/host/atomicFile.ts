@@ -1,7 +1,8 @@
 // Atomic file writes: the content goes to a temporary file in the same folder, which is then renamed.
 
-import { closeSync, openSync, readSync, renameSync, unlinkSync, writeSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { closeSync, openSync, readSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { HostError } from './errors.ts';
 
 export interface AtomicFile {
   /** @throws Error if the bytes can't be written, or are not in the file afterwards */
@@ -12,8 +13,24 @@ export interface AtomicFile {
   discard(): void;
 }
 
-/** @param mode - the file's permissions, which the umask can reduce. @throws the Node.js system error if the folder of `path` is not writable */
+/**
+ * Renaming would replace a device such as `/dev/null`, or the link `/dev/stdout`, for all programs of the machine.
+ * @param shown - the path for the error
+ * @throws HostError OUTPUT_UNWRITABLE if `path` exists and is not a regular file; the Node.js system error
+ */
+export function checkReplaceable(path: string, shown: string = path): void {
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status === undefined || (status.isFile() && dirname(resolve(path)) !== '/dev')) return;
+  const found = status.isDirectory() ? 'a folder' : 'a device or pipe';
+  throw new HostError('OUTPUT_UNWRITABLE', `${shown}: expected a file to write, found ${found}`);
+}
+
+/**
+ * @param mode - the file's permissions, which the umask can reduce
+ * @throws like {@link checkReplaceable}; the Node.js system error if the folder of `path` is not writable
+ */
 export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
+  checkReplaceable(path);
   const temporaryPath = join(dirname(path), `.${basename(path)}.${process.pid}.part`);
   const descriptor = openSync(temporaryPath, 'wx+', mode);
   const append = createVerifiedWriter(descriptor);

@@ -31,6 +31,16 @@ export function describeSystemError(error: unknown): string {
   return cleanText(error instanceof Error ? error.message.split('\n', 1)[0]! : String(error));
 }
 
+/** Calls `write`. @throws HostError OUTPUT_UNWRITABLE instead of its system error */
+export function reportAsUnwritable<Result>(path: string, write: () => Result): Result {
+  try {
+    return write();
+  } catch (error) {
+    if (error instanceof HostError) throw error;
+    throw new HostError('OUTPUT_UNWRITABLE', `${path}: cannot be written: ${describeSystemError(error)}`, { cause: error });
+  }
+}
+
 const descriptions: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EPERM: 'operation not permitted',

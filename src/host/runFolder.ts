@@ -23,6 +23,7 @@ import {
   segmentFileName,
   tracesFolderName,
 } from '../model/launch.ts';
+import { checkReplaceable } from './atomicFile.ts';
 import { createFolders } from './createFolders.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import { makeTracesFolder, traceNameOf } from './tracesFolder.ts';
@@ -37,12 +38,12 @@ export interface RunPaths {
 
 /**
  * Creates the folder for a run: `.trace-concurrency/<time>-<program>/`, or a folder next to `out`.
- * @throws HostError OUTPUT_UNWRITABLE if the folder can't be created or `out` is a folder
+ * @throws HostError OUTPUT_UNWRITABLE if the folder can't be created or `out` is not a file
  */
 export function makeRunFolder(cwd: string, out: string | undefined, program: string, now: Date): RunPaths {
   const wanted = out === undefined ? join(cwd, tracesFolderName, `${traceNameOf(program, now)}.ctrace`) : resolve(cwd, out);
   try {
-    if (out !== undefined && isFolder(wanted)) throw new HostError('OUTPUT_UNWRITABLE', `${out}: expected a file to write, found a folder`);
+    if (out !== undefined) checkReplaceable(wanted, out);
     if (out === undefined) makeTracesFolder(dirname(wanted));
     else createFolders(dirname(wanted));
     return createUnusedFolder(wanted, out !== undefined);
@@ -74,10 +75,6 @@ function createUnusedFolder(wanted: string, fixedFile: boolean): RunPaths {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
   }
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
 
 /** Replaces the manifest atomically. If the disk is full, overwrites it: the end of the run fits into the space that the file already has. */

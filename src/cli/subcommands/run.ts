@@ -1,10 +1,11 @@
 // `trace-concurrency run`: records a program, prints a summary, and exits like the program.
 
-import { accessSync, constants, statSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { constants as systemConstants } from 'node:os';
 import { dirname, resolve } from 'node:path';
+import { checkReplaceable } from '../../host/atomicFile.ts';
 import { createFolders } from '../../host/createFolders.ts';
-import { describeSystemError, HostError } from '../../host/errors.ts';
+import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { takeLifeline } from '../../host/lifeline.ts';
 import { readRecordedRun } from '../../host/readRecordedRun.ts';
 import { type RunRequest, runTraced } from '../../host/runTraced.ts';
@@ -68,14 +69,11 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
 /** Called before the program starts, so that a wrong path does not cost a whole run. */
 function checkWritable(file: string): void {
   const folder = dirname(resolve(file));
-  try {
+  reportAsUnwritable(file, () => {
     createFolders(folder);
     accessSync(folder, constants.W_OK);
-  } catch (error) {
-    throw new HostError('OUTPUT_UNWRITABLE', `${file}: cannot be written: ${describeSystemError(error)}`, { cause: error });
-  }
-  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
-    throw new HostError('OUTPUT_UNWRITABLE', `${file}: expected a file to write, found a folder`);
+    checkReplaceable(file);
+  });
 }
 
 async function tryExportPage(html: string, result: RunWithTrace, installation: Installation): Promise<string | null> {

@@ -8,7 +8,7 @@ import { maskCommand } from '../../model/secrets.ts';
 import { writePrivateFile } from '../atomicFile.ts';
 import { cacheFolder, openPrivateFolder } from '../cacheFolder.ts';
 import { createFolders } from '../createFolders.ts';
-import { describeSystemError, HostError } from '../errors.ts';
+import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
 import { makeRunId } from '../prepareRun.ts';
 import { findOwnCommand, rememberRun } from '../runHistory.ts';
 import { makeTracesFolder, traceNameOf } from '../tracesFolder.ts';
@@ -59,13 +59,4 @@ export function findExploredCommand(file: ScheduleFile): readonly string[] | nul
 
 function historyFolder(): string | null {
   return valueOrNull(() => openPrivateFolder(cacheFolder(process.env, process.platform)));
-}
-
-function reportAsUnwritable<Result>(path: string, write: () => Result): Result {
-  try {
-    return write();
-  } catch (error) {
-    if (error instanceof HostError) throw error;
-    throw new HostError('OUTPUT_UNWRITABLE', `${path}: cannot be written: ${describeSystemError(error)}`, { cause: error });
-  }
 }

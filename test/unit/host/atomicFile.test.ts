@@ -1,6 +1,7 @@
 // Writing a file atomically: it appears complete or not at all.
 
-import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { closeSync, lstatSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createVerifiedWriter, writePrivateFile } from '../../../src/host/atomicFile.ts';
@@ -28,8 +29,15 @@ it('writePrivateFile keeps the existing file and leaves no partial file when its
 it('writePrivateFile throws and leaves no partial file when the path is a folder', () => {
   const folder = makeTemporaryFolder();
   mkdirSync(join(folder, 'a', 'full'), { recursive: true });
-  expect(() => writePrivateFile(join(folder, 'a'), [])).toThrow(/EISDIR|ENOTEMPTY|EEXIST|EPERM/);
+  expect(() => writePrivateFile(join(folder, 'a'), [])).toThrow('expected a file to write, found a folder');
   expect(readdirSync(folder)).toEqual(['a']);
+});
+
+it('writePrivateFile does not replace a pipe or a device', () => {
+  const pipe = join(makeTemporaryFolder(), 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  expect(() => writePrivateFile(pipe, [])).toThrow('expected a file to write, found a device or pipe');
+  expect(lstatSync(pipe).isFIFO()).toBe(true);
 });
 
 it('createVerifiedWriter throws if the file does not contain what was written', () => {
