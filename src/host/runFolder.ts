@@ -4,6 +4,7 @@ import {
   closeSync,
   constants,
   existsSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -111,6 +112,17 @@ function removeEntry(path: string): void {
   valueOrNull(() => rmdirSync(path));
 }
 
+/** Whoever can write to the parent of `folder` could replace it by a link meanwhile. On Linux, a path through its descriptor prevents that. */
+function removeFiles(folder: string): void {
+  const descriptor = openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW);
+  try {
+    const opened = existsSync(`/proc/self/fd/${descriptor}`) ? `/proc/self/fd/${descriptor}` : folder;
+    for (const name of readdirSync(opened)) removeEntry(join(opened, name));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 /** The time since the start of a run on this machine. */
 export function runTimeNs({ origin }: Pick<RunManifest, 'origin'>): number {
   return Number(process.hrtime.bigint() - BigInt(origin));
@@ -165,9 +177,9 @@ export function removeRunFolder(folder: string): void {
   const renamed = `${folder}.removed-${process.pid}`;
   try {
     const path = isRenamed(folder, renamed) ? renamed : folder;
-    if (process.geteuid !== undefined && statSync(path).uid !== process.geteuid()) {
-      for (const name of readdirSync(path)) removeEntry(join(path, name));
-      rmdirSync(path);
+    if (process.geteuid !== undefined && lstatSync(path).uid !== process.geteuid()) {
+      removeFiles(path);
+      removeEntry(path);
     } else {
       // Retries, because a process that opened the folder before the renaming may still create a file.
       rmSync(path, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const fileName = 'heartbeat';
+const writableByOthers = 0o022;
 export const heartbeatMs = 5000;
 const abandonedAfterMs = 30_000;
 
@@ -44,9 +45,10 @@ export function isBeating(folder: string): boolean {
 
 /** The folders of this user's runs in `traces` whose heartbeat has stopped. */
 export function listAbandoned(traces: string): readonly string[] {
-  const isOwn = (path: string): boolean => process.geteuid === undefined || statSync(path).uid === process.geteuid();
-  // A program that changes from root to another user takes the folder of its run along, but not `traces`.
-  const ownsAll = process.geteuid?.() === 0 && isOwn(traces);
+  const isOwn = (path: string): boolean => process.geteuid === undefined || lstatSync(path).uid === process.geteuid();
+  // A program that changes from root to another user takes the folder of its run along, if only root can create folders in `traces`.
+  const { uid, mode } = statSync(traces);
+  const ownsAll = process.geteuid?.() === 0 && uid === 0 && (mode & writableByOthers) === 0;
   return readdirSync(traces, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(traces, name))

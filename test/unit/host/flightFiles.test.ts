@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import {
+  chmodSync,
   chownSync,
   existsSync,
   mkdirSync,
@@ -119,5 +120,27 @@ describe.runIf(process.getuid?.() === 0)('in the folder of a run that was given 
     createHeartbeat(folder);
     utimesSync(join(folder, 'heartbeat'), 0, 0);
     expect(listAbandoned(dirname(folder))).toEqual([folder]);
+  });
+
+  it('adopts no run that a member of the group may have planted', () => {
+    const { folder } = giveAway();
+    createHeartbeat(folder);
+    utimesSync(join(folder, 'heartbeat'), 0, 0);
+    chmodSync(dirname(folder), 0o775);
+    expect(listAbandoned(dirname(folder))).toEqual([]);
+  });
+
+  it('deletes nothing through a link in place of a run', () => {
+    const { folder } = giveAway();
+    const before = readdirSync(folder);
+    symlinkSync(folder, `${folder}-link`);
+    removeRunFolder(`${folder}-link`);
+    expect(readdirSync(folder)).toEqual(before);
+  });
+
+  it('deletes its files', () => {
+    const { folder } = giveAway();
+    removeRunFolder(folder);
+    expect(readdirSync(dirname(folder))).toEqual(['victim']);
   });
 });
