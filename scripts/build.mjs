@@ -50,6 +50,15 @@ async function buildForNode(name, entry) {
   await writeFile(`build/meta/${name}.json`, JSON.stringify(result.metafile));
 }
 
+/**
+ * Before a fatal error, Node.js prints the line that has thrown it, unless the line has this comment. If a patched native function throws,
+ * that line is the tracer's. All line breaks of the minified bundle are in template literals.
+ */
+async function hideFromExcerpts(bundle) {
+  const code = (await readFile(bundle, 'utf8')).trimEnd().replaceAll('\n', '\\n');
+  await writeFile(bundle, `${code}/* node-do-not-add-exception-line */\n`);
+}
+
 const transformer = 'dist/transform.cjs';
 const previousTransformer = 'build/previousTransform.cjs';
 
@@ -64,6 +73,7 @@ await mkdir('build/meta', { recursive: true });
 await rename(transformer, previousTransformer).catch(() => {});
 await rm('dist', { recursive: true, force: true });
 await Promise.all(Object.entries(bundles).map(([name, entry]) => buildForNode(name, entry)));
+await hideFromExcerpts('dist/tracer.cjs');
 await keepUnchangedTransformer();
 await buildTimeline();
 await buildTimelineForEditor();

@@ -47,7 +47,13 @@ function patchAnswer(owner: object, name: string, answers: Answers, registerPatc
       return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(method, this, args));
     };
   });
-  return () => void (dataProperty(owner, name) === patch && Reflect.set(owner, name, original));
+  // `writeHeader` is an alias of `writeHead`. If it were another function, stacks would have its name.
+  replaceAll(owner, original, patch);
+  return () => replaceAll(owner, patch, original);
+}
+
+function replaceAll(owner: object, before: unknown, after: unknown): void {
+  Object.keys(owner).forEach((key) => void (dataProperty(owner, key) === before && Reflect.set(owner, key, after)));
 }
 
 class Answers {
