@@ -10,6 +10,12 @@ export function warnOfDamage(path: string, damage: string | null): void {
   process.stderr.write(`${printable(text)}\n`);
 }
 
+export function warnOfUnreadRecords(path: string, { hasUnreadRecords }: TraceHeader): void {
+  if (!hasUnreadRecords) return;
+  const text = `trace-concurrency: warning: ${path}: only a part of the records was read; "trace-concurrency info" says which, and why`;
+  process.stderr.write(`${printable(text)}\n`);
+}
+
 export function warnOfExcerpt(path: string, { excerpt }: TraceHeader): void {
   if (excerpt === null) return;
   const range = `from ${formatDuration(excerpt.fromNs)} to ${formatDuration(excerpt.toNs)}`;

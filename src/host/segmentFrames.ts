@@ -36,6 +36,7 @@ export function readSegment({ startNs, fileIndex, ...segment }: ListedSegment): 
   return {
     frames: joinFrames(found, fileIndex === 0).map((part, index) => ({
       records: part.reduce((sum, { records }) => sum + records, 0),
+      payloadBytes: part.reduce((sum, { payloadBytes }) => sum + payloadBytes, 0),
       ...(index === 0 ? { startNs: fileIndex === 0 ? startNs : timeOf(first) } : {}),
       get payload() {
         return readJoined(path, part);

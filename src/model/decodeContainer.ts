@@ -128,6 +128,7 @@ function findChunk(file: CheckedFile, at: number): { readonly chunk: Chunk; read
     thread: view.getUint32(4, true),
     // A record has at least one byte. This limits what a reader allocates for a file that promises more.
     records: Math.min(view.getUint32(8, true), length),
+    payloadBytes: length,
     ...(startNs >= 0 ? { startNs } : {}),
     get payload() {
       return file.read(start, length, view.getUint32(24, true));

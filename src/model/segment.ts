@@ -21,6 +21,8 @@ export interface Frame {
   readonly records: number;
   /** Of a recorded run, each access may read it from disk. */
   readonly payload: Uint8Array;
+  /** The size of the payload, if that is on disk. */
+  readonly payloadBytes?: number;
   /** Set if a section starts with this frame: the time since which the thread's records are in it or in later frames. */
   readonly startNs?: number | undefined;
 }

@@ -69,6 +69,8 @@ export interface TraceHeader {
   readonly lostAtMost: number;
   /** Number of records that were dropped on purpose: recording was paused, or a limit was reached. */
   readonly dropped: number;
+  /** Whether the replay of a thread stopped early, at a damaged record or at the limit for rows. */
+  readonly hasUnreadRecords: boolean;
   /** Number of decoded records. */
   readonly records: number;
   /** Total size of the records in bytes. */

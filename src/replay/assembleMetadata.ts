@@ -99,6 +99,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
     header: {
       ...describeRun(manifest, known, durationNs),
       ...countLosses(manifest, known, live),
+      hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
       gaps,
       processes: describeProcesses(processes),
       sampler: samplers[0]?.sampling ?? null,
@@ -170,7 +171,7 @@ function describeRun(
   manifest: RunManifest,
   threads: readonly KnownThread[],
   durationNs: number,
-): Omit<TraceHeader, 'lost' | 'lostAtMost' | 'dropped' | 'gaps' | 'processes' | 'sampler'> {
+): Omit<TraceHeader, 'lost' | 'lostAtMost' | 'dropped' | 'gaps' | 'hasUnreadRecords' | 'processes' | 'sampler'> {
   return {
     runId: manifest.runId,
     startedAt: manifest.startedAt,

@@ -4,12 +4,13 @@ import type { RunManifest } from '../model/launch.ts';
 import type { Frame } from '../model/segment.ts';
 import type { Trace } from '../model/trace.ts';
 import { replayUntilDamage } from './replayUntilDamage.ts';
+import { RowBudget } from './rowBudget.ts';
 import type { SegmentReplay } from './segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
 export interface SegmentInput {
   /** In the order in which they were written. */
-  readonly frames: Iterable<Pick<Frame, 'payload'>>;
+  readonly frames: readonly Pick<Frame, 'payload' | 'payloadBytes'>[];
   /** Size of the incomplete frame at the end, in bytes. */
   readonly cutBytes: number;
 }
@@ -24,7 +25,7 @@ export interface ReplayOptions {
  * `header.gaps`. O(records).
  */
 export function replay(manifest: RunManifest, segments: readonly SegmentInput[], { live = false }: ReplayOptions = {}): Trace {
-  const builder = new TraceBuilder(manifest);
+  const builder = new TraceBuilder(manifest, new RowBudget(segments));
   for (const { frames, cutBytes } of segments) {
     let segment: SegmentReplay | undefined;
     const damage = replayUntilDamage(() => {

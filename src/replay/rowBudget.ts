@@ -1,6 +1,7 @@
 // Limits the rows that records may create, because a row of two bytes can cost a reader as much as one of a hundred.
 
 import { TraceFormatError } from '../model/errors.ts';
+import type { Frame } from '../model/segment.ts';
 
 /**
  * The time and memory that readers need for one row, in bytes of a trace of nothing but the shortest calls. Calls, awaits, callbacks and
@@ -49,10 +50,17 @@ export class RowBudget {
   /** Of all frames so far. */
   bytes = 0;
   spent = 0;
+  /** Of all frames of a finished trace. Its densest part may be the first. */
+  readonly totalBytes: number;
+
+  /** @param segments - none if they are not known yet */
+  constructor(segments: readonly { readonly frames: readonly Pick<Frame, 'payloadBytes'>[] }[] = []) {
+    this.totalBytes = segments.flatMap(({ frames }) => frames).reduce((sum, { payloadBytes = 0 }) => sum + payloadBytes, 0);
+  }
 
   /** @throws TraceFormatError with the message {@link tooManyRows} if nothing is left */
   check(): void {
-    const budget = baseBudget + budgetPerFurtherByte * Math.max(0, this.bytes - boundedBytes);
+    const budget = baseBudget + budgetPerFurtherByte * (Math.max(boundedBytes, this.bytes, this.totalBytes) - boundedBytes);
     if (this.spent > budget) throw new TraceFormatError('TRACE_DAMAGED', tooManyRows);
   }
 

@@ -5,6 +5,7 @@ import type { Frame } from '../model/segment.ts';
 import type { Trace } from '../model/trace.ts';
 import { compactTrace } from './compactTrace.ts';
 import { replayUntilDamage } from './replayUntilDamage.ts';
+import { RowBudget } from './rowBudget.ts';
 import type { SegmentReplay } from './segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
@@ -23,7 +24,7 @@ export class RunReplay {
 
   constructor(manifest: RunManifest, segments: readonly RecordedSegment[]) {
     this.#manifest = manifest;
-    this.#builder = new TraceBuilder(manifest);
+    this.#builder = new TraceBuilder(manifest, new RowBudget(segments));
     this.#readers = segments.map((segment) => new SegmentReader(segment, this.#builder));
   }
 

@@ -15,7 +15,7 @@ export class SegmentReplay implements ThreadInput {
 
   /** `firstFrame`: only a segment that starts with the header of a thread may add rows to the run. */
   constructor(manifest: RunManifest, rows: RunRows, firstFrame: Uint8Array | undefined) {
-    this.replay = new ThreadReplay(manifest, firstFrame?.[0] === op.thread ? rows : { ...createRows(), budget: rows.budget });
+    this.replay = new ThreadReplay(manifest, firstFrame?.[0] === op.thread ? rows : createRows(rows.budget));
   }
 
   /** Like {@link ThreadReplay.push}, but does not throw on damage, and skips everything after it. */

@@ -16,9 +16,10 @@ import { eventCode } from './codes.ts';
 import { activityOf } from './derivedCounters.ts';
 import { LaneList } from './laneList.ts';
 import { pairMessages } from './pairMessages.ts';
+import { RowBudget } from './rowBudget.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { GroupColumns } from './rows/groupColumns.ts';
-import { createRows } from './rows/runRows.ts';
+import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
 import { viewTables } from './rows/viewTables.ts';
 import { SegmentReplay } from './segmentReplay.ts';
@@ -30,7 +31,7 @@ interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'message
 /** Replay writes each row once, at its final index. A snapshot is a view of these rows, and is valid until more records are replayed. */
 export class TraceBuilder {
   readonly #manifest: RunManifest;
-  readonly #rows = createRows();
+  readonly #rows: Required<RunRows>;
   readonly #segments: SegmentReplay[] = [];
   readonly #laneList = new LaneList();
   readonly #groupColumns = new GroupColumns();
@@ -38,7 +39,8 @@ export class TraceBuilder {
   #last: Trace | undefined;
   #openWaits: number[] = [];
 
-  constructor(manifest: RunManifest) {
+  constructor(manifest: RunManifest, budget: RowBudget = new RowBudget()) {
+    this.#rows = createRows(budget);
     this.#manifest = manifest;
   }
 

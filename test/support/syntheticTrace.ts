@@ -157,6 +157,7 @@ function headerOf(recording: Recording): Trace['header'] {
     lost: 0,
     lostAtMost: 0,
     dropped: 0,
+    hasUnreadRecords: false,
     records: recording.events.count,
     bytes: recording.events.count * 6,
     command: ['node', 'program.ts'],

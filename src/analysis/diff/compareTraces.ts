@@ -76,7 +76,7 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
   const texts = [a, b].flatMap(({ name, steps, damage, trace: { header } }) => {
     if (damage !== null) return [translatableText('{0} is damaged, and was compared up to the damage: {1}', name, damage)];
     if (steps.length >= maxSteps) return [translatableText('Only the first {0} steps of {1} were compared.', { count: maxSteps }, name)];
-    const isPartial = header.dropped + header.lost > 0 || header.excerpt !== null || header.ended === null;
+    const isPartial = header.dropped + header.lost > 0 || header.hasUnreadRecords || header.excerpt !== null || header.ended === null;
     return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so steps may be matched wrongly.', name)] : [];
   });
   if (a.trace.header.level !== b.trace.header.level) texts.push(translatableText('The runs were recorded at different levels.'));

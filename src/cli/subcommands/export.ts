@@ -19,7 +19,7 @@ import { suggest } from '../suggest.ts';
 import { parseTimeRange, timeRangeOptions } from '../timeRange.ts';
 import { traceArgument } from '../traceArgument.ts';
 import { UsageError } from '../usageError.ts';
-import { warnOfDamage } from '../warnings.ts';
+import { warnOfDamage, warnOfUnreadRecords } from '../warnings.ts';
 
 export const exportSubcommand: Subcommand = {
   help: exportHelp,
@@ -64,6 +64,7 @@ function* convertedParts(path: string, range: TimeRange, convert: (trace: Trace)
     throw new UsageError(`${path}: ${limit}; choose a time range, such as --from ${(fromNs / 1e9).toFixed(3)}s`);
   });
   warnOfDamage(path, damage);
+  if (damage === null) warnOfUnreadRecords(path, trace.header);
   yield* blocksOf(convert(trace));
 }
 

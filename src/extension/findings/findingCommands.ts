@@ -10,7 +10,7 @@ import { readRunAt } from '../runs/readRun.ts';
 import { newestTrace } from '../runs/runCommands.ts';
 import { nameOf, type RunNode, type RunsView } from '../runs/runsView.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
-import { followFindings } from './followFindings.ts';
+import { readRepeatedly } from './followFindings.ts';
 import { sourceRangeAt } from './sourceRange.ts';
 import { keyOf } from './watchFindings.ts';
 
@@ -76,13 +76,17 @@ async function showProblems({ traces, problems }: RunDependencies, trace: vscode
   const command = manifest?.command ?? [];
   const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace };
   let count = 0;
-  const { done, stop } = followFindings(traces.acquire(trace), (findings) => {
+  let isComplete = true;
+  const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
+    const [findings, { gaps, excerpt }] = await Promise.all([source.findings(), source.overview()]);
     count = findings.length;
+    isComplete = gaps.length === 0 && excerpt === null;
     problems.show(run, findings);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
   const name = nameOfTrace(trace);
-  if (count === 0) void vscode.window.showInformationMessage(vscode.l10n.t('No findings in {0}.', name));
+  const none = isComplete ? vscode.l10n.t('No findings in {0}.', name) : vscode.l10n.t('No findings in the checked part of {0}.', name);
+  if (count === 0) void vscode.window.showInformationMessage(none);
   else await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }
 

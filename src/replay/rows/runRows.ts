@@ -1,6 +1,6 @@
 // The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
 
-import { RowBudget } from '../rowBudget.ts';
+import type { RowBudget } from '../rowBudget.ts';
 import type { ReplayedGroup } from '../taskGroups.ts';
 import { TraceTexts } from '../traceTexts.ts';
 import { EventRows } from './eventRows.ts';
@@ -21,9 +21,9 @@ export interface RunRows {
   readonly observations?: ObservationRows;
 }
 
-export function createRows(): Required<RunRows> {
+export function createRows(budget: RowBudget): Required<RunRows> {
   return {
-    budget: new RowBudget(),
+    budget,
     texts: new TraceTexts(),
     groups: [],
     events: new EventRows(),

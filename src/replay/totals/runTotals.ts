@@ -32,7 +32,7 @@ export function totalsOf(
   { live = false, limitFor = limitRows }: TotalsOptions = {},
 ): RunTotals {
   const texts = new TraceTexts();
-  let budget = new RowBudget();
+  let budget = new RowBudget(segments);
   const replayed = segments.map((segment) => {
     const totals = replayTotals(segment, { manifest, texts, limitFor, budget });
     budget = totals.replay.budget;

@@ -33,8 +33,8 @@ const stallKind = codeOf(spanKinds, 'stall');
 const maxAttempts = 3;
 
 /**
- * Replays a thread with stalls twice, because the slices in a stall can be selected only after all stalls are known. `segment.frames` must
- * therefore be iterable twice. O(records). Needs about 100 bytes for each task and 50 for each promise that is pending.
+ * Replays a thread with stalls twice, because the slices in a stall can be selected only after all stalls are known.
+ * O(records). Needs about 100 bytes for each task and 50 for each promise that is pending.
  */
 export function replayTotals(segment: SegmentInput, run: TotalsRun): ThreadTotals {
   const { totals, stalls } = replayFirst(segment, run);

@@ -51,6 +51,6 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 /** Says so if sums over the trace are not those of the whole run. */
 export function caveatOf({ header }: Trace): string | null {
   if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
-  if (header.dropped + header.lost > 0) return t('These numbers exclude the gaps in the recording.');
+  if (header.dropped + header.lost > 0 || header.hasUnreadRecords) return t('These numbers exclude the gaps in the recording.');
   return header.level !== 'full' ? t('These numbers exclude promise callbacks, which are recorded only at the full level.') : null;
 }

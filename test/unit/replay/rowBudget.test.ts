@@ -14,6 +14,12 @@ const notice = /^Only a part of the trace was read/;
 const spawn: RawRecord = ['spawnThread', 1, 9, ''];
 const calls = denseKinds.exitSettle['calls that settle']!;
 
+const readers = {
+  'at once': replay,
+  'step by step': (manifest: RecordedRun['manifest'], threads: RecordedRun['threads']) => new RunReplay(manifest, threads).finish(),
+  'for totals': totalsOf,
+};
+
 function runOf(kind: DenseKind, bytes: number): RecordedRun {
   return readRun(denseTrace(kind, bytes));
 }
@@ -25,14 +31,9 @@ function traceOf(kind: DenseKind, bytes: number): Trace {
 
 describe('threads that each fit into the budget, but not together, are read in part and with one notice', () => {
   const { manifest, threads } = runOf({ threads: 4, repeat: () => [spawn] }, 800_000);
-  const readers = {
-    'at once': () => replay(manifest, threads),
-    'step by step': () => new RunReplay(manifest, threads).finish(),
-    'for totals': () => totalsOf(manifest, threads),
-  };
 
   it.each(Object.entries(readers))('%s', (_, read) => {
-    const { header, threads: known } = read();
+    const { header, threads: known } = read(manifest, threads);
     expect(header.records).toBeGreaterThan(100_000);
     expect(header.records).toBeLessThan(115_000);
     expect(known.map(({ complete }) => complete)).toEqual([true, true, false]);
@@ -46,9 +47,14 @@ it('a trace of 10 MB of nothing but the shortest calls is read completely', () =
   expect(tasks.count).toBeGreaterThan(1_400_000);
 });
 
-it('a trace of more than 10 MB has a larger budget', () => {
+describe('a trace of more than 10 MB has a larger budget, also for its first part', () => {
   const text: RawRecord = ['string', 'a'.repeat(12e6)];
-  const { header } = traceOf({ start: () => [text], repeat: () => [spawn] }, 12.6e6);
-  expect(header.gaps).toEqual([]);
-  expect(header.records).toBeGreaterThan(140_000);
+  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(140_000).fill(spawn) : [text]);
+  const { manifest, threads } = runOf({ threads: 2, start, repeat: () => [] }, 0);
+
+  it.each(Object.entries(readers))('%s', (_, read) => {
+    const { header } = read(manifest, threads);
+    expect(header.gaps).toEqual([]);
+    expect(header.records).toBeGreaterThan(140_000);
+  });
 });
