@@ -112,7 +112,7 @@ function removeEntry(path: string): void {
   valueOrNull(() => rmdirSync(path));
 }
 
-/** Whoever can write to the parent of `folder` could replace it by a link meanwhile. On Linux, a path through its descriptor prevents that. */
+/** A user who can write to the parent could replace `folder` by a link meanwhile. On Linux, a path through its descriptor prevents that. */
 function removeFiles(folder: string): void {
   const descriptor = openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW);
   try {
