@@ -3,6 +3,7 @@
 import type { TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
+import { isUserLane } from '../model/userCode.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { SliceTracks } from './calls/sliceTracks.ts';
 import type { TaskIntervals } from './calls/taskGroup.ts';
@@ -12,7 +13,7 @@ import { huesOf } from './hue.ts';
 import { MessageLookup } from './threads/messageLookup.ts';
 import { isPointEvent, ThreadMarks } from './threads/threadMarks.ts';
 import { spansByThread, type ThreadSpans } from './threads/threadSpans.ts';
-import { findUserLanes, UserSlices } from './threads/userSlices.ts';
+import { UserSlices } from './threads/userSlices.ts';
 import { GrowingTrack } from './tracks/growingTrack.ts';
 import type { Intervals, Track } from './tracks/track.ts';
 import { resizeColumn } from './tracks/trackBuilder.ts';
@@ -58,7 +59,7 @@ export class TraceIndex implements TaskIntervals {
     this.waits = { start: waits.startNs, end: waits.endNs, weightFrom: waits.readyNs, openEnd: header.durationNs };
     this.children = childrenOf(trace);
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
-    this.isUserLane = findUserLanes(trace);
+    this.isUserLane = Uint8Array.from(trace.lanes, (lane) => Number(isUserLane(trace, lane)));
     this.groups = base?.groups ?? new Map();
     const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
     this.positionInGroup = positions.length < tasks.count ? resizeColumn(positions, 2 * tasks.count) : positions;

@@ -9,7 +9,7 @@ const tasks = new RegExp(
   [
     String.raw`\b(?:async|await|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore|getConnection)\b`,
     String.raw`\.${trivia}(?:then|catch|finally)\b`,
-    String.raw`\(['"]message['"],`,
+    String.raw`\(['"](?:message|data|connection)['"],|\bcreateServer\(|\.onmessage\b`,
     String.raw`\.emit\(['"]|, ?_?(?:res|response|reply)[,:)]|\b(?:Transform|Writable)\b`,
     String.raw`[pP]ool\.connect\b|\bwatch\(`,
     String.raw`\bnew${trivia}Promise\b`,

@@ -140,6 +140,15 @@ export class Resources {
     this.#accepted = null;
   }
 
+  /** The listener's task ends with the callback that calls it. */
+  startListener(site: number): void {
+    const thread = this.#thread;
+    const callback = thread.stack.task;
+    if (site === 0 || callback < 0 || thread.tasks.kind[callback] !== taskCode.io || thread.sourceOf(callback) !== 0) return;
+    const task = thread.create(taskCode.io, thread.groups.groupOf(taskCode.io, 'listener', site), callback);
+    thread.push(task, thread.tasks.createEvent[task]);
+  }
+
   #unknown(createdNs: number, asyncId: number): Resource {
     if (this.#repeating !== null && !this.#repeating.has(asyncId)) {
       this.#repeating.add(asyncId);

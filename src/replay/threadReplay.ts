@@ -4,6 +4,7 @@ import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { RunManifest, ThreadHeader } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
 import type { IgnoredPromise } from '../model/promiseFacts.ts';
+import { topLevelName } from '../model/userCode.ts';
 import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../model/vocabulary.ts';
 import { RecordReader } from '../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, type Site, unknownAwaited } from '../model/wire/records.ts';
@@ -248,7 +249,7 @@ export class ThreadReplay implements Records {
     this.bufferBytes = header.bufferBytes;
     state.nowNs = header.startNs;
     const start = state.events.add(header.startNs, eventCode.start, state.tasks.length, 0, -1, state.texts.intern(header.name));
-    const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, 'top-level code', 0), -1, header.startNs);
+    const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, topLevelName, 0), -1, header.startNs);
     state.tasks.createEvent[root] = start;
     this.#coroutines.setRoot(root);
     state.push(root, start);
@@ -338,6 +339,10 @@ export class ThreadReplay implements Records {
   asyncAfter(time: number, asyncId: number): void {
     this.#aborts.after(time, asyncId);
     this.#resources.after(time, asyncId);
+  }
+
+  listener(site: number): void {
+    this.#resources.startListener(this.#ids.sourceOf(site));
   }
 
   asyncAborts(asyncId: number): void {

@@ -45,7 +45,7 @@ export interface Probes extends StateProbes {
   p<T>(site: number, mode: number, members: T): T;
   /** The call announced by {@link p} has returned `promise`. */
   a<T>(promise: T): T;
-  /** A lock is requested, granted or released. `withObstacles` adds other kinds of observations. */
+  /** A lock is requested, granted or released. `withObstacles` and `Listeners` add other kinds. */
   readonly l: LockProbe;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;

@@ -1,7 +1,7 @@
 // Stores the id of a promise in a private field of the promise, invisible to the program.
 
 /** A subclass adds its private fields to the object that this constructor returns: the fastest way to attach an id to a promise. */
-class ReturnsItsArgument {
+export class ReturnsItsArgument {
   constructor(object: object) {
     // biome-ignore lint/correctness/noConstructorReturn: returning the argument is the purpose of this class
     return object;

@@ -22,6 +22,7 @@ import { installLoading, type Loading } from './loading/installLoading.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { LoopCounters } from './loopCounters.ts';
 import { installMessages } from './messages/installMessages.ts';
+import { Listeners } from './messages/listeners.ts';
 import type { SharedMemoryTracker } from './messages/messageRecorder.ts';
 import { stdioFileIds } from './messages/pipeIdentity.ts';
 import { withObstacles } from './obstacles/obstacleProbe.ts';
@@ -112,7 +113,8 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const suspended = (site: number): void => unsettled?.suspended(site);
   const full = createFullProbes(recorder, promises, suspended);
   const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
-  const probes = { ...ofLevel, l: withObstacles(ofLevel.l, obstacles, recorder) };
+  const listeners = new Listeners(recorder);
+  const probes = { ...ofLevel, l: listeners.extendProbe(withObstacles(ofLevel.l, obstacles, recorder)) };
   const debugging = contract.isDebugged ? createDebugging({ contract, recorder, stallDetector, probes, loading }) : undefined;
   installProbes(debugging?.probes ?? probes, loading?.instrumentBundled);
   const { handover } = launch;
@@ -156,6 +158,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       resources,
       registerPatch,
       memory: memory ?? untracedMemory,
+      listeners,
       externalPipes,
       onStreamClose: (handle) => requests?.closing(handle),
       onConnectionEnd: (handle, key) => stacks?.onConnectionEnd(handle, key),

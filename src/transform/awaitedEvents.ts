@@ -1,6 +1,7 @@
 // Names the event that an `await` or a promise waits for, and probes the calls that show whether it came too early.
 
 import { escapeNonAscii } from './editList.ts';
+import { planHandlerProbe } from './listeners.ts';
 import { pathOf } from './locks/lockCall.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
@@ -39,6 +40,7 @@ export function planEmitProbe(call: Node, walk: Walk): void {
 
 export function visitExpressionStatement(node: NodeOf<'ExpressionStatement'>, _parent: Node, scope: Scope, walk: Walk): void {
   planEmitProbe(node.expression, walk);
+  planHandlerProbe(node.expression, walk);
   walk.visit(node.expression, node, scope);
 }
 

@@ -3,6 +3,7 @@
 import { debugProbe } from '../model/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
+import { planListenerProbe } from './listeners.ts';
 import { lastSegment, type NamedPart } from './names.ts';
 import { type CallNode, is, type Node } from './syntax.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
@@ -18,6 +19,7 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
   if (mode >= 0 && !walk.isLibrary(node)) return visitAggregate(node, mode, scope, walk);
   const last = node.arguments.at(-1);
   const callee = last === undefined || last.type === 'SpreadElement' ? null : probedCallee(node);
+  planListenerProbe(node, walk);
   walk.visit(node.callee, node, scope);
   for (const argument of node.arguments) {
     if (callee === null || argument !== last || walk.isLibrary(callee.at)) walk.visit(argument, node, scope);

@@ -5,6 +5,7 @@ import { anotherCallWaitsCondition, inTaskCondition, receivedCondition } from '.
 import type { MessageIndex, TaskIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
+import { isListener } from '../model/userCode.ts';
 import { outcomes, transports } from '../model/vocabulary.ts';
 import type { BreakpointOffer } from '../protocol/debugMessages.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
@@ -42,10 +43,12 @@ function messageOffer(trace: Trace, message: MessageIndex): BreakpointOffer {
   return { kind: 'message', subject: messageTitle(trace, message), condition, after };
 }
 
-/** Listeners are not tasks, so this is the first task in user code that the receiver has created since; −1 if there is none. O(tasks). */
-function handlerOf({ tasks, events, messages }: Trace, message: MessageIndex): TaskIndex {
+/** The listener if it is known, or else the first task in user code that the receiver has created since; −1 if there is none. O(tasks). */
+function handlerOf(trace: Trace, message: MessageIndex): TaskIndex {
+  const { tasks, events, messages } = trace;
   const receive = messages.receive[message];
   if (receive < 0) return -1;
+  if (isListener(trace, events.task[receive])) return events.task[receive];
   for (let task = 0; task < tasks.count; task++)
     if (tasks.parent[task] === events.task[receive] && tasks.createEvent[task] > receive && tasks.source[task] !== 0) return task;
   return -1;

@@ -1,15 +1,17 @@
-// The critical path and the chains of causes of real programs.
+// The critical path, the chains of causes and the listeners of real programs.
 
 import { describe, expect, it } from 'vitest';
 import { findCauses } from '../../src/analysis/causes/findCauses.ts';
 import { lastPointOfRun } from '../../src/analysis/path/criticalPath.ts';
 import { withoutPauses } from '../../src/analysis/pausable.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import { functionsOfThread } from '../../src/layout/rows/threadFunctions.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { describeStep } from '../../src/viewmodel/causes/describeStep.ts';
 import { createStory } from '../../src/viewmodel/run/createStory.ts';
 import { criticalSteps } from '../../src/viewmodel/run/criticalSteps.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
@@ -49,5 +51,28 @@ describe('a timer before a callback with an unknown cause', () => {
     expect(guesses).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
     const { timeSpent } = withoutPauses(createStory(new TraceIndex(trace), [])).ofRun;
     expect(timeSpent.note).toContain('The timer before it may be unrelated.');
+  });
+});
+
+describe.each(nodes)('synchronous listeners under Node $version', ({ path }) => {
+  it('are functions of the user, with one task for each call that is certain', async () => {
+    const traced = await record(['--level', 'full', 'listeners.mjs'], { node: path, cwd: `${programs}/causes` });
+    expect(traced.stderr).toBe('');
+    const { trace } = loadTrace(traced.trace);
+    expect(checkTrace(trace)).toEqual([]);
+    const index = new TraceIndex(trace);
+    const rows = [...trace.threads.keys()].flatMap((thread) => functionsOfThread(index, thread, true).functions);
+    const describeRow = (lane: number): string =>
+      `${trace.lanes[lane]!.name}:${trace.sources.line[trace.lanes[lane]!.source]} ×${index.groups.get(lane)!.tasks.length}`;
+    expect(rows.map(describeRow).sort()).toEqual([
+      'asynchronous:22 ×1',
+      'first:19 ×1',
+      'net.createServer(…):30 ×1',
+      "parentPort.on('message', …):45 ×2",
+      'port2.onmessage:25 ×1',
+      'second:17 ×1',
+      "socket.on('data', …):31 ×1",
+      "worker.on('message', …):38 ×2",
+    ]);
   });
 });

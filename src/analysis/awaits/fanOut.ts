@@ -3,7 +3,7 @@
 import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
 import { waitsOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
-import { taskKinds } from '../../model/vocabulary.ts';
+import { isUserTask } from '../../model/userCode.ts';
 
 export interface FanOut {
   readonly starter: TaskIndex;
@@ -37,6 +37,6 @@ function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): Sou
   const next = waitsOf(trace, starter).find((wait) => waits.startNs.at(wait) >= createdNs);
   const untilNs = next === undefined ? Number.POSITIVE_INFINITY : waits.startNs.at(next);
   const call = promises.ignored.find(({ caller, returnedNs }) => caller === starter && returnedNs >= createdNs && returnedNs <= untilNs);
-  const isUserCode = tasks.source[starter] !== 0 || taskKinds[tasks.kind[starter]] === 'root';
+  const isUserCode = isUserTask(trace, starter);
   return call?.source || (next === undefined ? 0 : waits.source[next]) || tasks.source[starter] || (isUserCode ? tasks.source[child] : 0);
 }

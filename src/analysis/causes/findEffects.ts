@@ -1,11 +1,12 @@
 // Finds what code led to: its messages, threads and marks, and the user code that ran because of it.
 
-import type { EventIndex, SliceIndex, TaskIndex } from '../../model/indexes.ts';
+import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
 import { firstSliceAfter, lastSliceBy } from '../../model/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { type EventKind, eventKinds } from '../../model/vocabulary.ts';
 import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
 import { actorOf } from '../waits.ts';
 import { hopsInto } from './hops.ts';
@@ -96,8 +97,4 @@ class EffectSearch {
     if (isUserTask(this.#trace, slices.task[slice])) this.#steps.push(resumeStep(this.#trace, slice));
     else if (slices.depth[slice] === 0) this.#reached.set(slice, [slices.startNs.at(slice), slices.endNs.at(slice)]);
   }
-}
-
-export function isUserTask({ tasks }: Trace, task: TaskIndex): boolean {
-  return tasks.source[task] !== 0 || taskKinds[tasks.kind[task]] === 'root';
 }

@@ -2,6 +2,7 @@
 
 import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isListener } from '../../model/userCode.ts';
 import { createTestFinder } from '../tests.ts';
 import type { Action } from './actions.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
@@ -18,7 +19,7 @@ export function createStepKeys({ trace, sites }: Run, identities: Identities, th
   const { tasks, spans, strings } = trace;
   const next = identities.createCounter();
   const findTest = createTestFinder(trace);
-  /** By task: its key if it is user code; otherwise that of the message that it handles, or 0. */
+  /** By task: its key if it is user code other than a listener; otherwise that of the message that it handles, or 0. */
   const owners = new Uint32Array(tasks.count);
 
   /** Owns the code that libraries call, because their own tasks differ from run to run. */
@@ -29,7 +30,8 @@ export function createStepKeys({ trace, sites }: Run, identities: Identities, th
 
   return {
     addTask(task) {
-      if (tasks.source[task] === 0) return;
+      // The number of calls of a listener depends on how a stream was split.
+      if (tasks.source[task] === 0 || isListener(trace, task)) return;
       const owner = owners[tasks.parent[task]] || scopeOf(tasks.thread[task], tasks.createdNs.at(task));
       owners[task] = next(owner, identities.of('task', sites[tasks.source[task]]));
     },
@@ -37,7 +39,7 @@ export function createStepKeys({ trace, sites }: Run, identities: Identities, th
       const isReceive = kind === 'request' || kind === 'response' || kind === 'message';
       const label = identities.of(kind, sender ?? (isReceive || kind === 'output' ? identities.stableText(name) : sites[source]));
       const key = next(isReceive ? scopeOf(thread, atNs) : owners[task] || threads[thread].key, label);
-      if (isReceive && tasks.source[task] === 0) owners[task] = key;
+      if (isReceive && (tasks.source[task] === 0 || isListener(trace, task))) owners[task] = key;
       return { key, label };
     },
   };

@@ -2,10 +2,10 @@
 
 import type { EventIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
-import { codeOf, eventKinds, isAlarm, taskKinds } from '../../model/vocabulary.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
 
 const mark = codeOf(eventKinds, 'mark');
-const root = codeOf(taskKinds, 'root');
 
 export class WorkerErrors {
   readonly #trace: Trace;
@@ -28,9 +28,8 @@ export class WorkerErrors {
   }
 
   isThrownAgain(thread: ThreadIndex, event: EventIndex): boolean {
-    const { events, tasks } = this.#trace;
-    const task = events.task[event];
-    if (task >= 0 && (tasks.kind[task] === root || tasks.source[task] !== 0)) return false;
+    const task = this.#trace.events.task[event];
+    if (task >= 0 && isUserTask(this.#trace, task)) return false;
     return this.#inChildren.has(this.#keysOf(thread, event)[0]);
   }
 

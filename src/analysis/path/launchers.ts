@@ -3,18 +3,17 @@
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { blocksOf } from './blocks.ts';
 
 /** The innermost process that a launcher had started last and that still ran at `atNs`; otherwise `first`. O(tasks + threads). */
 export function launchedBy(trace: Trace, first: ThreadIndex, atNs: Nanoseconds): ThreadIndex {
-  const { threads, tasks, sources, strings } = trace;
+  const { threads, tasks } = trace;
   const lastChild = new Map<ThreadIndex, ThreadIndex>();
   for (const [thread, { creator, threadId, startNs, endNs }] of threads.entries())
     if (threadId === 0 && creator < thread && startNs < atNs && !(endNs < atNs)) lastChild.set(creator, thread);
-  for (let task = 0; task < tasks.count && lastChild.has(first); task++) {
-    const source = lastChild.has(tasks.thread[task]) ? tasks.source[task] : 0;
-    if (source !== 0 && !strings[sources.file[source]].includes('node_modules')) lastChild.delete(tasks.thread[task]);
-  }
+  for (let task = 0; task < tasks.count && lastChild.has(first); task++)
+    if (lastChild.has(tasks.thread[task]) && isUserCall(trace, task)) lastChild.delete(tasks.thread[task]);
   let thread = first;
   while (lastChild.has(thread)) thread = lastChild.get(thread)!;
   return thread;

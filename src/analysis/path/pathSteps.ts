@@ -4,6 +4,7 @@ import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model
 import type { SourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
 import { threadName } from '../threadName.ts';
 
@@ -39,8 +40,9 @@ const functionCodes = taskCodesOf('function');
 const sleepName = /(?:^|\.)(?:sleep|delay|wait|pause|timeout)(?:Ms)?$/;
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */
-export function extendChain({ waits, tasks, sources, strings }: Trace, outer: WaitChain | null, wait: WaitIndex): WaitChain | null {
-  if (wait < 0 || waits.source[wait] === 0 || strings[sources.file[waits.source[wait]]].includes('node_modules')) return outer;
+export function extendChain(trace: Trace, outer: WaitChain | null, wait: WaitIndex): WaitChain | null {
+  const { waits, tasks, strings } = trace;
+  if (wait < 0 || !isUserSource(trace, waits.source[wait])) return outer;
   const task = waits.task[wait];
   if (!functionCodes.has(tasks.kind[task]) && taskKinds[tasks.kind[task]] !== 'promise') return outer;
   return outer !== null && sleepName.test(strings[tasks.name[task]]) ? outer : { wait, outer };

@@ -4,6 +4,7 @@ import type { SliceIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds, outcomes, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { blockOf, blocksOf, type Point, threadOfSlice } from './blocks.ts';
@@ -54,8 +55,7 @@ function requiredWork(trace: Trace): Point[][] {
   const required = threads.map((): Point[] => []);
   for (let task = 0; task < tasks.count; task++) {
     const slice = tasks.lastSlice[task];
-    const isUsers = tasks.source[task] !== 0 || taskKinds[tasks.kind[task]] === 'root';
-    if (slice >= 0 && isUsers && !isBackground[task] && threads[tasks.thread[task]].isFinished)
+    if (slice >= 0 && isUserTask(trace, task) && !isBackground[task] && threads[tasks.thread[task]].isFinished)
       required[tasks.thread[task]].push({ block: blockOf(trace, slice), atNs: slices.endNs.at(slice) });
   }
   return required;

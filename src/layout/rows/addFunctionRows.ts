@@ -76,8 +76,7 @@ function addTree(builder: RowBuilder, index: TraceIndex, functions: readonly Lan
   for (const { lane, depth, descendants } of flattenTree(functions, callers, maxDepth)) {
     const { name, source } = lanes[lane];
     const isReaction = /^(?:then|catch|finally)$/.test(name);
-    const label =
-      source > 0 && (isReaction || byName.get(name)!.length > 1) ? `${isReaction ? `.${name}()` : name} :${sources.line[source]}` : name;
+    const label = isReaction || byName.get(name)!.length > 1 ? `${isReaction ? `.${name}()` : name} :${sources.line[source]}` : name;
     const isCollapsed = descendants > 0 && builder.isCollapsed(lane, false);
     const facts = isCollapsed && { facts: `+${translateCount(descendants, 'function', 'functions')}` };
     addCallRows(builder, index, { lane, label, level: level + depth, collapsible: descendants > 0, ...facts });
@@ -88,9 +87,8 @@ function addRuntime(builder: RowBuilder, index: TraceIndex, { thread, functions,
   if (runtime.length === 0) return;
   const { lane } = index.trace.threads[thread];
   const tasks = runtime.reduce((sum: number, group) => sum + index.groups.get(group)!.tasks.length, 0);
-  const collapsed = functions.some((own) => index.trace.lanes[own].source > 0);
+  const collapsed = functions.length > 0;
   const row = { key: rowKey('runtime', lane), label: t('Node and libraries'), facts: `×${formatCount(tasks)}`, hue: grayHue };
   builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed }, 'runtime');
-  for (const group of runtime)
-    addCallRows(builder, index, { lane: group, level: level + 1, hue: index.isUserLane[group] ? index.hueOfLane[group] : grayHue });
+  for (const group of runtime) addCallRows(builder, index, { lane: group, level: level + 1, hue: grayHue });
 }

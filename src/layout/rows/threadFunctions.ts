@@ -38,19 +38,16 @@ export function functionsOfThread(
   const firstTask = (lane: LaneIndex): number => groups.get(lane)!.tasks[0];
   const lanes = children[trace.threads[thread].lane].filter((lane) => groups.has(lane) && (!hideIdle || groups.get(lane)!.hasRun));
   const topLevel = lanes.find((lane) => trace.tasks.kind[firstTask(lane)] === root);
-  // Ports and other callbacks of Node.js stand for user code only on a thread that has no recorded functions.
-  const isFunction = (lane: LaneIndex): boolean => isUserLane[lane] === 1 && trace.lanes[lane].source > 0;
-  const hasFunctions = lanes.some((lane) => lane !== topLevel && isFunction(lane));
   const byIsRuntime = Map.groupBy(
     lanes.filter((lane) => lane !== topLevel),
-    (lane) => (hasFunctions ? !isFunction(lane) : isUserLane[lane] === 0),
+    (lane) => isUserLane[lane] === 0,
   );
   return { thread, topLevel, functions: byIsRuntime.get(false) ?? [], runtime: byIsRuntime.get(true) ?? [] };
 }
 
 /** Prefers threads with user functions, and among them the first of each family. */
 export function planFirstScreen({ trace }: TraceIndex, threads: readonly ThreadFunctions[]): FirstScreen {
-  const withFunctions = threads.filter(({ functions }) => functions.some((lane) => trace.lanes[lane].source > 0));
+  const withFunctions = threads.filter(({ functions }) => functions.length > 0);
   const firsts = Array.from(Map.groupBy(withFunctions, ({ thread }) => familyKey(trace, thread)).values(), ([first]) => first);
   const ranked = [...new Set([...firsts, ...withFunctions, ...threads])];
   const total = withFunctions.reduce((sum, { functions }) => sum + functions.length, 0);

@@ -5,16 +5,6 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 
-/** Tasks without a source location that do little but call the program: its top-level code and its message listeners. */
-const programTasks = new Set(['top-level code', 'message', 'callback']);
-
-/** By lane: 1 if its tasks count as user code on the strip of their thread. */
-export function findUserLanes({ lanes, sources, strings }: Trace): Uint8Array {
-  return Uint8Array.from(lanes, ({ source, name }) =>
-    Number(source === 0 ? programTasks.has(name) : !strings[sources.file[source]].includes('node_modules')),
-  );
-}
-
 export class UserSlices {
   readonly track: GrowingTrack = new GrowingTrack();
   /** The first two slices of user code, at any depth. */

@@ -82,6 +82,8 @@ export const observationKinds = [
   'nestedJobQueued',
   /** A call such as `chokidar.watch(…)` has returned. */
   'watchRequested',
+  /** Only a probe, never a record: the function at the site is passed as a listener. */
+  'listenerPassed',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

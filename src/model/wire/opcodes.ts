@@ -33,6 +33,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   thread: { opcode: 1, fields: ['text'] },
   string: { opcode: 2, fields: ['text'] },
   sourceFile: { opcode: 3, fields: ['text', 'sites'] },
+  listener: { opcode: 35, fields: ['unsigned'] },
   spawnThread: { opcode: 40, fields: ['time', 'unsigned', 'text'] },
   threadExited: { opcode: 41, fields: ['time', 'unsigned', 'signed'] },
   spawnProcess: { opcode: 42, fields: ['time', 'unsigned', 'text'] },

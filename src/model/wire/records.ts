@@ -133,6 +133,8 @@ export interface Records {
   endpoint(transport: number, key: string): void;
   /** Replaces the key of an endpoint, for example when a socket has connected and its addresses are known. */
   endpointKey(endpoint: number, key: string): void;
+  /** The running callback of a port, socket or server calls the synchronous listener at the site, and ends with it. */
+  listener(site: number): void;
   /** The async resource of an endpoint's socket. It leads to the call of `connect`, or to the callback that accepted the connection. */
   endpointHandle(endpoint: number, asyncId: number): void;
   endpointClosed(time: Nanoseconds, endpoint: number): void;

@@ -1,39 +1,29 @@
 // Installs the recording of messages for all transports: ports, broadcast channels, sockets, pipes and IPC channels.
 
 import type { StdioStream } from '../../model/nodePorts.ts';
-import type { AsyncResources } from '../asyncResources.ts';
 import { childProcess, workerThreads } from '../nodeModules.ts';
-import { guarded, type RegisterPatch } from '../patchMethod.ts';
+import { guarded } from '../patchMethod.ts';
 import { installBroadcast } from './installBroadcast.ts';
 import { installDatagrams } from './installDatagrams.ts';
 import { installHttp2 } from './installHttp2.ts';
 import { followParentProcess, installIpc } from './installIpc.ts';
 import { installContextMoves, installPorts } from './installPorts.ts';
-import { type FollowedStreams, installStreams } from './installStreams.ts';
+import { type FollowedStreams, installStreams, type StreamDependencies } from './installStreams.ts';
 import { followOwnStdio, followParent, installWorkers } from './installWorkers.ts';
-import type { MessageRecorder, SharedMemoryTracker } from './messageRecorder.ts';
+import type { SharedMemoryTracker } from './messageRecorder.ts';
 import { Ports } from './ports.ts';
 
-export interface MessageDependencies {
-  readonly recorder: MessageRecorder;
-  readonly resources: AsyncResources;
-  readonly registerPatch: RegisterPatch;
+export interface MessageDependencies extends StreamDependencies {
   readonly memory: SharedMemoryTracker;
-  /** Ids of the stdio pipes that connect the process with others outside the run. */
-  readonly externalPipes: readonly string[];
   /** In a worker, the standard streams that its creator requested. */
   readonly givenStdio: readonly StdioStream[];
-  /** Called before the handle of a socket or pipe is closed. */
-  onStreamClose(handle: object): void;
-  /** Called before a TCP connection is closed, reset or shut down. `key`: see `tcpIdentity`. */
-  onConnectionEnd(handle: object, key: string): void;
 }
 
 /** To be called before any code of the program and before `syncBuiltinESMExports`. A transport that can't be patched is skipped. */
 export function installMessages(dependencies: MessageDependencies): FollowedStreams | undefined {
-  const { recorder, resources, registerPatch, memory, externalPipes, givenStdio, onStreamClose, onConnectionEnd } = dependencies;
+  const { recorder, resources, registerPatch, memory, listeners, givenStdio } = dependencies;
   guarded(() => {
-    const ports = new Ports(recorder);
+    const ports = new Ports(recorder, listeners);
     installPorts(workerThreads, ports, recorder, registerPatch, memory);
     installContextMoves(workerThreads, ports, resources, registerPatch);
     installBroadcast(workerThreads, ports, recorder, registerPatch, memory);
@@ -43,7 +33,7 @@ export function installMessages(dependencies: MessageDependencies): FollowedStre
   });
   let streams: FollowedStreams | undefined;
   guarded(() => {
-    const followed = installStreams(recorder, resources, externalPipes, registerPatch, onStreamClose, onConnectionEnd);
+    const followed = installStreams(dependencies);
     streams = followed;
     installIpc(childProcess, followed, resources, registerPatch);
     followParentProcess(followed, resources);

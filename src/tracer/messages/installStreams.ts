@@ -4,6 +4,7 @@ import type { AsyncResources } from '../asyncResources.ts';
 import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patchMethod.ts';
 import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
+import type { Listeners } from './listeners.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { PipeIdentities } from './pipeIdentity.ts';
 import { tcpIdentity } from './socketIdentity.ts';
@@ -47,19 +48,26 @@ export interface FollowedStreams {
   onRequest(handle: object): void;
 }
 
-/** Records all stream handles created after this call. `externalPipes`: ids of stdio pipes to processes outside the run. */
-export function installStreams(
-  recorder: MessageRecorder,
-  resources: AsyncResources,
-  externalPipes: readonly string[],
-  registerPatch: RegisterPatch,
-  onClose: (handle: object) => void,
-  onConnectionEnd: (handle: object, key: string) => void,
-): FollowedStreams {
+export interface StreamDependencies {
+  readonly recorder: MessageRecorder;
+  readonly resources: AsyncResources;
+  readonly registerPatch: RegisterPatch;
+  readonly listeners: Listeners;
+  /** Ids of the stdio pipes that connect the process with others outside the run. */
+  readonly externalPipes: readonly string[];
+  /** Called before the handle of a socket or pipe is closed. */
+  onStreamClose(handle: object): void;
+  /** Called before a TCP connection is closed, reset or shut down. `key`: see `tcpIdentity`. */
+  onConnectionEnd(handle: object, key: string): void;
+}
+
+/** Records all stream handles created after this call. */
+export function installStreams(dependencies: StreamDependencies): FollowedStreams {
+  const { recorder, resources, registerPatch, listeners, externalPipes, onStreamClose: onClose, onConnectionEnd } = dependencies;
   const kinds = new WeakMap<object, string>();
   const http = new HttpNames(recorder);
   const pipes = new PipeIdentities(externalPipes);
-  const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http);
+  const streams = new Streams(recorder, resources, (handle) => identifyHandle(handle, kinds.get(handle), pipes), http, listeners);
   const servers: Servers = new WeakMap();
   const onEnd = (handle: StreamHandle): void => {
     const kind = kinds.get(handle);
@@ -78,10 +86,22 @@ export function installStreams(
   const isRecording = (handle: object): boolean => resources.isEnabled || watched.isRecording || streams.ofChannel(handle) !== undefined;
   const recordedStream = (handle: object): Stream | undefined =>
     resources.isEnabled ? adopt(handle) : (streams.ofChannel(handle) ?? watched.streamOfWrite(handle));
-  const patch = createPrototypePatcher({ streams, isRecording, recordedStream, servers, pipes, recorder, registerPatch, onClose, onEnd });
+  const patch = createPrototypePatcher({
+    streams,
+    isRecording,
+    recordedStream,
+    servers,
+    pipes,
+    recorder,
+    resources,
+    registerPatch,
+    onClose,
+    onEnd,
+  });
   resources.onInit(['TCPSERVERWRAP', 'PIPESERVERWRAP'], (asyncId, type, resource) => {
     patch(resource);
     servers.set(resource, asyncId);
+    resources.watch(asyncId, () => guarded(() => listeners.beforeConnection(resource)));
     if (type === 'PIPESERVERWRAP') pipes.listening(asyncId);
   });
   resources.onInit(['TCPWRAP', 'PIPEWRAP', 'TLSWRAP'], (asyncId, type, resource, trigger) => {
@@ -123,6 +143,7 @@ interface PatchDependencies {
   recordedStream(handle: object): Stream | undefined;
   readonly servers: Servers;
   readonly pipes: PipeIdentities;
+  readonly resources: AsyncResources;
   readonly recorder: MessageRecorder;
   readonly registerPatch: RegisterPatch;
   onClose(handle: object): void;
@@ -167,7 +188,8 @@ function patchWrite(owner: object, name: string, dependencies: PatchDependencies
   });
 }
 
-function patchClose(owner: object, { streams, servers, pipes, recorder, registerPatch, onClose, onEnd }: PatchDependencies): void {
+function patchClose(owner: object, dependencies: PatchDependencies): void {
+  const { streams, servers, pipes, recorder, resources, registerPatch, onClose, onEnd } = dependencies;
   replaceFunction(owner, 'close', registerPatch, () => ({
     apply(target, handle: object, args) {
       const stream = streams.of(handle);
@@ -175,6 +197,7 @@ function patchClose(owner: object, { streams, servers, pipes, recorder, register
       guarded(() => onClose(handle));
       guarded(() => onEnd(handle));
       const server = servers.get(handle);
+      if (server !== undefined) guarded(() => resources.unwatch(server));
       if (server !== undefined) guarded(() => recorder.begin().asyncCancel(recorder.now(), server));
       return apply(target, handle, args);
     },

@@ -28,6 +28,7 @@ export function installWorkers(
     const port = getSymbolProperty(worker, 'kPublicPort');
     if (recorder.isSuppressed || typeof port !== 'object' || port === null) return;
     ports.follow(port, defineEndpoint(recorder, 'worker', `${worker.threadId}p`));
+    ports.listeners.followWorker(port, worker);
     const newPorts = ports.takeNewPorts();
     if (threads.isMainThread) followNewWorker(worker.threadId, newPorts, port, ports, recorder);
     followStdioOf(worker, args[1]);

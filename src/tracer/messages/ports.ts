@@ -2,12 +2,14 @@
 
 import { noListener } from '../../model/nodePorts.ts';
 import { processHandles } from '../bindingWithoutWarning.ts';
+import type { Listeners } from './listeners.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { PortListener } from './portEvents.ts';
 
 /** Only ports with an endpoint are recorded; most of Node's internal ports have none. */
 export class Ports implements PortListener {
   readonly #recorder: MessageRecorder;
+  readonly listeners: Listeners;
   /** The ports whose sends are recorded. */
   readonly #endpoints = new WeakMap<object, number>();
   /** The ports whose receives are recorded. */
@@ -19,8 +21,9 @@ export class Ports implements PortListener {
   /** A port that the tracer can't access until it sends or receives a message. */
   #expectedPort: { readonly asyncId: number; readonly endpoint: number } | undefined;
 
-  constructor(recorder: MessageRecorder) {
+  constructor(recorder: MessageRecorder, listeners: Listeners) {
     this.#recorder = recorder;
+    this.listeners = listeners;
   }
 
   created(port: object): void {
@@ -30,7 +33,9 @@ export class Ports implements PortListener {
   receiving(port: object, transferred: readonly object[]): void {
     this.takeNewPorts();
     const endpoint = this.#receivers.get(port) ?? this.recognize(port);
-    if (endpoint !== undefined) this.received(endpoint, transferred);
+    if (endpoint === undefined) return;
+    this.listeners.beforeMessage(port);
+    this.received(endpoint, transferred);
   }
 
   closed(port: object): void {

@@ -55,18 +55,31 @@ export interface StreamListener {
   read(stream: Stream, timeNs: number): void;
 }
 
+interface DataListeners {
+  /** Called before a read is recorded. */
+  beforeData(handle: StreamHandle): void;
+}
+
 export class Streams {
   readonly #recorder: MessageRecorder;
   readonly #resources: AsyncResources;
   readonly #identify: Identify;
   readonly #listener: StreamListener;
+  readonly #userListeners: DataListeners;
   readonly #streams = new WeakMap<object, Stream>();
 
-  constructor(recorder: MessageRecorder, resources: AsyncResources, identify: Identify, listener: StreamListener) {
+  constructor(
+    recorder: MessageRecorder,
+    resources: AsyncResources,
+    identify: Identify,
+    listener: StreamListener,
+    userListeners: DataListeners,
+  ) {
     this.#recorder = recorder;
     this.#resources = resources;
     this.#identify = identify;
     this.#listener = listener;
+    this.#userListeners = userListeners;
   }
 
   of(handle: object): Stream | undefined {
@@ -172,6 +185,7 @@ export class Streams {
       if (!(bytesRead > start) || !this.ensureIdentified(stream)) return;
       this.#listener.read(stream, timeNs);
       stream.read = bytesRead;
+      this.#userListeners.beforeData(stream.handle);
       this.#recorder.begin().read(timeNs, stream.endpoint, start, bytesRead - start);
     });
   }

@@ -24,7 +24,9 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
   const probe = planned.at(-1);
   if (probe === undefined) return visit();
   const { kind, site, path } = probe;
-  const open = `${walk.probes.open('l', '\0', codeOf(observationKinds, kind))}[`;
+  const call = walk.probes.open('l', '\0', codeOf(observationKinds, kind));
+  // V8 would make a plain callee a part of the name of a function that is assigned in its arguments.
+  const open = `${node.type === 'AssignmentExpression' ? call.replace(/^[^(]+/, '(0,$&)') : call}[`;
   const close = `,${path}])[0]`;
   const alone = `${open}null${close}`;
   const visitInner = (): void => insertLockProbes(node, planned.slice(0, -1), walk, visit);

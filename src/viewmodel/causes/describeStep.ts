@@ -79,7 +79,7 @@ function resumeText(index: TraceIndex, slice: SliceIndex): string {
 function codeName(index: TraceIndex, slice: SliceIndex): string {
   const { tasks, slices, strings } = index.trace;
   const task = slices.task[slice];
-  if (tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root') return taskTitle(index, task);
+  if (tasks.source[task] !== 0) return taskTitle(index, task);
   const name = strings[tasks.name[task]] || taskTitle(index, task);
   const isResource = taskKinds[tasks.kind[task]] === 'io' && name !== 'callback';
   return t('{0} in {1}', isResource ? t('{0} callback', name) : name, shortThreadName(index.trace, tasks.thread[task]));

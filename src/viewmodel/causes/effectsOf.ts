@@ -1,10 +1,14 @@
 // Lists what an item led to, with messages and spawns followed to the other thread.
 
-import { findEffects, isUserTask } from '../../analysis/causes/findEffects.ts';
+import { findEffects } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { blocksOf } from '../../analysis/path/blocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
+import { firstSliceAfter } from '../../model/taskHistory.ts';
 import { eventAt } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import { isListener } from '../../model/userCode.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import type { Anchor } from './anchor.ts';
@@ -23,10 +27,16 @@ export function effectsOf(index: TraceIndex, selection: Selection, { step: own, 
     return !('event' in step && 'event' in own) || step.event > own.event || (selection.kind === 'event' && isSend(index, step));
   };
   const effects = findEffects(trace, code).filter(isLater);
-  const { block } = code.start;
-  const hasHandler = own.kind === 'arrived' && (effects.length === 0 || isUserTask(trace, trace.slices.task[block]));
-  const isCallback = taskKinds[trace.tasks.kind[trace.slices.task[block]]] === 'io';
-  return [...(hasHandler && isCallback ? [resumeStep(trace, block)] : []), ...effects.flatMap((step) => followSend(index, step))];
+  const handler = own.kind === 'arrived' ? handlerSlice(trace, own.event, code.start.block, effects.length > 0) : -1;
+  const others = effects.filter((step) => step.kind !== 'resumed' || step.slice !== handler).flatMap((step) => followSend(index, step));
+  return handler < 0 ? others : [resumeStep(trace, handler), ...others];
+}
+
+/** The user's listener of a message. A callback of Node.js counts only if the message has no other effects; −1 otherwise. */
+function handlerSlice(trace: Trace, receive: EventIndex, block: SliceIndex, hasEffects: boolean): SliceIndex {
+  const task = trace.events.task[receive];
+  if (isListener(trace, task)) return firstSliceAfter(trace, task, -Infinity);
+  return !hasEffects && taskKinds[trace.tasks.kind[trace.slices.task[block]]] === 'io' ? block : -1;
 }
 
 function isSend({ messages }: TraceIndex, step: Step): boolean {

@@ -1,6 +1,5 @@
 // The timeline as a tree for screen readers: threads, below each its events in order, and below each event what it led to.
 
-import { isUserTask } from '../../analysis/causes/findEffects.ts';
 import { eventStep, momentOfEvent, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -11,6 +10,7 @@ import { lastSliceBy, waitsOf } from '../../model/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Thread, Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds } from '../../model/vocabulary.ts';
 import type { OutlinePage } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';

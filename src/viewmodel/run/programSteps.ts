@@ -8,11 +8,11 @@ import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { aggregateOfWait, historyOf, slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionOf, createActions } from './actions.ts';
 import type { ActionStep } from './steps.ts';
-import { isUserCall } from './workStart.ts';
 
 /** More steps would look like the activity that the minimap shows in their place. */
 const maxSlices = 20_000;
@@ -106,6 +106,6 @@ function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action
   return actionOf('await', `${waitReasons[waits.reason[wait]]}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
 }
 
-function isUserFunction({ tasks }: Trace, task: TaskIndex): boolean {
-  return taskKinds[tasks.kind[task]] === 'async function' && tasks.source[task] !== 0;
+function isUserFunction(trace: Trace, task: TaskIndex): boolean {
+  return taskKinds[trace.tasks.kind[task]] === 'async function' && isUserCall(trace, task);
 }

@@ -1,18 +1,13 @@
 // Where the program's own work begins, after Node.js has started and loaded the modules.
 
-import type { TaskIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskKinds } from '../../model/vocabulary.ts';
+import { isUserCall } from '../../model/userCode.ts';
 
 /** The first frame waits for this search. */
 const maxTasks = 50_000;
 /** Of the run. After the maximum, the work was probably synchronous top-level code, which looks like loading. */
 const [minLoading, maxLoading] = [0.5, 0.97];
-
-export function isUserCall({ tasks }: Trace, task: TaskIndex): boolean {
-  return tasks.source[task] !== 0 && taskKinds[tasks.kind[task]] !== 'root';
-}
 
 /** The creation of the first task of user code, if loading takes most of a finished run; otherwise 0. */
 export function workStartOf(trace: Trace): Nanoseconds {

@@ -2,7 +2,6 @@
 
 import { grayHue } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
-import { findUserLanes } from '../../layout/threads/userSlices.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SourceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -31,8 +30,7 @@ export function sumOf<Item>(items: readonly Item[], value: (item: Item) => numbe
 }
 
 export function rankRunning(index: TraceIndex, runningNs: Float64Array, lanes: readonly LaneIndex[]): Ranking {
-  const { trace } = index;
-  const isUser = findUserLanes(trace);
+  const { trace, isUserLane: isUser } = index;
   const parts = lanes.map((lane) => ({ lane, ns: runningNs[lane] }));
   const keyOf = (lane: LaneIndex): string => (isUser[lane] === 0 ? '' : `${index.hueOfLane[lane]} ${functionKey(trace, lane)}`);
   const { top, ...totals } = rank(parts, ({ lane }) => keyOf(lane));

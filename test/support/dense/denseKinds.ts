@@ -124,6 +124,12 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   asyncAfter: { 'an interval': after([['asyncInit', 1, 1, resource.Timeout, 0]], same(['asyncBefore', 1, 0], ['asyncAfter', 1, 0])) },
   asyncCancel: { 'canceled timers': same(['asyncInit', 1, 1, resource.Timeout, 0], ['asyncCancel', 1, 0]) },
   asyncAborts: { 'timers that abort': same(['asyncAborts', 1]) },
+  listener: {
+    listeners: after(
+      [['asyncInit', 1, 1, resource.TCPWRAP, 0]],
+      same(['asyncBefore', 1, 0], ['listener', site.call], ['asyncAfter', 1, 0]),
+    ),
+  },
   abort: { 'nested aborts': same(['abort', 1]) },
   abortEnd: {},
   spawnThread: { workers: each((at) => ['spawnThread', 1, at + 1, '']) },

@@ -1,0 +1,34 @@
+// Defines user code: the top-level code of a thread, and everything with a source location outside of `node_modules`.
+
+import type { SourceIndex, TaskIndex } from './indexes.ts';
+import type { Lane, Trace } from './trace.ts';
+import { codeOf, taskKinds } from './vocabulary.ts';
+
+/** The name of the task of kind `root`, and of its lane. */
+export const topLevelName = 'top-level code';
+
+const rootKind = codeOf(taskKinds, 'root');
+const ioKind = codeOf(taskKinds, 'io');
+
+export function isUserSource({ sources, strings }: Trace, source: SourceIndex): boolean {
+  return source > 0 && !/[\\/]node_modules[\\/]/.test(strings[sources.file[source]!]!);
+}
+
+export function isUserTask(trace: Trace, task: TaskIndex): boolean {
+  return trace.tasks.kind[task] === rootKind || isUserCall(trace, task);
+}
+
+/** User code other than top-level code. */
+export function isUserCall(trace: Trace, task: TaskIndex): boolean {
+  return isUserSource(trace, trace.tasks.source[task]!);
+}
+
+/** Whether its tasks are user code. */
+export function isUserLane(trace: Trace, { source, name }: Lane): boolean {
+  return source === 0 ? name === topLevelName : isUserSource(trace, source);
+}
+
+/** Whether it is a call of the synchronous listener of a port, socket or server. Its parent is the callback of that handle. */
+export function isListener({ tasks }: Trace, task: TaskIndex): boolean {
+  return tasks.kind[task] === ioKind && tasks.source[task]! > 0;
+}
