@@ -17,7 +17,9 @@ export interface TileStore {
   /** The newest tile, which may not cover the whole viewport yet. Null before the first tile and after the rows have changed. */
   tileFor(generation: number): Tile | null;
   /** Fetches the tile for new rows. Resolves to a function that activates it. To avoid flicker, call that when the rows change. */
-  prepare(viewport: Viewport): Promise<() => void>;
+  prepare(viewport: Viewport, prefetched?: Tile): Promise<() => void>;
+  /** Fetches a tile before the new rows are known. {@link prepare} uses it if it fits them. */
+  prefetch(viewport: Viewport): Promise<Tile>;
   /** Fetches a tile if the newest one does not cover `viewport`. */
   setViewport(viewport: Viewport): void;
 }
@@ -96,8 +98,9 @@ export function createTileStore(
 
   return {
     tileFor: (generation) => (newest !== null && newest.generation === generation ? newest.tile : null),
-    async prepare(viewport) {
-      const tile = await fetchTile(requestFor(viewport));
+    prefetch: (viewport) => fetchTile(requestFor(viewport)),
+    async prepare(viewport, prefetched) {
+      const tile = prefetched !== undefined && covers(prefetched.request, viewport) ? prefetched : await fetchTile(requestFor(viewport));
       return () => {
         newest = { tile, generation: viewport.generation };
       };

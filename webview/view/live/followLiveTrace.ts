@@ -92,10 +92,14 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   const { store, navigation, following, tiles } = dependencies;
   const { rowOptions, rows, scrollTop } = store.get();
   // The source answers requests in order, so all can be sent at once without waiting for each response.
-  const [generation, { overview, minimap, list }] = await Promise.all([live.advance(), fetchInitialData(live, rowOptions)]);
+  const [generation, { overview, minimap, list }, tile] = await Promise.all([
+    live.advance(),
+    fetchInitialData(live, rowOptions),
+    tiles.prefetch(dependencies.viewport(store.get())),
+  ]);
   const before = store.get();
   const [activateTile, selected] = await Promise.all([
-    tiles.prepare(dependencies.viewport(list)),
+    tiles.prepare(dependencies.viewport(list), tile),
     reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;

@@ -78,6 +78,16 @@ describe('createTileStore', () => {
     expect(store.tileFor(2)?.request).toBe(requests[1].request);
   });
 
+  it('uses a prefetched tile for new rows only if it has all of the visible ones', async () => {
+    const { requests, store, reply } = createStore();
+    const prefetched = store.prefetch(viewport);
+    await reply(0);
+    (await store.prepare({ ...viewport, generation: 2 }, await prefetched))();
+    expect([requests.length, store.tileFor(2)]).toEqual([1, await prefetched]);
+    void store.prepare({ ...viewport, endRow: 40, generation: 3 }, await prefetched);
+    expect(requests).toHaveLength(2);
+  });
+
   it('fetches the latest viewport after a failed request', async () => {
     const { requests, store } = createStore();
     store.setViewport(viewport);
