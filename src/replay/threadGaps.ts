@@ -21,7 +21,7 @@ export const gapDescriptions: Readonly<Record<GapReason, GapDescription>> = {
     text: 'dropped because the file of the thread was full, and no new one could be created (no free descriptors, or no access after setuid)',
     countsAs: 'dropped',
   },
-  stackOverflow: { text: 'lost because the stack of the program overflowed', countsAs: 'lost' },
+  stackOverflow: { text: 'lost because of an exception in the tracer, usually a stack overflow of the program', countsAs: 'lost' },
 };
 
 /** Summary of all gaps with the same reason. */

@@ -17,7 +17,7 @@ describe('after stack overflows that the program catches', () => {
     expect(ending).toMatchObject({ stdout: `${'RangeError\n'.repeat(7)}done\n`, code: 0 });
     const { trace } = loadTrace(ending.trace);
     expect(trace.header.gaps.filter((gap) => !gap.includes('--level full'))).toEqual([
-      expect.stringMatching(/\d+ records .* were lost because the stack of the program overflowed/),
+      expect.stringMatching(/\d+ records .* were lost because .* a stack overflow/),
     ]);
     expect(checkTrace(trace)).toEqual([]);
     const survivors = exportLines(ending.trace).filter(({ type, name }) => type === 'task' && name === 'survivor');
