@@ -9,7 +9,7 @@ export class SampledThread {
   readonly #pid: number;
   readonly #log: SeriesLog;
   #last: ThreadTimes;
-  #estimatedWaitNs = 0;
+  #balanceNs: number | null = null;
   #wasActive = true;
   /** Series ids; null before the first sample. Created late, so that the thread has had time to set its name. */
   #series: { readonly running: number; readonly runnable: number } | null = null;
@@ -66,10 +66,10 @@ export class SampledThread {
     const isActive = ranNs + waitedNs > 0;
     // Skips the check for threads that have been idle for a while, because it is expensive.
     const isRunnable = (): boolean => (isActive || this.#wasActive) && this.#thread.isRunnable();
-    const parts = estimateShares(ranNs, waitedNs, passedNs, this.#estimatedWaitNs, isRunnable);
+    const parts = estimateShares(ranNs, waitedNs, passedNs, this.#balanceNs, isRunnable);
     this.#last = now;
-    this.#estimatedWaitNs = parts.estimatedWaitNs;
-    this.#wasActive = isActive || parts.estimatedWaitNs > 0;
+    this.#balanceNs = parts.balanceNs;
+    this.#wasActive = isActive || parts.balanceNs !== null;
     this.#series ??= this.#define();
     this.#log.set(this.#series.running, toRecordedShare(parts.running));
     this.#log.set(this.#series.runnable, toRecordedShare(parts.runnable));

@@ -13,32 +13,29 @@ export function toRecordedShare(part: number): number {
 export interface TimeShares {
   readonly running: number;
   readonly runnable: number;
-  /** Waiting time that was estimated before the system reported it. */
-  readonly estimatedWaitNs: number;
+  /** Waiting time that was reported but is in no share yet; negative for the opposite. Null if the thread sleeps. */
+  readonly balanceNs: number | null;
 }
 
 /**
  * Computes the shares of the last `passedNs` from the increase of the thread's times. Linux reports a wait for a CPU only after it has
- * ended. If the thread is runnable now, its unreported time is therefore counted as waiting, and subtracted when Linux reports it.
+ * ended. A thread that was runnable and has not run since has certainly waited, so that time counts at once, and not again when Linux
+ * reports it. Other unreported time counts as sleep: a thread that is runnable now may just have woken up.
  */
 export function estimateShares(
   ranNs: number,
   waitedNs: number,
   passedNs: number,
-  estimatedWaitNs: number,
+  balanceNs: number | null,
   isRunnable: () => boolean,
 ): TimeShares {
-  if (!(passedNs > 0)) return { running: 0, runnable: 0, estimatedWaitNs };
-  const running = Math.min(passedNs, Math.max(0, ranNs));
-  const reportedWaitNs = Math.max(0, waitedNs);
-  const runnable = Math.min(passedNs - running, Math.max(0, reportedWaitNs - estimatedWaitNs));
-  const remainingEstimateNs = Math.max(0, estimatedWaitNs - reportedWaitNs);
-  const unreportedNs = passedNs - running - runnable;
-  const newEstimateNs = unreportedNs > passedNs / 10 && isRunnable() ? unreportedNs : 0;
-  return {
-    running: running / passedNs,
-    runnable: Math.min(1 - running / passedNs, (runnable + newEstimateNs) / passedNs),
-    // Without a new estimate the wait has ended, so the rest of the old one is discarded.
-    estimatedWaitNs: newEstimateNs > 0 ? remainingEstimateNs + newEstimateNs : 0,
-  };
+  if (!(passedNs > 0)) return { running: 0, runnable: 0, balanceNs };
+  const runningNs = Math.min(passedNs, Math.max(0, ranNs));
+  const dueNs = (balanceNs ?? 0) + Math.max(0, waitedNs);
+  const wantsCpu = isRunnable();
+  const isStarved = wantsCpu && balanceNs !== null && ranNs === 0 && waitedNs === 0;
+  const runnableNs = isStarved ? passedNs : Math.max(0, dueNs);
+  const running = runningNs / passedNs;
+  const runnable = Math.min(1 - running, runnableNs / passedNs);
+  return { running, runnable, balanceNs: wantsCpu ? dueNs - runnable * passedNs : null };
 }

@@ -97,34 +97,46 @@ describe('SampledProcess', () => {
 describe('estimateShares', () => {
   const times = fc.array(fc.record({ ran: fc.nat(150), waited: fc.nat(150), wants: fc.boolean() }), { maxLength: 20 });
 
+  function sharesOf(passes: readonly { ran: number; waited: number; wants: boolean }[], passedNs = 100): number[][] {
+    let balanceNs: number | null = null;
+    return passes.map(({ ran, waited, wants }) => {
+      const parts = estimateShares(ran, waited, passedNs, balanceNs, () => wants);
+      balanceNs = parts.balanceNs;
+      return [parts.running, parts.runnable];
+    });
+  }
+
   it('property: returns parts that are not negative and add up to at most 1', () => {
     fc.assert(
       fc.property(times, fc.nat(100), (passes, passed) => {
-        let estimatedWaitNs = 0;
-        for (const { ran, waited, wants } of passes) {
-          const parts = estimateShares(ran, waited, passed, estimatedWaitNs, () => wants);
-          estimatedWaitNs = parts.estimatedWaitNs;
-          expect(Math.min(parts.running, parts.runnable, estimatedWaitNs)).toBeGreaterThanOrEqual(0);
-          expect(parts.running + parts.runnable).toBeLessThanOrEqual(1);
+        for (const [running = -1, runnable = -1] of sharesOf(passes, passed)) {
+          expect(Math.min(running, runnable)).toBeGreaterThanOrEqual(0);
+          expect(running + runnable).toBeLessThanOrEqual(1);
         }
       }),
     );
   });
 
   it('counts a wait for a CPU while it lasts, and not again when the kernel reports it', () => {
-    const first = estimateShares(20, 0, 100, 0, () => true);
-    const second = estimateShares(0, 0, 100, first.estimatedWaitNs, () => true);
-    const third = estimateShares(40, 240, 100, second.estimatedWaitNs, () => true);
-    expect([first, second, third].map(({ running, runnable }) => [running, runnable])).toEqual([
-      [0.2, 0.8],
-      [0, 1],
-      [0.4, 0.6],
-    ]);
-    expect(estimateShares(10, 90, 100, 0, () => true).estimatedWaitNs).toBe(0);
+    const passes = [
+      { ran: 100, waited: 0, wants: true },
+      { ran: 0, waited: 0, wants: true },
+      { ran: 40, waited: 125, wants: false },
+    ];
+    expect(sharesOf(passes).map(([, runnable]) => runnable)).toEqual([0, 1, 0.25]);
   });
 
-  it('counts unreported time as sleep when the thread does not want a CPU', () => {
-    expect(estimateShares(10, 20, 100, 0, () => false)).toEqual({ running: 0.1, runnable: 0.2, estimatedWaitNs: 0 });
+  it('counts the part of a reported wait that does not fit into its interval while the thread stays runnable', () => {
+    const passes = [75, 25].map((waited) => ({ ran: 50, waited, wants: true }));
+    expect(sharesOf(passes).map(([, runnable]) => runnable)).toEqual([0.5, 0.5]);
+  });
+
+  it.each([true, false])('counts unreported time as sleep if the thread has run, and wants a CPU now: %s', (wants) => {
+    expect(sharesOf([{ ran: 10, waited: 20, wants }])).toEqual([[0.1, 0.2]]);
+  });
+
+  it('does not count the sleep of a thread that has just woken up', () => {
+    expect(sharesOf([false, true].map((wants) => ({ ran: 0, waited: 0, wants }))).flat()).toEqual([0, 0, 0, 0]);
   });
 });
 
