@@ -73,8 +73,6 @@ export interface Tile {
     readonly hue: Uint8Array;
     /** Index into the trace's slices. */
     readonly slice: Uint32Array;
-    /** Bit 0: the task was rejected, and this is its last slice. */
-    readonly flags: Uint8Array;
   };
   /**
    * Merged slices, each narrower than a pixel. `busy`, 1–255, is the fraction of [from, to) in which something ran. Strips are
@@ -146,6 +144,8 @@ export interface Tile {
   };
   /** The parts of `slices` in which a task that they called was running. */
   readonly calls: Pick<Tile['slices'], 'from' | 'to' | 'row' | 'hue'>;
+  /** Where tasks were rejected. Each pixel of a function with a rejection has at least one. */
+  readonly failures: { readonly at: Float32Array; readonly row: Uint32Array; readonly task: Uint32Array };
   readonly waitLabels?: readonly WaitLabel[];
   readonly charts: readonly ConcurrencyChart[];
   /** A tile for each pinned row, wherever it is in the list. */

@@ -18,16 +18,17 @@ export type Hit =
   /** `index` is the counter's lane. `atNs` is the middle of the sample, so that all points of a sample give the same hit. */
   | { readonly kind: 'counter'; readonly index: LaneIndex; readonly atNs: Nanoseconds };
 
-type ItemKind = 'event' | 'slice' | 'span' | 'wait';
+type ItemKind = 'event' | 'slice' | 'span' | 'task' | 'wait';
 
 /**
- * Returns the nearest item within reach. Items drawn on top come first: mark, slice or strip, span, wait, counter. Among items
+ * Returns the nearest item within reach. Items drawn on top come first: mark, failure, slice or strip, span, wait, counter. Among items
  * of one kind, the nearest in time wins, then the shortest. Ignores messages, whose lines only the view knows. O(items of the tile).
  */
 export function hitTest(tile: Tile, point: TilePoint): Hit | null {
-  const { marks, waits } = tile;
+  const { marks, failures, waits } = tile;
   return (
     hitOf('event', marks.event, nearest({ from: marks.at, to: marks.at, row: marks.row }, tile, point)) ??
+    hitOf('task', failures.task, nearest({ from: failures.at, to: failures.at, row: failures.row }, tile, point)) ??
     hitThread(tile, point) ??
     hitSlice(tile, point) ??
     hitSpan(tile, point) ??

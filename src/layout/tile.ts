@@ -3,6 +3,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { gatherCalls } from './calls/gatherCalls.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
+import { gatherFailures } from './calls/gatherFailures.ts';
 import { labelWaits } from './calls/labelWaits.ts';
 import { gatherCounters } from './counters/gatherCounters.ts';
 import type { Tile, TileRequest } from './geometry.ts';
@@ -52,6 +53,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     originNs: window.originNs,
     slices: shown,
     calls: gatherCalls(index, layout, window, shown),
+    failures: gatherFailures(index, layout, window),
     charts: gatherCharts(index, layout, window),
     strips: strips.take(),
     waits: shownWaits,

@@ -1,9 +1,10 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
-import type { TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { isUserLane } from '../model/userCode.ts';
+import { codeOf, eventKinds, outcomes } from '../model/vocabulary.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';
 import { SliceTracks } from './calls/sliceTracks.ts';
 import type { TaskIntervals } from './calls/taskGroup.ts';
@@ -17,6 +18,9 @@ import { UserSlices } from './threads/userSlices.ts';
 import { GrowingTrack } from './tracks/growingTrack.ts';
 import type { Intervals, Track } from './tracks/track.ts';
 import { resizeColumn } from './tracks/trackBuilder.ts';
+
+const settle = codeOf(eventKinds, 'settle');
+const rejected = codeOf(outcomes, 'rejected');
 
 interface ThreadItems {
   /** The slices at depth 0. */
@@ -37,6 +41,8 @@ export class TraceIndex implements TaskIntervals {
   readonly isUserLane: Uint8Array;
   /** By lane; only lanes with tasks have a group. */
   readonly groups: Map<number, TaskGroup>;
+  /** The settle events of rejected tasks, in order of time. Has only lanes with such tasks. */
+  readonly rejections: Map<LaneIndex, EventIndex[]>;
   /** By task. */
   readonly positionInGroup: Uint32Array;
   /** By thread. */
@@ -61,6 +67,7 @@ export class TraceIndex implements TaskIntervals {
     this.hueOfLane = base?.hueOfLane.length === trace.lanes.length ? base.hueOfLane : huesOf(trace);
     this.isUserLane = Uint8Array.from(trace.lanes, (lane) => Number(isUserLane(trace, lane)));
     this.groups = base?.groups ?? new Map();
+    this.rejections = base?.rejections ?? new Map();
     const positions = base?.positionInGroup ?? new Uint32Array(tasks.count);
     this.positionInGroup = positions.length < tasks.count ? resizeColumn(positions, 2 * tasks.count) : positions;
     this.threads = trace.threads.map(
@@ -78,7 +85,7 @@ export class TraceIndex implements TaskIntervals {
     this.counters = base?.trace.counters === trace.counters ? base.counters : new CounterTracks(trace);
     this.#addTasks(base?.trace.tasks.count ?? 0);
     this.#addOutermost(base?.trace.slices.count ?? 0);
-    this.#addMarks(base?.trace.events.count ?? 0);
+    this.#addEvents(base?.trace.events.count ?? 0);
     if (base !== undefined) this.#updateGroups(base.trace);
   }
 
@@ -111,9 +118,10 @@ export class TraceIndex implements TaskIntervals {
     }
   }
 
-  #addMarks(first: number): void {
+  #addEvents(first: number): void {
     const { events, strings } = this.trace;
     for (let event = first; event < events.count; event++) {
+      if (events.kind[event] === settle) this.#addRejection(event);
       if (!isPointEvent(events.kind[event])) continue;
       this.threads[threadOfEvent(this.trace, event)].marks.add(
         event,
@@ -122,6 +130,15 @@ export class TraceIndex implements TaskIntervals {
         strings[events.name[event]],
       );
     }
+  }
+
+  #addRejection(event: EventIndex): void {
+    const { events, tasks } = this.trace;
+    const task = events.task[event];
+    if (task < 0 || tasks.outcome[task] !== rejected || tasks.settleEvent[task] !== event) return;
+    const known = this.rejections.get(tasks.lane[task]);
+    if (known === undefined) this.rejections.set(tasks.lane[task], [event]);
+    else known.push(event);
   }
 
   #updateGroups(earlier: Trace): void {

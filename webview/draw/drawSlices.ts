@@ -1,29 +1,35 @@
-// Draws slices: strong where the task itself runs, weaker in its calls, and with a red outline if it fails.
+// Draws slices: strong where the task itself runs, weaker in its calls, and a red line where it fails.
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { fillBars } from './fillBars.ts';
-import { barHeightOf, barTopOf, type Scale, xOf } from './scale.ts';
+import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from './scale.ts';
+
+const flagDistance = 24;
 
 export function drawSlices(ctx: CanvasRenderingContext2D, tile: Tile, scale: Scale, theme: Theme): void {
   fillBars(ctx, tile.slices, tile.originNs, scale, { styleOf: (hue) => theme.hues[hue].fill });
   fillBars(ctx, tile.calls, tile.originNs, scale, { styleOf: (hue) => theme.hues[hue].calling });
-  const { from, to, row, flags } = tile.slices;
-  ctx.strokeStyle = theme.alarm;
-  ctx.lineWidth = 2;
-  for (let i = 0; i < flags.length; i++) {
-    if (flags[i] === 0) continue;
-    // Clipped to the canvas plus a margin, because Skia is slow with coordinates in the millions.
-    const left = Math.max(xOf(scale, tile.originNs + from[i]), -4);
-    const right = Math.min(xOf(scale, tile.originNs + to[i]), scale.width + 4);
-    if (right < left) continue;
+  drawFailures(ctx, tile, scale, theme);
+}
+
+/** A line across the bar. In a crowd, the lines are thinner, and only some have a flag. */
+function drawFailures(ctx: CanvasRenderingContext2D, { failures: { at, row }, originNs }: Tile, scale: Scale, theme: Theme): void {
+  const flagged = new Map<number, number>();
+  ctx.fillStyle = theme.alarm;
+  for (let i = 0; i < at.length; i++) {
+    const x = Math.round(xOf(scale, originNs + at[i]));
+    if (x < -flagDistance || x > scale.width || !isRowVisible(scale, row[i])) continue;
     const top = barTopOf(scale, row[i]);
-    ctx.strokeRect(left, top - 1, Math.max(right - left, 3), barHeightOf(scale, row[i]) + 2);
-    drawFlag(ctx, left, top, theme);
+    const hasRoom = Math.abs(x - (flagged.get(row[i]) ?? Infinity)) >= flagDistance;
+    ctx.fillRect(x - 1, top - (hasRoom ? 2 : 0), hasRoom ? 2 : 1, barHeightOf(scale, row[i]) + (hasRoom ? 2 : 0));
+    if (!hasRoom) continue;
+    flagged.set(row[i], x);
+    drawFlag(ctx, x, top, theme);
   }
 }
 
-/** Marks an error in addition to the red outline, so that it does not depend on color alone. */
+/** Marks an error in addition to the red line or outline, so that it does not depend on color alone. */
 export function drawFlag(ctx: CanvasRenderingContext2D, left: number, top: number, theme: Theme): void {
   ctx.fillStyle = theme.alarm;
   ctx.beginPath();

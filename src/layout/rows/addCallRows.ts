@@ -15,7 +15,7 @@ const maxCallsOnTracks = 5_000;
 /** A tile has a limited number of spans, but its charts count all. */
 const maxActivitiesOnTracks = 500;
 
-export function addCallRows(builder: RowBuilder, { trace, groups }: TraceIndex, given: Omit<NewRow, 'kind'>): void {
+export function addCallRows(builder: RowBuilder, { trace, groups, rejections }: TraceIndex, given: Omit<NewRow, 'kind'>): void {
   const { lane, level = 0, key = lane } = given;
   if (builder.isHidden(level, key)) {
     builder.add({ kind: 'tasks', ...given }, 'nothing');
@@ -24,10 +24,15 @@ export function addCallRows(builder: RowBuilder, { trace, groups }: TraceIndex, 
   const group = groups.get(lane)!;
   const calls = group.tasks.length;
   const location = sourceLocation(trace, trace.lanes[lane].source);
-  const facts = calls > 1 ? `×${formatCount(calls)}` : '';
+  const facts = countCalls(calls, rejections.get(lane)?.length ?? 0);
   const row: NewRow = { kind: 'tasks', facts, ...(location && { location: shortLocation(location) }), ...given };
   if (builder.options.oneTaskPerRow.includes(lane)) addOneTaskPerRow(builder, group, row);
   else addTracksOrChart(builder, row, group.rowCount('packed'), calls);
+}
+
+function countCalls(calls: number, failed: number): string {
+  if (calls === 1) return '';
+  return failed > 0 ? t('{0} of {1} failed', formatCount(failed), formatCount(calls)) : `×${formatCount(calls)}`;
 }
 
 /** For a visible function or lane of activities. */

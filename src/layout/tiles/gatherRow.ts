@@ -1,7 +1,6 @@
 // Collects the slices and waits of one row of a tile.
 
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, outcomes } from '../../model/vocabulary.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
 import type { Row } from '../geometry.ts';
 import type { RowContent } from '../rows.ts';
@@ -11,8 +10,6 @@ import type { Track } from '../tracks/track.ts';
 import { walkTrack } from '../tracks/walkTrack.ts';
 import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { TileWindow } from './tileWindow.ts';
-
-const rejected = codeOf(outcomes, 'rejected');
 
 export interface RowTarget extends Pick<Row, 'lane' | 'rowInGroup'> {
   readonly index: TraceIndex;
@@ -44,14 +41,10 @@ export function gatherRow(target: RowTarget): void {
 }
 
 function gatherSlices(target: RowTarget, track: Track): void {
-  const { index, row, window, slices, strips, hue } = target;
-  const { tasks } = index.trace;
-  const taskOf = index.trace.slices.task;
+  const { row, window, slices, strips, hue } = target;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
-      const task = taskOf[slice];
-      const hasFailed = tasks.outcome[task] === rejected && slice === tasks.lastSlice[task];
-      slices.add(row, hue, from, to, slice, hasFailed ? 1 : 0);
+      slices.add(row, hue, from, to, slice);
     },
     merged(from, to, weight, longest, count) {
       strips.add(row, hue, from, to, weight / (to - from || 1), longest, count);

@@ -42,12 +42,10 @@ class Rectangles {
 
 export class SliceColumns extends Rectangles {
   readonly #slice = new IntegerColumn();
-  readonly #flags = new IntegerColumn();
 
-  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex, flags: number): void {
+  add(row: number, hue: number, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex): void {
     this.addRectangle(row, hue, from, to);
     this.#slice.push(slice);
-    this.#flags.push(flags);
   }
 
   take(): Tile['slices'] {
@@ -55,7 +53,6 @@ export class SliceColumns extends Rectangles {
     return {
       ...this.takeShared(order),
       slice: this.#slice.take(order),
-      flags: this.#flags.takeBytes(order),
     };
   }
 }

@@ -6,11 +6,13 @@ import { Concurrency } from '../../../src/layout/calls/concurrency.ts';
 import { StepPyramid } from '../../../src/layout/counters/stepPyramid.ts';
 import { sumSteps } from '../../../src/layout/counters/sumSteps.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
+import { hitTest } from '../../../src/layout/hitTest.ts';
 import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { endOf } from '../../../src/layout/tracks/track.ts';
+import { outcomes } from '../../../src/model/vocabulary.ts';
 import { sampleTrace } from '../../support/sampleTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
@@ -130,4 +132,25 @@ it('a wide wait says what it awaited, or that it has not ended', () => {
   const labels = layoutTile(index, layout, request).waitLabels?.map(({ row, texts }) => `${layout.rows[row].label}: ${texts[0]}`);
   expect(labels).toContain('main: await crawl()  744 ms');
   expect(labels).toContain('watchForChanges: still waiting at crawler.ts:84');
+});
+
+describe('a rejection', () => {
+  function failuresOf(drawing: string, nsPerPixel: number) {
+    const drawn = new TraceIndex(traceFromText(drawing));
+    const rows = layoutRows(drawn, defaultRowOptions);
+    return { ...drawn.trace, tile: layoutTile(drawn, rows, { fromNs: 0, toNs: 1e7, nsPerPixel, firstRow: 0, endRow: 99 }) };
+  }
+
+  it('is shown and can be selected although its call is narrower than a pixel', () => {
+    const { tile, tasks } = failuresOf('A: enter(f) throw(f) enter(g) exit(g) exit', 1e6);
+    const failed = Array.from({ length: tasks.count }, (_, task) => outcomes[tasks.outcome[task]]).indexOf('rejected');
+    expect([...tile.failures.task]).toEqual([failed]);
+    expect(hitTest(tile, { atNs: 0, row: tile.failures.row[0], reachNs: 1e6 })).toEqual({ kind: 'task', index: failed });
+  });
+
+  it('is shown when the returned promise fails, not when the function returns it', () => {
+    const { tile, tasks } = failuresOf('A: enter(f) enter(g) await(g) return(f,g)      resume(g) throw(g)   settle(f) exit', 100);
+    expect(Array.from(tile.failures.task, (task) => tasks.settledNs.at(task))).toEqual([...tile.failures.at]);
+    expect(tile.failures.at).toHaveLength(2);
+  });
 });

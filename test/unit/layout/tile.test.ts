@@ -211,7 +211,6 @@ describe('hitTest', () => {
         row: Uint32Array.of(0, 0),
         hue: Uint8Array.of(0, 0),
         slice: Uint32Array.of(7, 8),
-        flags: Uint8Array.of(0, 0),
       },
     };
     expect(hitTest(two, { atNs: tile.originNs + 5, row: 0, reachNs: 0 })).toMatchObject({ index: 8 });

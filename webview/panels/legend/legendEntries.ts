@@ -4,7 +4,7 @@ import type { Tile } from '../../../src/layout/geometry.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { CauseShapes } from '../../draw/focus/causeShapes.ts';
 import type { Scale } from '../../draw/scale.ts';
-import { bar, counter, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
+import { bar, counter, failure, lines, mark, slice, span, strip, wait } from './sampleTiles.ts';
 
 export interface LegendEntry extends Partial<Tile> {
   readonly meaning: string;
@@ -97,7 +97,7 @@ function functionEntries(): readonly LegendEntry[] {
     { meaning: t('Running. Paler while a function that it called runs.'), slices: slice(10, 90), calls: bar(40, 75) },
     { meaning: t('Waiting: for a timer, a response or another task.'), ...wait(0) },
     { meaning: t('Ready, but its thread was busy.'), ...wait(1) },
-    { meaning: t('Error: the task was rejected.'), slices: slice(10, 90, 1) },
+    { meaning: t('Error: the task was rejected.'), ...failure(80) },
     { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },
     {
       meaning: t('Counter, such as CPU usage. Hatched: waiting for a CPU, or queued.'),

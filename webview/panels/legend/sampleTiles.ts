@@ -15,11 +15,12 @@ const noBars = { from: f32(), to: f32(), row: u32(), hue: u8() };
 export const emptyTile: Tile = {
   request: { fromNs: 0, toNs: sampleWidth, firstRow: 0, endRow: 2, nsPerPixel: 1 },
   originNs: 0,
-  slices: { ...noBars, slice: u32(), flags: u8() },
+  slices: { ...noBars, slice: u32() },
   strips: { ...noBars, busy: u8(), slice: u32(), count: u32() },
   waits: { ...noBars, ready: u8(), wait: u32() },
   spans: { from: f32(), to: f32(), row: u32(), kind: u8(), outcome: u8(), span: u32(), name: u32() },
   calls: noBars,
+  failures: { at: f32(), row: u32(), task: u32() },
   charts: [],
   threads: [],
   messages: lines(),
@@ -32,8 +33,12 @@ export function bar(from: number, to: number): Tile['calls'] {
   return { from: f32(from), to: f32(to), row: u32(0), hue: u8(0) };
 }
 
-export function slice(from: number, to: number, flags = 0): Tile['slices'] {
-  return { ...bar(from, to), slice: u32(0), flags: u8(flags) };
+export function slice(from: number, to: number): Tile['slices'] {
+  return { ...bar(from, to), slice: u32(0) };
+}
+
+export function failure(at: number): Partial<Tile> {
+  return { slices: slice(10, at), failures: { at: f32(at), row: u32(0), task: u32(0) } };
 }
 
 export function wait(ready: 0 | 1): Partial<Tile> {
