@@ -1,9 +1,10 @@
 // Names the waits of a tile that have room for a label: what was awaited, and for how long.
 
+import { aggregateOfWait } from '../../model/taskHistory.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
-import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Tile, WaitLabel } from '../geometry.ts';
@@ -27,12 +28,20 @@ export function labelWaits(trace: Trace, { rows }: RowLayout, { stepNs }: TileWi
 
 /** @param minNs - a shorter wait is only one of many in its bar */
 function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[] {
-  const { waits, tasks, strings } = trace;
+  const { waits } = trace;
   const source = sourceLocation(trace, waits.source[wait]);
   const ns = waits.endNs.at(wait) - waits.startNs.at(wait);
   if (source === null || ns < minNs || waitReasons[waits.reason[wait]] !== 'await') return [];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
-  const awaited = waits.awaited[wait];
-  const target = taskKinds[tasks.kind[awaited]] === 'async function' ? `${strings[tasks.name[awaited]]}()` : shortLocation(source);
+  const target = awaitedCall(trace, wait) ?? shortLocation(source);
   return [`await ${target}  ${formatDuration(ns)}`, `await ${target}`, formatDuration(ns)];
+}
+
+/** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */
+export function awaitedCall(trace: Trace, wait: WaitIndex): string | null {
+  const { waits, tasks, strings, aggregates } = trace;
+  const awaited = waits.awaited[wait];
+  if (taskKinds[tasks.kind[awaited]] === 'async function' && tasks.source[awaited] !== 0) return `${strings[tasks.name[awaited]]}()`;
+  const mode = aggregateModes[aggregates.mode[aggregateOfWait(trace, wait)]];
+  return mode === undefined ? null : `Promise.${mode}()`;
 }

@@ -1,7 +1,7 @@
 // Names the slices that are wide enough for a label on the strip of their thread.
 
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
+import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -13,6 +13,7 @@ import { walkTrack } from '../tracks/walkTrack.ts';
 import type { SliceLabel } from './threadGeometry.ts';
 
 const minPixels = 36;
+const minShareOfCall = 0.8;
 
 /** In trace time. Labels don't overlap: other code has one only if it calls no user code. */
 export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: TileWindow): readonly SliceLabel[] {
@@ -21,22 +22,45 @@ export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: Tile
   const add = (names: readonly string[], from: Nanoseconds, to: Nanoseconds, isUserCode = true): void => {
     if (to > from) labels.push({ from, to, isUserCode, texts: [`${names[0]}  ${formatDuration(to - from)}`, ...names] });
   };
-  const forWideSlices = (track: Track, visit: (name: string, from: Nanoseconds, to: Nanoseconds) => void): void =>
+  const forWideSlices = (track: Track, visit: (name: string, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex) => void): void =>
     walkTrack(track, window.fromNs, window.toNs, minPixels * window.stepNs, {
-      single: (slice, from, to) => visit(trace.strings[trace.tasks.name[trace.slices.task[slice]]], from, to),
+      single: (slice, from, to) => visit(trace.strings[trace.tasks.name[trace.slices.task[slice]]], from, to, slice),
       merged: () => undefined,
     });
   const user = index.userTrackOfThread(thread);
   const loadedNs = index.threads[thread].user.loadedNs(trace);
   const file = threadFile(trace, thread);
-  forWideSlices(user, (name, from, to) => {
+  forWideSlices(user, (name, from, to, slice) => {
     add([file === null ? t('load modules') : t('load {0}', file), t('load')], from, loadedNs);
-    add([name], Math.max(from, loadedNs), to);
+    const start = Math.max(from, loadedNs);
+    add(namesOf(name, longCallIn(index, slice, start, to)), start, to);
   });
   forWideSlices(index.trackOfThread(thread), (name, from, to) => {
     if (weightUntil(user, to) - weightUntil(user, from) >= window.stepNs) return;
-    const inner = blockingFunction(trace, thread, from, to)?.name;
-    add(inner === undefined ? [name] : [`${name} ▸ ${inner}`, inner], from, to, false);
+    add(namesOf(name, blockingFunction(trace, thread, from, to)?.name), from, to, false);
   });
   return labels;
+}
+
+function namesOf(name: string, inner: string | undefined): readonly string[] {
+  return inner === undefined || inner === name ? [name] : [`${name} ▸ ${inner}`, inner];
+}
+
+/** The innermost user function of which one call fills most of [from, to), a part of `slice`. */
+function longCallIn(index: TraceIndex, slice: SliceIndex, from: Nanoseconds, to: Nanoseconds): string | undefined {
+  const { slices, tasks, strings } = index.trace;
+  const minNs = (to - from) * minShareOfCall;
+  let name: string | undefined;
+  for (let depth = slices.depth[slice] + 1, isFilled = to > from; isFilled; depth++) {
+    const nested = index.sliceTracks.atDepth(index, tasks.thread[slices.task[slice]], depth);
+    if (nested === undefined) break;
+    isFilled = false;
+    const single = (call: SliceIndex, start: Nanoseconds, end: Nanoseconds): void => {
+      if (Math.min(to, end) - Math.max(from, start) < minNs) return;
+      isFilled = true;
+      if (index.isUserLane[tasks.lane[slices.task[call]]] === 1) name = strings[tasks.name[slices.task[call]]];
+    };
+    walkTrack(nested, from, to, minNs, { single, merged: () => undefined });
+  }
+  return name;
 }

@@ -22,8 +22,9 @@ export function effectsOf(index: TraceIndex, selection: Selection, { step: own, 
   }
   if (code === null) return [];
   const isLater = (step: Step): boolean => {
-    if (step.kind === 'resumed')
-      return own.kind === 'resumed' ? step.slice > own.slice : step.to.atNs > own.to.atNs || own.kind === 'arrived';
+    if (step.kind === 'resumed' && own.kind === 'resumed') return step.slice > own.slice;
+    // The next block can have the same time as the last event of this one.
+    if (step.kind === 'resumed') return step.to.atNs > own.to.atNs || own.kind === 'arrived' || isLaterBlock(index, step.slice, code.start.block);
     return !('event' in step && 'event' in own) || step.event > own.event || (selection.kind === 'event' && isSend(index, step));
   };
   const effects = findEffects(trace, code).filter(isLater);
@@ -37,6 +38,10 @@ function handlerSlice(trace: Trace, receive: EventIndex, block: SliceIndex, hasE
   const task = trace.events.task[receive];
   if (isListener(trace, task)) return firstSliceAfter(trace, task, -Infinity);
   return !hasEffects && taskKinds[trace.tasks.kind[trace.slices.task[block]]] === 'io' ? block : -1;
+}
+
+function isLaterBlock({ trace }: TraceIndex, slice: SliceIndex, block: SliceIndex): boolean {
+  return trace.slices.depth[slice] === 0 && slice > block;
 }
 
 function isSend({ messages }: TraceIndex, step: Step): boolean {

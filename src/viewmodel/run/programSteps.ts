@@ -1,15 +1,17 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
+import { awaitedCall } from '../../layout/calls/labelWaits.ts';
+import { lifeOf } from '../../layout/threads/threadLives.ts';
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import { aggregateOfWait, historyOf, slicesOf, taskEnd } from '../../model/taskHistory.ts';
+import { historyOf, slicesOf, taskEnd } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
-import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionOf, createActions } from './actions.ts';
 import type { ActionStep } from './steps.ts';
@@ -44,20 +46,22 @@ function programThread(trace: Trace): ThreadIndex {
   return first < threads.length ? first : 0;
 }
 
-/** The only long call of the top-level code, which awaits either this call or nothing; −1 if there is none. */
+/** The call that takes most of the time, if no other long one runs beside it, and the top-level code awaits either this call or nothing; −1 if there is none. */
 function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const { tasks, slices, threads } = trace;
   const root = slices.task[first];
-  const minNs = (threads[tasks.thread[root]].endNs - slices.endNs.at(first)) * minShareOfMain;
+  const totalNs = threads[tasks.thread[root]].endNs - slices.endNs.at(first);
+  const minNs = totalNs * minShareOfMain;
+  const lifeOfCall = (task: TaskIndex): number => taskEnd(trace, task) - tasks.createdNs.at(task);
   // Level `watch` may not record what is awaited, but an awaited call ends before its wait.
   const awaitedUntilNs = trace.header.level !== 'full' ? endOfLongWait(trace, root, minNs) : -1;
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
     if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;
     const isAwaited = tasks.lastWait[root] < 0 || tasks.isObserved[task] === 1 || taskEnd(trace, task) <= awaitedUntilNs;
-    if (isAwaited && taskEnd(trace, task) - tasks.createdNs.at(task) >= minNs) calls.push(task);
+    if (isAwaited && lifeOfCall(task) > totalNs - minNs) calls.push(task);
   }
-  return calls.length === 1 ? calls[0] : -1;
+  return calls.length === 1 && lifeOfCall(calls[0]) >= minNs ? calls[0] : -1;
 }
 
 /** Infinite if the wait has not ended; −1 if no wait of the task lasted `minNs`. */
@@ -84,7 +88,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
     const { kind, index } = select;
     const [startNs, endNs] =
       kind === 'slice' ? [slices.startNs.at(index), slices.endNs.at(index)] : [waits.startNs.at(index), waits.endNs.at(index)];
-    const [fromNs, toNs] = [Math.max(nowNs, startNs), Math.min(untilNs, Number.isNaN(endNs) ? header.durationNs : endNs)];
+    const [fromNs, toNs] = [Math.max(nowNs, startNs), Math.min(untilNs, Number.isNaN(endNs) ? lifeOf(trace, tasks.thread[task]).to : endNs)];
     if (!(fromNs < toNs)) continue;
     const action = kind === 'wait' ? actionOfWait(trace, index, actionOf) : sinceNs > 0 ? run : actionOfTopLevel(trace, index, actionOf);
     yield { fromNs, toNs, action, hue, select };
@@ -98,11 +102,10 @@ export function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: Acti
 }
 
 function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action {
-  const { tasks, waits, strings, aggregates } = trace;
+  const { waits } = trace;
   const source = sourceLocation(trace, waits.source[wait]);
-  if (isUserFunction(trace, waits.awaited[wait])) return actionOf('call', `${strings[tasks.name[waits.awaited[wait]]]}()`, source);
-  const mode = aggregateModes[aggregates.mode[aggregateOfWait(trace, wait)]];
-  if (mode !== undefined) return actionOf('call', `Promise.${mode}()`, source);
+  const call = awaitedCall(trace, wait);
+  if (call !== null) return actionOf('call', call, source);
   return actionOf('await', `${waitReasons[waits.reason[wait]]}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
 }
 

@@ -5,7 +5,7 @@ import type { BandSegment } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { setFont, textWidth } from '../text.ts';
-import { joinRepeats } from './joinRepeats.ts';
+import { joinRepeats, type LabeledSegment } from './joinRepeats.ts';
 
 export interface BandScale {
   readonly top: CssPixels;
@@ -44,14 +44,14 @@ export function drawBand(ctx: CanvasRenderingContext2D, { segments, highlighted 
     if (theme.outlined || highlighted === largest.action.id) for (const y of [top, top + height - 1]) ctx.fillRect(left, y, inner, 1);
     ctx.globalAlpha = 1;
   }
-  drawLabels(ctx, { segments: joinRepeats(segments, scale.xOf), highlighted }, scale, theme);
+  drawLabels(ctx, { segments, highlighted }, scale, theme);
 }
 
 function drawLabels(ctx: CanvasRenderingContext2D, { segments, highlighted }: Band, scale: BandScale, theme: Theme): void {
   setFont(ctx, `600 11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   const y = scale.top + scale.height / 2;
-  for (const segment of segments) {
+  for (const segment of joinRepeats(segments, scale.xOf)) {
     const { fromNs, toNs, runningNs, largest } = segment;
     const left = Math.round(scale.xOf(fromNs));
     const width = Math.round(scale.xOf(toNs)) - left;
@@ -70,9 +70,10 @@ function drawLabels(ctx: CanvasRenderingContext2D, { segments, highlighted }: Ba
 }
 
 /** Drops the duration, and then all but the first word, and then its end. */
-function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns } }: BandSegment, width: CssPixels): string {
+function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns }, repeats }: LabeledSegment, width: CssPixels): string {
   const { shortLabel } = action;
   const [word] = shortLabel.split(' ');
-  const labels = [`${shortLabel}  ${formatDuration(ns)}`, shortLabel, word, ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`)];
+  const counted = repeats > 1 ? `${shortLabel} ×${repeats}` : shortLabel;
+  const labels = [`${counted}  ${formatDuration(ns)}`, counted, shortLabel, word, ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`)];
   return labels.find((label) => textWidth(ctx, label) <= width) ?? '';
 }

@@ -9,17 +9,19 @@ const maxWidth = 80;
 const minWidth = 8;
 const maxGapShare = 1 / 4;
 
+export type LabeledSegment = BandSegment & { readonly repeats: number };
+
 /** The segments to label. The duration of a joined one is the sum of its repeats. */
-export function joinRepeats(segments: readonly BandSegment[], xOf: (timeNs: Nanoseconds) => CssPixels): BandSegment[] {
-  const joined: BandSegment[] = [];
+export function joinRepeats(segments: readonly BandSegment[], xOf: (timeNs: Nanoseconds) => CssPixels): LabeledSegment[] {
+  const joined: LabeledSegment[] = [];
   for (const segment of segments) {
     const { fromNs, toNs, largest } = segment;
     const width = xOf(toNs) - xOf(fromNs);
     if (width < minWidth) continue;
     const last = joined.at(-1);
     if (last?.largest.action.id === largest.action.id && width < maxWidth && fromNs - last.toNs < (toNs - fromNs) * maxGapShare)
-      joined[joined.length - 1] = { ...last, toNs, largest: { ...largest, ns: last.largest.ns + largest.ns } };
-    else joined.push(segment);
+      joined[joined.length - 1] = { ...last, toNs, repeats: last.repeats + 1, largest: { ...largest, ns: last.largest.ns + largest.ns } };
+    else joined.push({ ...segment, repeats: 1 });
   }
   return joined;
 }

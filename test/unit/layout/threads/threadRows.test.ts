@@ -79,6 +79,14 @@ describe('a strip', () => {
     expect(labels[0].to).toBe(18_000);
   });
 
+  it.each([
+    [100, 'f ▸ g'],
+    [1, 'f'],
+  ])('names a call that takes %i µs only if it fills most of its caller', (length, name) => {
+    const [{ labels }] = stripsOf(traceFromText(`A: init(s,TCPWRAP) before(s) enter(f) enter(g)${' '.repeat(length)}exit(g) exit(f) after(s)`));
+    expect(labels.map(({ texts }) => texts[1])).toContain(name);
+  });
+
   it('colors only the part of a callback of Node.js in which user code ran', () => {
     const [{ busy, user }] = stripsOf(traceFromText('A: init(s,TCPWRAP) before(s) enter(f)  exit(f)   after(s)'));
     expect(areaOf(busy) - areaOf(user)).toBe(20_000);

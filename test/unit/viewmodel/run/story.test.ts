@@ -76,6 +76,17 @@ it('at level watch, a call that outlasts the waits of the top-level code does no
   expect(waits.map(({ largest }) => trace.waits.task[largest.select.index])).toEqual([0]);
 });
 
+it('the longest of several concurrent calls does not stand for the program', () => {
+  const pause = ' '.repeat(200);
+  const trace = traceFromText(`A: enter(f) await(f) enter(g) await(g) ${pause} resume(g) exit(g) ${pause} resume(f) exit(f) exit`, { atNs: 5e5, code: 0, signal: null });
+  expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).not.toContain('f');
+});
+
+it('a wait of the program that never ends lasts only as long as its thread', () => {
+  const trace = traceFromText(`A: await(root) ${' '.repeat(200)} exit`, { atNs: 1e6, code: 13, signal: null });
+  expect(storyOf(trace).ofRun.program.at(-1)?.toNs).toBe(trace.threads[0].endNs);
+});
+
 describe('the story of the sample', () => {
   const { trace } = loadTrace('test/fixtures/sample.ctrace');
   const { ofRun, ofRange } = storyOf(trace);

@@ -8,7 +8,7 @@ import { joinRepeats } from '../../../../webview/draw/minimap/joinRepeats.ts';
 import { labelPoint, layoutTraffic, nodeSize } from '../../../../webview/panels/run/trafficLayout.ts';
 
 it.each([
-  ['a30 b2 a30 a30', 'a90'],
+  ['a30 b2 a30 a30', 'a90×3'],
   ['a30 b20 a30', 'a30 b20 a30'],
   ['a30 b7 c7 a30', 'a30 a30'],
   ['a99 a99', 'a99 a99'],
@@ -20,7 +20,7 @@ it.each([
     return { fromNs, toNs: nowNs, action: createActions()('call', step[0], null), hue: 0, select: { kind: 'wait', index: 0 } as const };
   });
   const joined = joinRepeats(binSteps(steps, 1), Number);
-  expect(joined.map(({ largest }) => largest.action.shortLabel + largest.ns).join(' ')).toBe(labels);
+  expect(joined.map(({ largest, repeats }) => `${largest.action.shortLabel}${largest.ns}${repeats > 1 ? `×${repeats}` : ''}`).join(' ')).toBe(labels);
 });
 
 it.each([3, 4, 5, 6])('no node of a ring of %i covers the count of a link', (length) => {
