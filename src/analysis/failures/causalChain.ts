@@ -15,7 +15,7 @@ const maxAncestors = 200;
 const maxPlaces = 8;
 
 /** By the source where an error was created: the callers of the first error from there. */
-const callersOf = oncePerTrace((trace) => {
+export const callersOf: (trace: Trace) => ReadonlyMap<SourceIndex, readonly SourceIndex[]> = oncePerTrace((trace) => {
   const { source, value } = trace.observations;
   const bySource = new Map<SourceIndex, SourceIndex[]>();
   let callers: SourceIndex[] = [];

@@ -1,5 +1,6 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
+import { findThrower, simpleName } from './findThrower.ts';
 import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -39,7 +40,8 @@ function originByPlace(trace: Trace, task: TaskIndex, place: number, location: S
   const ownName = strings[tasks.name[task]];
   // The creator is a function without a task, such as a callback.
   if (creator === '') return { name: chain.length === 1 ? ownName : '', location, task, isPassedOn: false };
-  return { name: creator, location, task, isPassedOn: functionCodes.has(tasks.kind[task]) && simpleName(ownName) !== '' };
+  const isPassedOn = functionCodes.has(tasks.kind[task]) && simpleName(ownName) !== '';
+  return { name: creator, location, task: findThrower(trace, task, place) ?? task, isPassedOn };
 }
 
 /** The task and those that it may have got its error from: each was rejected while the one before it waited for it last. */
@@ -77,11 +79,6 @@ function creatorIn(trace: Trace, chain: readonly number[], creator: string, loca
 
 function isBefore(a: SourceLocation, b: SourceLocation): boolean {
   return a.line < b.line || (a.line === b.line && a.column < b.column);
-}
-
-/** `run` for `Pool.run`; empty for functions that V8 knows no name of, such as `each(async …)`. */
-function simpleName(name: string): string {
-  return /^[^ (<]*$/.test(name) ? name.slice(name.lastIndexOf('.') + 1) : '';
 }
 
 /** An error without frames in user code comes out of an `await`: the last one that can have failed. */

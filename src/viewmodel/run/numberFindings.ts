@@ -26,13 +26,14 @@ export function numberFindings(
   const inRange = all.flatMap((finding, at) => {
     const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes));
     if (evidence.length === 0) return [];
-    return [{ ...finding, evidence, number: at + 1, flag: { ...flaggedTime(trace, evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) } }];
+    return [{ ...finding, evidence, number: at + 1, flag: { ...flaggedTime(trace, finding.rule, evidence), rowKeys: rowKeysOf(trace, evidence[0]) } }];
   });
   return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
 }
 
-/** The problem of a rejected task is at its end. */
-function flaggedTime(trace: Trace, row: Evidence): TimeRange {
+/** The problem of a rejected task is at its end, and that of a callback at the error that it threw. */
+function flaggedTime(trace: Trace, rule: Finding['rule'], [row, next]: readonly Evidence[]): TimeRange {
+  if (rule === 'uncaught-exception' && row.kind === 'task' && next?.kind === 'event') return rangeOf(trace, next);
   const range = rangeOf(trace, row);
   return row.kind === 'task' && outcomes[trace.tasks.outcome[row.index]] === 'rejected' ? { ...range, fromNs: range.toNs } : range;
 }
