@@ -16,20 +16,25 @@ export function hueOfThread(trace: Trace, thread: ThreadIndex): number {
 /** By lane: the hue of its thread. A process has that of its first thread, and lanes without a thread are gray. */
 export const huesOf: (trace: Trace) => Uint8Array = oncePerTrace((trace) => {
   const hues = new Uint8Array(trace.lanes.length).fill(grayHue);
-  const families = new Map<string, number>();
+  const families = huesOfFamilies(trace);
   trace.lanes.forEach(({ kind, thread, parent }, lane) => {
     if (trace.threads[thread] === undefined) return;
     if (kind !== 'thread') {
       hues[lane] = hues[parent];
       return;
     }
-    const key = familyKey(trace, thread);
-    hues[lane] = families.get(key) ?? hueOfFamily(families.size);
-    families.set(key, hues[lane]);
+    hues[lane] = families.get(familyKey(trace, thread))!;
     if (hues[parent] === grayHue) hues[parent] = hues[lane];
   });
   return hues;
 });
+
+/** In the order in which threads started, because the order of lanes and threads differs between a live trace and its file. */
+function huesOfFamilies(trace: Trace): ReadonlyMap<string, number> {
+  const byStart = [...trace.threads.keys()].sort((a, b) => trace.threads[a].startNs - trace.threads[b].startNs);
+  const keys = new Set([0, ...byStart].map((thread) => familyKey(trace, thread)));
+  return new Map(Array.from(keys, (key, ordinal) => [key, hueOfFamily(ordinal)]));
+}
 
 /** Hues are reused when all are taken, except that of the program's main thread. */
 function hueOfFamily(ordinal: number): number {

@@ -2,9 +2,9 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hueCount } from '../../src/layout/hue.ts';
+import { grayHue, hueCount } from '../../src/layout/hue.ts';
 import { contrastRatio, luminanceOf } from '../../webview/theme/contrast.ts';
-import { worstDistance } from './support/colorVision.ts';
+import { worstChroma, worstDistance } from './support/colorVision.ts';
 import { legendSample } from './support/legendSamples.ts';
 import { type Color, createUiFixture, isNear, themeColor, type UiFixture } from './support/openPage.ts';
 
@@ -50,6 +50,7 @@ describe.each(['light', 'dark', 'contrast-light', 'contrast-dark'])('the theme %
     for (const [at, fill] of hues.entries()) {
       expect(Math.max(contrast(fill, [255, 255, 255]), contrast(fill, [16, 20, 24]))).toBeGreaterThanOrEqual(4.5);
       expect(contrast(fill, background)).toBeGreaterThanOrEqual(3);
+      if (at !== grayHue) expect(worstChroma(fill), `${fill} looks gray`).toBeGreaterThan(0.06);
       for (const other of hues.slice(0, at)) expect(worstDistance(fill, other), `${fill} and ${other}`).toBeGreaterThan(0.08);
     }
   });

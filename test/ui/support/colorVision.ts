@@ -18,6 +18,11 @@ export function worstDistance(one: Color, other: Color): number {
   return Math.min(...distances);
 }
 
+/** How far the color is from a gray of the same lightness, with the worse kind of red-green color blindness. */
+export function worstChroma(color: Color): number {
+  return Math.min(...visions.slice(1, 3).map((vision) => Math.hypot(...perceive(color, vision).slice(1))));
+}
+
 function perceive(color: Color, vision: readonly number[]): readonly number[] {
   const linear = color.map((part) => (part <= 10 ? part / 255 / 12.92 : ((part / 255 + 0.055) / 1.055) ** 2.4));
   const seen = multiply(vision, linear).map((part) => Math.min(1, Math.max(0, part)));

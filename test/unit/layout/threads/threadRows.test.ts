@@ -45,6 +45,16 @@ describe('threads', () => {
     expect(rows.map(({ hue }) => hue)).toEqual([0, 3, 3, 2, 2, 1]);
   });
 
+  it('get their hues in the order in which a live view has seen them start, whichever process they are in', () => {
+    const headers = [
+      { name: 'app.ts', pid: 1, startNs: 0 },
+      { name: 'reader.ts', pid: 1, threadId: 1, startNs: 2_000 },
+      { name: 'api.ts', pid: 2, startNs: 1_000 },
+    ];
+    const trace = replay(testManifest, headers.map((header) => segmentOf(header, () => undefined)));
+    expect(threadRows(trace).map(({ label, hue }) => `${label} ${hue}`)).toEqual(['app.ts 0', 'reader.ts 2', 'api.ts 1']);
+  });
+
   it('never get gray or the hue of the main thread when hues are reused', () => {
     const trace = programWith('pid', testFiles);
     expect(trace.threads.filter((_, thread) => [0, grayHue].includes(hueOfThread(trace, thread)))).toHaveLength(1);
