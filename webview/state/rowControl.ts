@@ -2,7 +2,7 @@
 
 import type { Row } from '../../src/layout/geometry.ts';
 import { rowKey } from '../../src/layout/rows/rowKey.ts';
-import { maxPinnedRows, type RowOptions } from '../../src/layout/rows/rowLayout.ts';
+import { maxPinnedRows, type RowOptions, type ViewHeight } from '../../src/layout/rows/rowLayout.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Store, selectedRowOf, type ViewState } from './viewState.ts';
 
@@ -16,7 +16,7 @@ export interface RowControl {
   /** Changes from a chart to tracks, from tracks to one row per task, and from there to the default. */
   expandCalls(row: Row): Promise<void>;
   toggleIdle(): Promise<void>;
-  setCompact(isCompact: boolean): Promise<void>;
+  setViewHeight(height: ViewHeight): Promise<void>;
   setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare?: PrepareRows): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[]): Promise<void>;
@@ -55,7 +55,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     togglePinned: (key) => apply({ ...options(), pinned: toggled(options().pinned, key).slice(-maxPinnedRows) }),
     expandCalls: (row) => apply(expandCalls(options(), row)),
     toggleIdle: () => apply({ ...options(), hideIdle: !options().hideIdle }),
-    setCompact: (isCompact) => apply({ ...options(), isCompact }),
+    setViewHeight: (viewHeight) => apply({ ...options(), viewHeight }),
     setFilter: (change, prepare) => apply({ ...options(), ...change }, prepare),
     expand: (lanes) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }),
     get pending() {

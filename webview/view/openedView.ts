@@ -1,5 +1,6 @@
 // Loads the initial data of a view: the overview of its trace, and the saved state of an earlier view.
 
+import { currentViewHeight } from './viewHeight.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
@@ -9,8 +10,6 @@ import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
 
 const minimapColumns = 1200;
-/** As in an editor above the terminal. */
-export const lowView = '(0 < height <= 560px)';
 
 export interface OpenedView {
   readonly overview: Overview;
@@ -51,7 +50,7 @@ export const emptyView: OpenedView = {
 export async function openView(source: TimelineSource, host: ViewHost): Promise<OpenedView> {
   const { live } = host;
   if (host.savedView === null) {
-    const rowOptions = { ...defaultRowOptions, isCompact: matchMedia(lowView).matches };
+    const rowOptions = { ...defaultRowOptions, viewHeight: currentViewHeight() };
     // Sent together, because each round trip may have to wait for a busy source.
     const [generation, all] = await Promise.all([live?.advance() ?? 0, fetchInitialData(source, rowOptions)]);
     return { ...all, rowOptions, savedView: null, generation };
@@ -62,7 +61,7 @@ export async function openView(source: TimelineSource, host: ViewHost): Promise<
   await source.whenComplete();
   const overview = await source.overview();
   const savedView = restoreView(host.savedView, overview);
-  const rowOptions = savedView?.rowOptions ?? defaultRowOptions;
+  const rowOptions = { ...(savedView?.rowOptions ?? defaultRowOptions), viewHeight: currentViewHeight() };
   return { ...(await fetchInitialData(source, rowOptions)), rowOptions, savedView, generation };
 }
 

@@ -1,5 +1,6 @@
 // Starts the view of a trace: creates its parts and connects them.
 
+import { followViewHeight } from './viewHeight.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import { createFooter } from '../panels/footer.ts';
@@ -12,7 +13,7 @@ import { createExcerptLoader } from './excerptLoader.ts';
 import type { ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
 import { createLiveMode } from './live/liveMode.ts';
-import { lowView, onlyPointerMoved, openView } from './openedView.ts';
+import { onlyPointerMoved, openView } from './openedView.ts';
 import { createFrame } from './pageFrame.ts';
 import { createPainter } from './painter.ts';
 import { captureView } from './savedView.ts';
@@ -38,7 +39,7 @@ export async function startView(
   showOpenedTrace(parts, await opening);
   const tools = addViewTools(parts);
   const { rowControl, onError } = parts.context;
-  matchMedia(lowView).addEventListener('change', ({ matches }) => void rowControl.setCompact(matches).catch(onError));
+  followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
   return { ...parts, notebook: tools.notebook };
 }
 

@@ -7,7 +7,7 @@ import type { TaskGroup } from '../calls/taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type NewRow, normalSize, type RowBuilder } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
-import { chartSize, trackSize } from './trackSize.ts';
+import { chartSize, pitches, tallChartSize, trackSize } from './trackSize.ts';
 
 const maxTracks = 6;
 /** With more calls, each is narrower than a pixel in the whole run, so that tracks would only be solid lines. */
@@ -39,13 +39,15 @@ function countCalls(calls: number, failed: number): string {
 export function addTracksOrChart(builder: RowBuilder, row: NewRow, tracks: number, calls: number): void {
   const key = rowKey('tracks', row.lane);
   const isCrowded = tracks > maxTracks || (row.kind === 'tasks' ? tracks > 1 && calls > maxCallsOnTracks : calls > maxActivitiesOnTracks);
+  const isTall = builder.options.viewHeight === 'tall';
   if (isCrowded && builder.isCollapsed(key, true)) {
-    builder.add({ ...row, ...chartSize, crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
+    builder.add({ ...row, ...(isTall ? tallChartSize : chartSize), crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
     return;
   }
   const content = row.kind === 'tasks' ? 'packed' : 'nothing';
-  builder.add({ ...row, ...trackSize(0, tracks, isCrowded), ...(isCrowded && { crowded: 'tracks' }) }, content);
-  for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks, isCrowded), content);
+  const pitch = isCrowded ? pitches.expanded : isTall ? pitches.tall : pitches.normal;
+  builder.add({ ...row, ...trackSize(0, tracks, pitch), ...(isCrowded && { crowded: 'tracks' }) }, content);
+  for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks, pitch), content);
 }
 
 function addOneTaskPerRow(builder: RowBuilder, group: TaskGroup, row: NewRow): void {

@@ -1,5 +1,6 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
+import type { ViewHeight } from './rowLayout.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatPercent } from '../../text/format.ts';
@@ -14,6 +15,7 @@ import { rowKey } from './rowKey.ts';
 
 /** The space above and below a strip is for messages. There are few sizes, so that rows rarely move while a program starts threads. */
 const sizes = {
+  huge: { height: 104, barTop: 24, barHeight: 56 },
   large: { height: 68, barTop: 15, barHeight: 38 },
   medium: { height: 48, barTop: 12, barHeight: 26 },
   small: { height: 34, barTop: 10, barHeight: 18 },
@@ -22,11 +24,16 @@ const sizes = {
 export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
   builder.startSection(t('Threads'));
   const bands = foldThreads(index.trace);
-  const size = builder.options.isCompact || bands.length > 8 ? sizes.small : bands.length > 4 ? sizes.medium : sizes.large;
+  const size = sizeOf(bands.length, builder.options.viewHeight);
   for (const threads of bands) {
     if (threads.length === 1) builder.add({ ...threadRow(index, threads[0]), ...size }, 'nothing');
     else addBand(builder, index, threads, size);
   }
+}
+
+function sizeOf(strips: number, viewHeight?: ViewHeight): RowSize {
+  if (viewHeight === 'tall') return strips > 8 ? sizes.medium : strips > 4 ? sizes.large : sizes.huge;
+  return viewHeight === 'low' || strips > 8 ? sizes.small : strips > 4 ? sizes.medium : sizes.large;
 }
 
 function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly ThreadIndex[], size: RowSize): void {

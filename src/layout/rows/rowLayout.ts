@@ -7,6 +7,8 @@ import type { Callers } from './callTree.ts';
 
 export const maxPinnedRows = 4;
 
+export type ViewHeight = 'low' | 'normal' | 'tall';
+
 /** The user's changes to the row list. */
 export interface RowOptions {
   /** Keys of the rows that are collapsed although they are expanded by default, or the other way around. */
@@ -21,8 +23,8 @@ export interface RowOptions {
   readonly filter: string;
   /** Whether to hide the rows without matches. */
   readonly hideUnmatched: boolean;
-  /** Whether threads have their smallest height, however few they are. */
-  readonly isCompact?: boolean;
+  /** In a low view, threads have their smallest height, however few they are. In a tall one, threads, tracks and charts are higher. */
+  readonly viewHeight?: ViewHeight;
 }
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */

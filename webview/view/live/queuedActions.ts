@@ -21,7 +21,7 @@ export function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveU
     togglePinned: (key) => enqueue(() => rowControl.togglePinned(key)),
     expandCalls: (row) => enqueue(() => rowControl.expandCalls(row)),
     toggleIdle: () => enqueue(rowControl.toggleIdle),
-    setCompact: (isCompact) => enqueue(() => rowControl.setCompact(isCompact)),
+    setViewHeight: (height) => enqueue(() => rowControl.setViewHeight(height)),
     setFilter: (change, prepare) => enqueue(() => rowControl.setFilter(change, prepare)),
     expand: rowControl.expand,
     get pending() {

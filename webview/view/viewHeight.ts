@@ -1,0 +1,15 @@
+// Classifies the height of the window, on which the heights of rows depend.
+
+import type { ViewHeight } from '../../src/layout/rows/rowLayout.ts';
+
+/** As in an editor above the terminal. */
+const low = '(0 < height <= 560px)';
+const tall = '(height >= 1300px)';
+
+export function currentViewHeight(): ViewHeight {
+  return matchMedia(low).matches ? 'low' : matchMedia(tall).matches ? 'tall' : 'normal';
+}
+
+export function followViewHeight(onChange: (height: ViewHeight) => void): void {
+  for (const query of [low, tall]) matchMedia(query).addEventListener('change', () => onChange(currentViewHeight()));
+}
