@@ -1,6 +1,5 @@
 // Loads the initial data of a view: the overview of its trace, and the saved state of an earlier view.
 
-import { currentViewHeight } from './viewHeight.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
@@ -8,6 +7,7 @@ import { fitInterval, windowFrom } from '../state/timeWindow.ts';
 import { nothingSelected, type ViewState } from '../state/viewState.ts';
 import type { SavedView, ViewHost } from './host.ts';
 import { restoreView } from './savedView.ts';
+import { currentViewHeight } from './viewHeight.ts';
 
 const minimapColumns = 1200;
 

@@ -1,6 +1,5 @@
 // Starts the view of a trace: creates its parts and connects them.
 
-import { followViewHeight } from './viewHeight.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import { createFooter } from '../panels/footer.ts';
@@ -22,6 +21,7 @@ import { showStory } from './showStory.ts';
 import { showOpenedTrace, type ViewParts } from './showTrace.ts';
 import { createTimings } from './timings.ts';
 import { createViewContext } from './viewContext.ts';
+import { followViewHeight } from './viewHeight.ts';
 import { createViewPanels } from './viewPanels.ts';
 import { addViewTools, canLookCloser } from './viewTools.ts';
 

@@ -1,10 +1,10 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
-import { findThrower, simpleName } from './findThrower.ts';
 import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
+import { findThrower, simpleName } from './findThrower.ts';
 
 export interface ErrorOrigin {
   /** Empty if unknown. */

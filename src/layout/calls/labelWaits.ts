@@ -1,8 +1,8 @@
 // Names the waits of a tile that have room for a label: what was awaited, and for how long.
 
-import { aggregateOfWait } from '../../model/taskHistory.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { aggregateOfWait } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration } from '../../text/format.ts';

@@ -1,6 +1,5 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
-import type { ViewHeight } from './rowLayout.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatPercent } from '../../text/format.ts';
@@ -12,6 +11,7 @@ import type { TraceIndex } from '../traceIndex.ts';
 import { weightUntil } from '../tracks/track.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
+import type { ViewHeight } from './rowLayout.ts';
 
 /** The space above and below a strip is for messages. There are few sizes, so that rows rarely move while a program starts threads. */
 const sizes = {

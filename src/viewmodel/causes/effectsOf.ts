@@ -24,7 +24,8 @@ export function effectsOf(index: TraceIndex, selection: Selection, { step: own, 
   const isLater = (step: Step): boolean => {
     if (step.kind === 'resumed' && own.kind === 'resumed') return step.slice > own.slice;
     // The next block can have the same time as the last event of this one.
-    if (step.kind === 'resumed') return step.to.atNs > own.to.atNs || own.kind === 'arrived' || isLaterBlock(index, step.slice, code.start.block);
+    if (step.kind === 'resumed')
+      return step.to.atNs > own.to.atNs || own.kind === 'arrived' || isLaterBlock(index, step.slice, code.start.block);
     return !('event' in step && 'event' in own) || step.event > own.event || (selection.kind === 'event' && isSend(index, step));
   };
   const effects = findEffects(trace, code).filter(isLater);

@@ -26,7 +26,14 @@ export function numberFindings(
   const inRange = all.flatMap((finding, at) => {
     const evidence = finding.evidence.filter((row) => overlaps(rangeOf(trace, row)) && isOnLanes(trace, row, lanes));
     if (evidence.length === 0) return [];
-    return [{ ...finding, evidence, number: at + 1, flag: { ...flaggedTime(trace, finding.rule, evidence), rowKeys: rowKeysOf(trace, evidence[0]) } }];
+    return [
+      {
+        ...finding,
+        evidence,
+        number: at + 1,
+        flag: { ...flaggedTime(trace, finding.rule, evidence), rowKeys: rowKeysOf(trace, evidence[0]) },
+      },
+    ];
   });
   return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
 }

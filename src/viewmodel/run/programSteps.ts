@@ -1,10 +1,10 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
-import { awaitedCall } from '../../layout/calls/labelWaits.ts';
-import { lifeOf } from '../../layout/threads/threadLives.ts';
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
+import { awaitedCall } from '../../layout/calls/labelWaits.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { shortThreadName } from '../../layout/threadNames.ts';
+import { lifeOf } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
@@ -88,7 +88,10 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
     const { kind, index } = select;
     const [startNs, endNs] =
       kind === 'slice' ? [slices.startNs.at(index), slices.endNs.at(index)] : [waits.startNs.at(index), waits.endNs.at(index)];
-    const [fromNs, toNs] = [Math.max(nowNs, startNs), Math.min(untilNs, Number.isNaN(endNs) ? lifeOf(trace, tasks.thread[task]).to : endNs)];
+    const [fromNs, toNs] = [
+      Math.max(nowNs, startNs),
+      Math.min(untilNs, Number.isNaN(endNs) ? lifeOf(trace, tasks.thread[task]).to : endNs),
+    ];
     if (!(fromNs < toNs)) continue;
     const action = kind === 'wait' ? actionOfWait(trace, index, actionOf) : sinceNs > 0 ? run : actionOfTopLevel(trace, index, actionOf);
     yield { fromNs, toNs, action, hue, select };

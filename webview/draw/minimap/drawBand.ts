@@ -74,6 +74,12 @@ function fittingLabel(ctx: CanvasRenderingContext2D, { largest: { action, ns }, 
   const { shortLabel } = action;
   const [word] = shortLabel.split(' ');
   const counted = repeats > 1 ? `${shortLabel} ×${repeats}` : shortLabel;
-  const labels = [`${counted}  ${formatDuration(ns)}`, counted, shortLabel, word, ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`)];
+  const labels = [
+    `${counted}  ${formatDuration(ns)}`,
+    counted,
+    shortLabel,
+    word,
+    ...[14, 10, 7, 5].map((length) => `${word.slice(0, length)}…`),
+  ];
   return labels.find((label) => textWidth(ctx, label) <= width) ?? '';
 }

@@ -51,7 +51,10 @@ describe('threads', () => {
       { name: 'reader.ts', pid: 1, threadId: 1, startNs: 2_000 },
       { name: 'api.ts', pid: 2, startNs: 1_000 },
     ];
-    const trace = replay(testManifest, headers.map((header) => segmentOf(header, () => undefined)));
+    const trace = replay(
+      testManifest,
+      headers.map((header) => segmentOf(header, () => undefined)),
+    );
     expect(threadRows(trace).map(({ label, hue }) => `${label} ${hue}`)).toEqual(['app.ts 0', 'reader.ts 2', 'api.ts 1']);
   });
 
@@ -93,7 +96,9 @@ describe('a strip', () => {
     [100, 'f ▸ g'],
     [1, 'f'],
   ])('names a call that takes %i µs only if it fills most of its caller', (length, name) => {
-    const [{ labels }] = stripsOf(traceFromText(`A: init(s,TCPWRAP) before(s) enter(f) enter(g)${' '.repeat(length)}exit(g) exit(f) after(s)`));
+    const [{ labels }] = stripsOf(
+      traceFromText(`A: init(s,TCPWRAP) before(s) enter(f) enter(g)${' '.repeat(length)}exit(g) exit(f) after(s)`),
+    );
     expect(labels.map(({ texts }) => texts[1])).toContain(name);
   });
 

@@ -78,7 +78,11 @@ it('at level watch, a call that outlasts the waits of the top-level code does no
 
 it('the longest of several concurrent calls does not stand for the program', () => {
   const pause = ' '.repeat(200);
-  const trace = traceFromText(`A: enter(f) await(f) enter(g) await(g) ${pause} resume(g) exit(g) ${pause} resume(f) exit(f) exit`, { atNs: 5e5, code: 0, signal: null });
+  const trace = traceFromText(`A: enter(f) await(f) enter(g) await(g) ${pause} resume(g) exit(g) ${pause} resume(f) exit(f) exit`, {
+    atNs: 5e5,
+    code: 0,
+    signal: null,
+  });
   expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).not.toContain('f');
 });
 

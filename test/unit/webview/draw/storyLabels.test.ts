@@ -20,7 +20,9 @@ it.each([
     return { fromNs, toNs: nowNs, action: createActions()('call', step[0], null), hue: 0, select: { kind: 'wait', index: 0 } as const };
   });
   const joined = joinRepeats(binSteps(steps, 1), Number);
-  expect(joined.map(({ largest, repeats }) => `${largest.action.shortLabel}${largest.ns}${repeats > 1 ? `×${repeats}` : ''}`).join(' ')).toBe(labels);
+  expect(
+    joined.map(({ largest, repeats }) => `${largest.action.shortLabel}${largest.ns}${repeats > 1 ? `×${repeats}` : ''}`).join(' '),
+  ).toBe(labels);
 });
 
 it.each([3, 4, 5, 6])('no node of a ring of %i covers the count of a link', (length) => {
