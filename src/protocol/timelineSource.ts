@@ -73,8 +73,8 @@ export interface TimelineSource {
   compare(bytes: ArrayBuffer): Promise<Comparison>;
   /** The task in which a debugger has stopped; null if there is none, or its records have not arrived yet. */
   findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
-  /** The thread and task of an item; for a message, those of its receiver. Null if it has none. */
-  addressOf(selection: Selection): Promise<TaskAddress | null>;
+  /** The lane of a thread; null if its records have not arrived yet. */
+  findThread(address: Omit<TaskAddress, 'taskId'>): Promise<number | null>;
   /** The call stack beyond `await`: the task that awaits the item's task or else has created it, then the same for that task, and so on. */
   asyncStack(selection: Selection): Promise<readonly AsyncFrame[]>;
   /** The open wait of a task, else the slice in which it last resumed. Ignores stops in a debugger. Returns other items unchanged. */
@@ -129,7 +129,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   findRows: [isRowsBookmark],
   compare: [(value) => value instanceof ArrayBuffer],
   findTask: [shape({ pid: isNumber, threadId: isNumber, taskId: isNumber, timeNs: isNumber })],
-  addressOf: [isSelection],
+  findThread: [shape({ pid: isNumber, threadId: isNumber })],
   asyncStack: [isSelection],
   latestStep: [isSelection],
   breakpoints: [isSelection],

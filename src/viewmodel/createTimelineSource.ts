@@ -13,7 +13,7 @@ import { orderOfPair } from './causes/orderOfPair.ts';
 import { outlineOf } from './causes/outline.ts';
 import { checkSelection } from './checkSelection.ts';
 import { compareWithFile } from './compareWithFile.ts';
-import { addressOf, asyncStackOf, findTask, latestStepOf } from './debugTasks.ts';
+import { asyncStackOf, findTask, findThread, latestStepOf } from './debugTasks.ts';
 import { describe } from './detail/describe.ts';
 import { findBySource } from './findBySource.ts';
 import { locateSelection } from './locate.ts';
@@ -63,7 +63,7 @@ export function createTimelineSource(current: () => OpenTrace): TimelineSource {
     findRows: async (bookmark) => findRows(current().index.trace, bookmark),
     compare: async (bytes) => compareWithFile(current(), bytes),
     findTask: async (position) => findTask(current().index.trace, position),
-    addressOf: async (selection) => addressOf(current().index.trace, checked(selection)),
+    findThread: async (address) => findThread(current().index.trace, address),
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => current().findings.list(),
     runStory: async () => current().story.ofRun,

@@ -1,7 +1,7 @@
 // Connects a debugger with the trace: finds the task at a stop, and continues its call stack beyond `await`.
 
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
-import type { Column, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
+import type { Column, LaneIndex, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
 import { aggregateOfWait, historyOf, waitsOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
@@ -11,9 +11,13 @@ import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
 const pausedKind = codeOf(spanKinds, 'paused');
 const maxFrames = 100;
 
+export function findThread({ threads }: Trace, { pid, threadId }: Omit<TaskAddress, 'taskId'>): LaneIndex | null {
+  return threads.findLast((each) => each.pid === pid && each.threadId === threadId)?.lane ?? null;
+}
+
 /** O(tasks + spans). */
-export function findTask(trace: Trace, { pid, threadId, taskId, timeNs }: Omit<DebugPosition, 'runId'>): Selection | null {
-  const thread = trace.threads.findLastIndex((each) => each.pid === pid && each.threadId === threadId);
+export function findTask(trace: Trace, { taskId, timeNs, ...address }: Omit<DebugPosition, 'runId'>): Selection | null {
+  const thread = trace.lanes[findThread(trace, address) ?? -1]?.thread ?? -1;
   const index = taskId === 0 ? taskPausedAt(trace, thread, timeNs) : taskWithId(trace, thread, taskId);
   return index < 0 ? null : { kind: 'task', index };
 }
@@ -39,13 +43,6 @@ export function latestStepOf(trace: Trace, selection: Selection): Selection {
   const index = waitsOf(trace, selection.index).findLast((wait) => waitReasons[trace.waits.reason[wait]] !== 'debugger');
   const lastWait = index === undefined ? -1 : steps.positionOf({ kind: 'wait', index });
   return steps.at(lastWait + 1) ?? steps.at(lastWait) ?? selection;
-}
-
-export function addressOf(trace: Trace, selection: Selection): TaskAddress | null {
-  const task = taskOf(trace, selection);
-  const ofLane = selection.kind === 'lane' ? trace.lanes[selection.index].thread : -1;
-  const thread = trace.threads[task < 0 ? ofLane : trace.tasks.thread[task]];
-  return thread === undefined ? null : { pid: thread.pid, threadId: thread.threadId, taskId: task < 0 ? 0 : trace.tasks.id[task] };
 }
 
 function taskOf(trace: Trace, { kind, index }: Selection): TaskIndex {

@@ -41,11 +41,13 @@ describe('window sizes and toolbar', () => {
     await low.close();
   });
 
-  it('the strips of threads shrink when the view becomes low', async () => {
+  it('the strips of threads shrink when the view becomes low, and grow when it becomes tall', async () => {
     const stripHeight = () => expect.poll(async () => (await boxOf('.row[data-kind=thread] >> nth=1')).height, { timeout: timeoutMs });
     await stripHeight().toBeGreaterThan(50);
     await page.setViewportSize({ width: 700, height: 450 });
     await stripHeight().toBeLessThan(50);
+    await page.setViewportSize({ width: 700, height: 1500 });
+    await stripHeight().toBeGreaterThan(100);
   });
 
   it('the panel can be resized and hidden with the keyboard', async () => {

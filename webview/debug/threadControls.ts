@@ -1,6 +1,5 @@
 // The buttons below the name of each stopped thread: continue, step, and go to its line.
 
-import type { LaneIndex } from '../../src/model/indexes.ts';
 import { shortLocation } from '../../src/model/sourceLocation.ts';
 import { type DebugStop, type StepAction, stepActions } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
@@ -9,6 +8,7 @@ import { element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
+import { revealThread } from './revealThread.ts';
 
 const titles: Readonly<Record<StepAction, string>> = {
   continue: translatable('Continue'),
@@ -21,20 +21,24 @@ export class ThreadControls {
   readonly element: HTMLElement = element('div', { class: 'thread-controls' });
   readonly #context: ViewContext;
   readonly #post: (request: DebugRequest) => void;
-  /** The pid and thread id of each lane; empty while they are being fetched. */
-  readonly #threads = new Map<LaneIndex, string>();
-  #groups: readonly { readonly thread: string; readonly group: HTMLElement }[] = [];
+  #groups: readonly { readonly stop: DebugStop; readonly group: HTMLElement; lane: number | null }[] = [];
+  #finding: Promise<void> = Promise.resolve();
 
   constructor(context: ViewContext, post: (request: DebugRequest) => void) {
     this.#context = context;
     this.#post = post;
-    context.store.subscribe(() => this.#place());
+    context.store.subscribe((now, before) => {
+      if (now.generation !== before.generation && this.#groups.some(({ lane }) => lane === null)) this.#findLanes();
+      this.#place();
+    });
   }
 
   show(stops: readonly DebugStop[]): void {
-    this.#groups = stops.map((stop) => ({ thread: `${stop.position.pid} ${stop.position.threadId}`, group: this.#createGroup(stop) }));
+    const laneOf = ({ sessionId }: DebugStop): number | null => this.#groups.find(({ stop }) => stop.sessionId === sessionId)?.lane ?? null;
+    this.#groups = stops.map((stop) => ({ stop, group: this.#createGroup(stop), lane: laneOf(stop) }));
     this.element.replaceChildren(...this.#groups.map(({ group }) => group));
     this.#place();
+    this.#findLanes();
   }
 
   #createGroup({ sessionId, location }: DebugStop): HTMLElement {
@@ -51,8 +55,8 @@ export class ThreadControls {
 
   #place(): void {
     const { rows, scrollTop } = this.#context.store.get();
-    for (const { thread, group } of this.#groups) {
-      const row = rows.findIndex(({ kind, key, lane }) => kind === 'thread' && key === lane && this.#threadOf(lane) === thread);
+    for (const { lane, group } of this.#groups) {
+      const row = rows.findIndex(({ kind, key }) => kind === 'thread' && key === lane);
       group.hidden = row < 0;
       if (row < 0) continue;
       group.style.top = `${rows[row].y + rows[row].barTop + rows[row].barHeight / 2 - scrollTop}px`;
@@ -62,14 +66,12 @@ export class ThreadControls {
     }
   }
 
-  #threadOf(lane: LaneIndex): string {
-    const known = this.#threads.get(lane);
-    if (known !== undefined) return known;
-    this.#threads.set(lane, '');
-    this.#context.source.addressOf({ kind: 'lane', index: lane }).then((address) => {
-      this.#threads.set(lane, `${address?.pid} ${address?.threadId}`);
+  /** A stop can arrive before the first records of its thread. */
+  #findLanes(): void {
+    const find = async (): Promise<void> => {
+      for (const each of this.#groups) each.lane ??= await revealThread(this.#context, each.stop.position);
       this.#place();
-    }, this.#context.onError);
-    return '';
+    };
+    this.#finding = this.#finding.then(find).catch(this.#context.onError);
   }
 }

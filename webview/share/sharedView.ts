@@ -10,6 +10,7 @@ import type { Notebook } from '../notes/notebook.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import { showCompleteExcerpt, showNewLanes, type ViewParts } from '../view/showTrace.ts';
+import { currentViewHeight } from '../view/viewHeight.ts';
 
 interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
   readonly range: TimeWindow | null;
@@ -67,7 +68,7 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   selecting.clear();
   navigation.show(view.window);
   await showCompleteExcerpt(parts, view.loadedNs);
-  await showNewLanes(parts, await source.findRows(view.rows));
+  await showNewLanes(parts, { ...(await source.findRows(view.rows)), viewHeight: currentViewHeight() });
   const rows = view.areaRows && (await source.findRows(view.areaRows)).toggled;
   store.update({ scrollTop: view.scrollTop, range: view.range && { ...view.range, rows } });
   const selection = view.selection && (await source.findBookmark(view.selection));

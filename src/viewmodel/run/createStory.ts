@@ -31,6 +31,7 @@ export interface Story {
 const binsPerBand = 400;
 const maxParts = 7;
 const minPartShare = 0.01;
+const minLoadingShare = 0.25;
 
 /** O(size of the trace). The result stays usable when `index` has been replaced by that of a later snapshot. */
 export function* createStory(index: TraceIndex, findings: readonly Finding[]): Pausable<Story> {
@@ -74,7 +75,9 @@ function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefin
   const level = trace.header.level !== 'full' && t('At the watch level, a wait includes the code that it waited for.');
   const guess = path.findLast(({ presumesTimer }) => presumesTimer);
   const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
-  return [level, doubt, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
+  const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
+  const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
+  return [level, doubt, loading, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

@@ -1,7 +1,7 @@
 // Counts the messages between threads, and groups the threads until a small graph can show them.
 
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
-import { familyKey, familyName, shortThreadName } from '../../layout/threadNames.ts';
+import { familyKey, familyName, inOrderOfCreation, shortThreadName } from '../../layout/threadNames.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -69,7 +69,7 @@ function routesOf(trace: Trace): (Route & { readonly times: Float64Array })[] {
 function groupThreads(trace: Trace, flows: readonly Flow[]): Group[] {
   const counts = new Map<ThreadIndex, number>();
   for (const { from, to, count } of flows) for (const thread of [from, to]) counts.set(thread, (counts.get(thread) ?? 0) + count);
-  const threads = [...counts.keys()].filter((thread) => thread >= 0).sort((a, b) => a - b);
+  const threads = inOrderOfCreation(trace).filter((thread) => counts.has(thread));
   const unknown = counts.has(-1) ? [[-1]] : [];
   const groups = [...Map.groupBy(threads, (thread) => (threads.length > maxNodes ? familyKey(trace, thread) : thread)).values()];
   if (groups.length <= maxNodes) return [...groups, ...unknown];
@@ -82,7 +82,7 @@ function groupThreads(trace: Trace, flows: readonly Flow[]): Group[] {
 
 function nodeOf(trace: Trace, group: Group): Traffic['nodes'][number] {
   const [first] = group;
-  if (first < 0) return { name: t('unknown peers'), hue: grayHue };
+  if (first < 0) return { name: t('unknown'), hue: grayHue };
   const count = formatCount(group.length);
   if (group.some((thread) => familyKey(trace, thread) !== familyKey(trace, first))) return { name: t('{0} others', count), hue: grayHue };
   const name = group.length === 1 ? shortThreadName(trace, first) : `${count} × ${familyName(trace, first).replace(/\.\w+$/, '')}`;

@@ -13,7 +13,7 @@ import {
 } from '../../../src/model/debugging.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { outcomes, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
-import { addressOf, asyncStackOf, findTask } from '../../../src/viewmodel/debugTasks.ts';
+import { asyncStackOf, findTask, findThread } from '../../../src/viewmodel/debugTasks.ts';
 import { nodes } from '../../support/nodes.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import type { Debuggee } from './debuggee.ts';
@@ -70,7 +70,8 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     const position = await positionOf(debuggee);
     const trace = read();
     const task = findTask(trace, position)!;
-    expect(addressOf(trace, task)).toEqual({ pid: position.pid, threadId: 0, taskId: 4 });
+    const index = task.kind === 'task' ? task.index : -1;
+    expect([trace.tasks.id[index], trace.threads[trace.tasks.thread[index]!]?.lane]).toEqual([4, findThread(trace, position)]);
     expect(findTask(trace, { ...position, taskId: 0 })).toEqual(task);
     const stack = asyncStackOf(trace, task).map(({ relation, name, source }) => `${relation} ${name} ${source?.line}`);
     expect(stack.slice(0, 2)).toEqual(['awaiter main 7', 'creator setTimeout 10']);

@@ -6,6 +6,7 @@ import type { NumberedFinding, RangeStory } from '../../../src/protocol/runStory
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translatable, translateText } from '../../../src/text/translate.ts';
 import { disclosure } from '../../dom/disclosure.ts';
+import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { sourceLink } from '../phrases.ts';
 import type { StoryActions } from './storyActions.ts';
@@ -52,13 +53,11 @@ export function fullFinding(finding: NumberedFinding, actions: StoryActions, foo
   return element('div', { class: 'finding' }, badge(finding), body);
 }
 
-/** Emphasizes the function and the first duration, and keeps each duration on one line. */
+/** Emphasizes the function and the first duration. */
 function messageOf({ message, name }: NumberedFinding): HTMLElement {
   const text = translateText(message);
   const subject = text.startsWith(`${name} `) ? name : '';
-  const parts = text.slice(subject.length).split(/(\b\d[\d.,]{0,9} (?:[nµm]?s|min)\b)/);
-  const rest = parts.map((part, at) => (at % 2 === 0 ? part : element(at === 1 ? 'b' : 'span', { class: 'duration' }, part)));
-  return element('span', {}, subject && element('b', {}, subject), ...rest);
+  return element('span', {}, subject && element('b', {}, subject), ...withDurations(text.slice(subject.length), 'b'));
 }
 
 function badge({ number, severity }: NumberedFinding): HTMLElement {

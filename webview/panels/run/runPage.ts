@@ -2,6 +2,7 @@
 
 import type { RunStory } from '../../../src/protocol/runStory.ts';
 import { t } from '../../../src/text/translate.ts';
+import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { StoryActions } from './storyActions.ts';
@@ -12,7 +13,7 @@ export function runPage(story: RunStory | null, actions: StoryActions, hint: Chi
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   const check = story.hasFailures ? null : element('span', { 'aria-hidden': 'true' }, '✓ ');
   return [
-    pageHeading(story.headline, outputLink(story, actions)),
+    pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
     story.findingCount > 0 ? null : section(t('Findings'), null, element('p', {}, check, story.noFindings)),
     ...storySections(story, actions, hint),
   ];

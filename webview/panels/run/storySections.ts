@@ -4,6 +4,7 @@ import { shortLocation } from '../../../src/model/sourceLocation.ts';
 import type { ActionTotal, RangeStory, TimeSpent } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
+import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { type Bar, barList, section } from '../../dom/sections.ts';
 import { cssHue } from '../../theme/theme.ts';
@@ -28,7 +29,7 @@ function timeSection({ totalNs, parts, knownFromNs, note }: TimeSpent, actions: 
     t('critical path, {0}', formatDuration(totalNs)),
     barList(parts.map((part) => barOf(part, part.ns / parts[0].ns, actions))),
     restNs < 1 ? null : element('p', { class: 'dim' }, t('and {0} in smaller parts', formatDuration(restNs))),
-    note === undefined ? null : element('p', { class: 'dim' }, note),
+    note === undefined ? null : element('p', { class: 'dim' }, ...withDurations(note)),
     knownFromNs === null
       ? null
       : element('p', { class: 'dim' }, t('The critical path before {0} is not known.', formatDuration(knownFromNs))),

@@ -15,10 +15,14 @@ export function screenReaderText({ title, kind, facts, source }: Detail, causes:
   if (pair !== null) return `B: ${title}. ${pair.verdict}. ${pair.explanation}`;
   const mainFacts = facts.slice(0, causes === null ? 3 : 1).map(({ name, value }) => `${name} ${value.map(({ text }) => text).join('')}`);
   const parts = [title, kind, ...mainFacts];
-  if (causes === null) return parts.join('. ');
+  if (causes === null) return joinSentences(parts);
   const { steps, end } = causes.cause;
   const place = [ownThread(causes), source === null ? '' : shortLocation(source)].filter((name) => !parts.join().includes(name));
-  return [...parts, ...place, steps.length === 0 ? end : `${t('cause')}: ${steps[0].text}`].join('. ');
+  return joinSentences([...parts, ...place, steps.length === 0 ? end : `${t('cause')}: ${steps[0].text}`]);
+}
+
+function joinSentences(parts: readonly string[]): string {
+  return parts.map((part, at) => (at + 1 < parts.length ? part.replace(/\.$/, '') : part)).join('. ');
 }
 
 export function clipboardText({ plain }: Detail, causes: Causes | null, pair: PairOrder | null): string {
