@@ -32,7 +32,7 @@ export function addCallRows(builder: RowBuilder, { trace, groups, rejections }: 
 
 function countCalls(calls: number, failed: number): string {
   if (calls === 1) return '';
-  return failed > 0 ? t('{0} of {1} failed', formatCount(failed), formatCount(calls)) : `×${formatCount(calls)}`;
+  return failed > 0 ? t('{0} failed', formatCount(failed)) : `×${formatCount(calls)}`;
 }
 
 /** For a visible function or lane of activities. */

@@ -20,8 +20,18 @@ export function joinRepeats(segments: readonly BandSegment[], xOf: (timeNs: Nano
     if (width < minWidth) continue;
     const last = joined.at(-1);
     if (last?.largest.action.id === largest.action.id && width < maxWidth && fromNs - last.toNs < (toNs - fromNs) * maxGapShare)
-      joined[joined.length - 1] = { ...last, toNs, repeats: last.repeats + 1, largest: { ...largest, ns: last.largest.ns + largest.ns } };
+      joined[joined.length - 1] = {
+        ...last,
+        toNs,
+        repeats: last.repeats + Number(isRepeat(last, segment)),
+        largest: { ...largest, ns: last.largest.ns + largest.ns },
+      };
     else joined.push({ ...segment, repeats: 1 });
   }
   return joined;
+}
+
+/** Code that runs or loads can be split into several steps, and so can one wait. */
+function isRepeat({ largest: { select } }: BandSegment, { largest: next }: BandSegment): boolean {
+  return next.action.state === 'waiting' && (next.select.kind !== select.kind || next.select.index !== select.index);
 }

@@ -80,3 +80,8 @@ it('a busy machine is mentioned if a thread waited for a CPU for much of the run
   });
   expect(notes).toEqual([undefined, 'The machine was busy: A waited 1.00 s for a CPU.']);
 });
+
+it('a run that mostly loads modules says that recording slows this down', () => {
+  const trace = traceFromText(`A: a ${long} exit`, { atNs: 4e5, code: 0, signal: null });
+  expect(storyOf(trace).timeSpent.note).toBe('Recording makes imports slower.');
+});

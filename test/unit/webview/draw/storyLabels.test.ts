@@ -17,7 +17,13 @@ it.each([
   const steps = drawing.split(' ').map((step) => {
     const fromNs = nowNs;
     nowNs += Number(step.slice(1));
-    return { fromNs, toNs: nowNs, action: createActions()('call', step[0], null), hue: 0, select: { kind: 'wait', index: 0 } as const };
+    return {
+      fromNs,
+      toNs: nowNs,
+      action: createActions()('call', step[0], null),
+      hue: 0,
+      select: { kind: 'wait', index: fromNs } as const,
+    };
   });
   const joined = joinRepeats(binSteps(steps, 1), Number);
   expect(
