@@ -76,14 +76,14 @@ it('at level watch, a call that outlasts the waits of the top-level code does no
   expect(waits.map(({ largest }) => trace.waits.task[largest.select.index])).toEqual([0]);
 });
 
-it('the longest of several concurrent calls does not stand for the program', () => {
-  const pause = ' '.repeat(200);
-  const trace = traceFromText(`A: enter(f) await(f) enter(g) await(g) ${pause} resume(g) exit(g) ${pause} resume(f) exit(f) exit`, {
-    atNs: 5e5,
-    code: 0,
-    signal: null,
-  });
-  expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).not.toContain('f');
+it.each([
+  [0, true],
+  [400, false],
+])('beside a call of %i µs, the longest call stands for the program: %s', (length, isMain) => {
+  const calls = 'init(t,Timeout) enter(f) await(f) enter(g) await(g) before(t) after(t)';
+  const drawing = `A: ${calls} ${' '.repeat(length)} resume(g) exit(g) ${' '.repeat(900 - length)} resume(f) exit(f) exit`;
+  const { program } = storyOf(traceFromText(drawing, { atNs: 2e6, code: 0, signal: null })).ofRun;
+  expect(program.some(({ largest }) => largest.action.state === 'waiting')).toBe(isMain);
 });
 
 it('a wait of the program that never ends lasts only as long as its thread', () => {
