@@ -24,7 +24,7 @@ async function middleOfStrip(thread: string): Promise<number> {
 /** A place where a worker runs user code, after a `fraction` of all such places. */
 async function runningIn(thread: string, fraction: number): Promise<{ x: number; y: number }> {
   const y = await middleOfStrip(thread);
-  const fill = await themeColor(page, 'hue-1');
+  const fill = await themeColor(page, 'hue-2');
   const width = await page.locator('.timeline').evaluate(({ clientWidth }) => clientWidth);
   const find = async (): Promise<number[]> => {
     const isFilled = (await pixelRow(page, 0, y, 0, width)).map((color) => isNear(color, fill));

@@ -46,7 +46,7 @@ describe('window sizes and toolbar', () => {
     await stripHeight().toBeGreaterThan(50);
     await page.setViewportSize({ width: 700, height: 450 });
     await stripHeight().toBeLessThan(50);
-    await page.setViewportSize({ width: 700, height: 1500 });
+    await page.setViewportSize({ width: 700, height: 1700 });
     await stripHeight().toBeGreaterThan(100);
   });
 

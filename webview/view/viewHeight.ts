@@ -4,7 +4,7 @@ import type { ViewHeight } from '../../src/layout/rows/rowLayout.ts';
 
 /** As in an editor above the terminal. */
 const low = '(0 < height <= 560px)';
-const tall = '(height >= 1300px)';
+const tall = '(height >= 1600px)';
 
 export function currentViewHeight(): ViewHeight {
   return matchMedia(low).matches ? 'low' : matchMedia(tall).matches ? 'tall' : 'normal';
