@@ -1,6 +1,6 @@
 // Overhead on warm servers: CPU time of the server's own process, relative to the same server alone. Needs Linux.
 //
-// All variants of a server run at the same time and get bursts of requests in turn. Ratios are computed per round.
+// Each variant gets its requests at the same time as the server alone, on the same CPU. In turn, their ratio would vary from 0.5 to 2.
 // BENCH_ONLY selects servers and variants: `BENCH_ONLY=http,full,watch npm run bench -- servers`.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -89,13 +89,14 @@ function withLooks(server: WarmServer, folder: string): WarmServer {
   };
 }
 
-/** @returns the CPU time of each round, by server */
-async function measureRounds(running: readonly WarmServer[], requests: number): Promise<readonly (readonly number[])[]> {
-  const times = running.map((): number[] => []);
+type Pair = readonly [aloneNs: number, variantNs: number];
+
+/** @returns by variant, the CPU times of each round */
+async function measureRounds([alone, ...others]: readonly WarmServer[], requests: number): Promise<readonly (readonly Pair[])[]> {
+  const times = others.map((): Pair[] => []);
   for (let round = -warmUpRounds; round < rounds; round++) {
     if (round === 2 - warmUpRounds) await new Promise((resolve) => setTimeout(resolve, settleMs));
-    const order = [...running.keys()];
-    for (const at of round % 2 === 0 ? order : order.reverse()) times[at].push(await running[at].burst(requests));
+    for (const [at, other] of others.entries()) times[at].push(await Promise.all([alone.burst(requests), other.burst(requests)]));
   }
   return times.map((all) => all.slice(warmUpRounds));
 }
@@ -112,11 +113,12 @@ async function measureServer(name: string, folder: string, agentPort: string): P
       const server = await startServer([...nodeArguments, program], environment, connections);
       running.push(variant === 'closer look' ? withLooks(server, own) : server);
     }
-    const [alone, ...others] = await measureRounds(running, requests);
+    const pairs = await measureRounds(running, requests);
     const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
     return measured.map((variant, at) => {
-      const ratios = variant === 'closer look' ? [sum(others[at]) / sum(alone)] : others[at].map((ns, round) => ns / alone[round]);
-      const note = `${(sum(others[at]) / rounds / requests / 1000).toFixed(1)} µs per request`;
+      const [alone, own] = [0, 1].map((side) => pairs[at].map((pair) => pair[side]));
+      const ratios = variant === 'closer look' ? [sum(own) / sum(alone)] : own.map((ns, round) => ns / alone[round]);
+      const note = `${(sum(own) / rounds / requests / 1000).toFixed(1)} µs per request`;
       return createResult(`servers/${name}: CPU with ${variant} ÷ alone`, '×', ratios, {
         note,
         ...(variant in targets && { target: targets[variant]! }),

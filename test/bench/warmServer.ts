@@ -13,9 +13,9 @@ export interface WarmServer {
   stop(): Promise<void>;
 }
 
-/** The program prints its port. */
+/** The program prints its port. All servers run on the same CPU, so that a change of its speed affects them alike. */
 export async function startServer(nodeArguments: readonly string[], env: NodeJS.ProcessEnv, connections: number): Promise<WarmServer> {
-  const child = spawn(process.execPath, nodeArguments, { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn('taskset', ['--cpu-list', '0', process.execPath, ...nodeArguments], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   const exited = once(child, 'exit');
   const failure = exited.then(([code]) => Promise.reject(new Error(`${nodeArguments.join(' ')} ended with code ${code}`)));
   const [line] = await Promise.race([once(child.stdout, 'data'), failure]);
