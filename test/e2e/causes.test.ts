@@ -37,6 +37,10 @@ describe('an accepted connection', () => {
   });
 });
 
+it('the critical path leads from an idle child process to the parent that has disconnected it', async () => {
+  expect(pathOf(await traceOf('disconnect.mjs'))).toContain('work waited for a timer');
+});
+
 describe('a timer before a callback with an unknown cause', () => {
   it('is not on the critical path if it did nothing that could have had a late effect', async () => {
     const path = pathOf(await traceOf('unrelatedTimer.mjs'));

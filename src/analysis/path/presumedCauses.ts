@@ -17,8 +17,8 @@ const maxBreakNs = 1e6;
 const maxSearchedBlocks = 32;
 /** The handles that close when a child process or worker ends. */
 const closesWithChild = /^(?:pipe|message)$/;
-/** The handles that a parent can close or signal. */
-const sharedWithParent = /^(?:pipe|message|signal|tcp socket)$/;
+/** The handles that a parent can close or signal. `callback` is one that is older than the recording, such as the IPC channel. */
+const sharedWithParent = /^(?:pipe|message|signal|tcp socket|callback)$/;
 
 export interface PresumedCause extends Point {
   /** True if nothing speaks for it, except that it was the last code to run before the thread became idle. */

@@ -38,7 +38,8 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
       hue: hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
       waiter: waiterOf(trace, step),
-      presumesTimer: step.isGuess && timerEndNs > trace.waits.startNs.at(wait),
+      // Not if more work than waiting has followed the timer.
+      presumesTimer: step.isGuess && timerEndNs > Math.max(trace.waits.startNs.at(wait), step.startNs - (step.endNs - step.startNs)),
     });
     if (step.what === 'message') timerEndNs = -1;
     else if (step.what === 'waited' && wait >= 0 && kindOfWait(trace, trace.waits.task[wait]) === 'timer') timerEndNs = step.endNs;
