@@ -9,7 +9,6 @@ export type WatchProbes = Pick<Probes, 'e' | 'b' | 'k'> & {
   readonly [Name in 'x' | 'c' | 'r' | 'q' | 'y' | 't' | 's' | 'w' | 'f']: (...args: Parameters<Probes[Name]>) => void;
 };
 
-type Unary = (task: number) => void;
 type Binary = (id: number, value: unknown) => void;
 type Ternary = (id: number, site: number, value: unknown) => void;
 
@@ -20,14 +19,17 @@ const doNothing = (): void => {};
  * @param watch - `full` if the thread never changes its level
  */
 export function createLevelProbes(recorder: Recorder, full: Probes, watch: WatchProbes): Probes {
-  const unary = (atFull: Unary, atWatch: Unary) => (task: number) => {
-    try {
-      if (recorder.journal === undefined) atFull(task);
-      else atWatch(task);
-    } catch {
-      failedCalls.count++;
-    }
-  };
+  const unary =
+    <Value>(atFull: (value: Value) => void, atWatch: (value: Value) => void) =>
+    <T extends Value>(value: T): T => {
+      try {
+        if (recorder.journal === undefined) atFull(value);
+        else atWatch(value);
+      } catch {
+        failedCalls.count++;
+      }
+      return value;
+    };
   const binary =
     (atFull: Binary, atWatch: Binary) =>
     <T>(id: number, value: T): T => {
@@ -67,6 +69,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     j: binary(full.j, doNothing),
     J: binary(full.J, doNothing),
     p: ternary(full.p, doNothing),
-    a: (promise) => (recorder.journal === undefined ? full.a(promise) : promise),
+    a: unary<unknown>(full.a, doNothing),
+    l: ternary(full.l as Ternary, full.l as Ternary),
   };
 }

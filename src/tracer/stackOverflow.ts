@@ -10,7 +10,7 @@ const padding: readonly number[] = new Array<number>(7000).fill(0);
 const doNothing = (): void => {};
 
 /**
- * To be called before work that must not be interrupted. Takes about 3 µs.
+ * To be called before work that must not be interrupted. Takes about 5 µs.
  * @throws RangeError if the stack is almost full
  */
 export function requireStack(): void {
