@@ -13,24 +13,30 @@ export interface AtomicFile {
   discard(): void;
 }
 
+/** Renaming would replace a device such as `/dev/null`, or the link `/dev/stdout`, for all programs of the machine. */
+function refuseDevice(path: string): void {
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status === undefined || status.isDirectory() || (status.isFile() && dirname(resolve(path)) !== '/dev')) return;
+  throw new Error('expected a regular file, found a device or pipe');
+}
+
 /**
- * Renaming would replace a device such as `/dev/null`, or the link `/dev/stdout`, for all programs of the machine.
+ * Finds a wrong path before the content exists.
  * @param shown - the path for the error
- * @throws HostError OUTPUT_UNWRITABLE if `path` exists and is not a regular file; the Node.js system error
+ * @throws HostError OUTPUT_UNWRITABLE for a folder; Error for a device or pipe; the Node.js system error
  */
 export function checkReplaceable(path: string, shown: string = path): void {
-  const status = statSync(path, { throwIfNoEntry: false });
-  if (status === undefined || (status.isFile() && dirname(resolve(path)) !== '/dev')) return;
-  const found = status.isDirectory() ? 'a folder' : 'a device or pipe';
-  throw new HostError('OUTPUT_UNWRITABLE', `${shown}: expected a file to write, found ${found}`);
+  refuseDevice(path);
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
+    throw new HostError('OUTPUT_UNWRITABLE', `${shown}: expected a file to write, found a folder`);
 }
 
 /**
  * @param mode - the file's permissions, which the umask can reduce
- * @throws like {@link checkReplaceable}; the Node.js system error if the folder of `path` is not writable
+ * @throws Error if `path` is a device or pipe; the Node.js system error if its folder is not writable
  */
 export function openAtomicFile(path: string, mode = 0o666): AtomicFile {
-  checkReplaceable(path);
+  refuseDevice(path);
   const temporaryPath = join(dirname(path), `.${basename(path)}.${process.pid}.part`);
   const descriptor = openSync(temporaryPath, 'wx+', mode);
   const append = createVerifiedWriter(descriptor);

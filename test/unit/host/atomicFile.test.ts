@@ -29,14 +29,14 @@ it('writePrivateFile keeps the existing file and leaves no partial file when its
 it('writePrivateFile throws and leaves no partial file when the path is a folder', () => {
   const folder = makeTemporaryFolder();
   mkdirSync(join(folder, 'a', 'full'), { recursive: true });
-  expect(() => writePrivateFile(join(folder, 'a'), [])).toThrow('expected a file to write, found a folder');
+  expect(() => writePrivateFile(join(folder, 'a'), [])).toThrow(/EISDIR|ENOTEMPTY|EEXIST|EPERM/);
   expect(readdirSync(folder)).toEqual(['a']);
 });
 
 it('writePrivateFile does not replace a pipe or a device', () => {
   const pipe = join(makeTemporaryFolder(), 'pipe');
   execFileSync('mkfifo', [pipe]);
-  expect(() => writePrivateFile(pipe, [])).toThrow('expected a file to write, found a device or pipe');
+  expect(() => writePrivateFile(pipe, [])).toThrow('expected a regular file, found a device or pipe');
   expect(lstatSync(pipe).isFIFO()).toBe(true);
 });
 

@@ -17,9 +17,10 @@ const frame: fc.Arbitrary<Chunk> = fc
     payload: fc.uint8Array({ maxLength: 40 }),
     startNs: fc.option(fc.nat(), { nil: undefined }),
   })
-  .map((chunk) => ({ ...chunk, records: chunk.payload.length }));
+  .map((chunk) => ({ ...chunk, records: chunk.payload.length, payloadBytes: chunk.payload.length }));
 const frames = fc.array(frame, { maxLength: 6 });
-const end = endChunk({ threads: 1, frames: 1, cut: [] });
+const last = endChunk({ threads: 1, frames: 1, cut: [] });
+const end = { ...last, payloadBytes: last.payload.length };
 
 function decode(file: Uint8Array): DecodedContainer {
   return decodeContainer(sourceOfBytes(file));
