@@ -8,16 +8,19 @@ import type { Nanoseconds } from '../../model/units.ts';
 export class ThreadSpans {
   /** Span indexes by start. */
   readonly items: Uint32Array;
-  /** The latest end of all spans up to each position. It never decreases, which allows a binary search for the first span in a window. */
+  /**
+   * The latest end of all spans up to each position. It never decreases, which allows a binary search for the first span in a window.
+   * An open span ends at infinity, because this object outlives the duration of a live trace.
+   */
   readonly #latestEnd: Float64Array;
 
-  constructor(trace: Pick<Trace, 'spans' | 'header'>, ordered: Uint32Array) {
+  constructor(trace: Pick<Trace, 'spans'>, ordered: Uint32Array) {
     this.items = ordered;
     this.#latestEnd = new Float64Array(ordered.length);
     let latest = -Infinity;
     for (let i = 0; i < ordered.length; i++) {
       const end = trace.spans.endNs.at(ordered[i]);
-      latest = Math.max(latest, Number.isNaN(end) ? trace.header.durationNs : end);
+      latest = Math.max(latest, Number.isNaN(end) ? Infinity : end);
       this.#latestEnd[i] = latest;
     }
   }

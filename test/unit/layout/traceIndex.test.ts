@@ -109,6 +109,11 @@ describe('TraceIndex, for late records', () => {
     expect(problemsOf(wait, settled, (records) => records.resume(100, 2))).toEqual([]);
   });
 
+  it('extends an open span when only the duration of the trace has grown', () => {
+    const markAt = (time: number) => (records: RecordWriter) => records.mark(time, 0, 'still running');
+    expect(problemsOf((records) => records.watchStart(10), markAt(20), markAt(1000))).toEqual([]);
+  });
+
   it('moves a task to its group when its function becomes known after a gap', () => {
     const counts = {
       records: 9,
