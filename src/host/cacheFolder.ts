@@ -3,6 +3,7 @@
 import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { isWritableOnlyBy } from '../model/fileModes.ts';
 import { createFolders } from './createFolders.ts';
 
 /** The subfolder in which Node.js caches the compiled code of the launcher. */
@@ -19,15 +20,11 @@ function platformCache(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform
   return platform === 'darwin' ? join(homedir(), 'Library', 'Caches') : join(homedir(), '.cache');
 }
 
-const writableByOthers = 0o022;
-
 /** Creates the folder if necessary. Returns null if it can't be created, belongs to another user or can be written by others. */
 export function openPrivateFolder(folder: string): string | null {
   try {
     createFolders(folder, 0o700);
-    const { uid, mode } = statSync(folder);
-    // Windows has no user ids. There, the folder's access control list protects the files.
-    return process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0) ? folder : null;
+    return isWritableOnlyBy(process.geteuid?.(), statSync(folder)) ? folder : null;
   } catch {
     return null;
   }

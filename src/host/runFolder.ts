@@ -88,10 +88,15 @@ export function writeManifest(folder: string, manifest: RunManifest): void {
     writeFileSync(`${file}.part`, text, { flag: 'wx', mode: 0o600 });
     renameSync(`${file}.part`, file);
   } catch (error) {
-    if (!existsSync(file)) throw error;
+    // Another user could have put a hard link in place of the manifest.
+    if (!existsSync(file) || belongsToOtherUser(folder)) throw error;
     overwriteFile(file, text);
     removeEntry(`${file}.part`);
   }
+}
+
+export function belongsToOtherUser(path: string): boolean {
+  return process.geteuid !== undefined && lstatSync(path).uid !== process.geteuid();
 }
 
 function overwriteFile(file: string, text: string): void {
@@ -177,7 +182,7 @@ export function removeRunFolder(folder: string): void {
   const renamed = `${folder}.removed-${process.pid}`;
   try {
     const path = isRenamed(folder, renamed) ? renamed : folder;
-    if (process.geteuid !== undefined && lstatSync(path).uid !== process.geteuid()) {
+    if (belongsToOtherUser(path)) {
       removeFiles(path);
       removeEntry(path);
     } else {

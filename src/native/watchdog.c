@@ -42,7 +42,7 @@ static struct {
 /** Used only by the main thread. */
 static struct {
   char text[64 * MAX_SAMPLE_LENGTH];
-  size_t length, saved;
+  size_t length;
 } samples;
 
 static void note_progress(void) {
@@ -51,18 +51,22 @@ static void note_progress(void) {
   state.has_file = false;
 }
 
-/** On the main thread, so that its JavaScript never sees the descriptor in use. */
+/**
+ * On the main thread, so that its JavaScript never sees the descriptor in use. Always writes a new file, because the folder can belong to
+ * another user, who could replace an existing one by a hard link.
+ */
 static void save_samples(void) {
-  int file = open(state.file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
-  if (file < 0) return;
-  state.has_file = true;
-  ssize_t written = write(file, samples.text + samples.saved, samples.length - samples.saved);
-  if (written > 0) samples.saved += (size_t)written;
-  close(file);
+  char part[MAX_PATH_LENGTH + sizeof ".part"];
+  snprintf(part, sizeof part, "%s.part", state.file);
+  int file = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  bool is_written = file >= 0 && write(file, samples.text, samples.length) == (ssize_t)samples.length;
+  if (file >= 0) close(file);
+  if (is_written && rename(part, state.file) == 0) state.has_file = true;
+  else unlink(part);
 }
 
 static void add_sample(void) {
-  if (state.sampled_ns == state.progress_ns) samples.length = samples.saved = 0;
+  if (state.sampled_ns == state.progress_ns) samples.length = 0;
   unsigned long long from_ns = state.sampled_ns - state.origin_ns;
   state.sampled_ns = uv_hrtime();
   if (samples.length + MAX_SAMPLE_LENGTH > sizeof samples.text) return;

@@ -2,6 +2,7 @@
 
 import { chownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { isWritableByOthers } from '../model/fileModes.ts';
 import { preserveStatValues } from './fstatUnobserved.ts';
 import { observeCalls } from './observedCalls.ts';
 import { writeSync } from './originalFs.ts';
@@ -10,8 +11,6 @@ import type { RegisterPatch } from './patchMethod.ts';
 // Captured at startup, because the program may replace them.
 const file = { chown: chownSync, stat: statSync };
 const { geteuid, seteuid } = process;
-
-const writableByOthers = 0o022;
 
 /** @param note - records in the trace why the folder was kept */
 export function installUserChange(folder: string, note: (text: string) => void, registerPatch: RegisterPatch): void {
@@ -34,7 +33,7 @@ function giveFolder(folder: string, user: number | string): string | null {
   const traces = dirname(folder);
   if (!reachesFolder) return `user ${uid} can't enter ${traces}; allow it with chmod o+x, also for the folders above`;
   // The user could otherwise replace the folder by a link, which the supervisor would follow as root.
-  if ((file.stat(traces).mode & writableByOthers) !== 0) return `other users can write to ${traces}; forbid it with chmod go-w`;
+  if (isWritableByOthers(file.stat(traces).mode)) return `other users can write to ${traces}; forbid it with chmod go-w`;
   const owner = file.stat(folder).uid;
   if (owner !== 0 && owner !== uid) return `another process of the run has changed to user ${owner}`;
   try {

@@ -1,6 +1,6 @@
 // The flight recorder: triggers save traces of a server, with the launcher and with `trace-concurrency/register`.
 
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
+import { chmodSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -186,6 +186,19 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
     expect((await server.ended).stderr).toBe('');
     await waitUntil(() => traces(cwd).every((name) => name.endsWith('.ctrace')));
     for (const name of traces(cwd)) expect(statSync(join(cwd, '.trace-concurrency', name))).toMatchObject({ uid: 0, mode: 0o100600 });
+  });
+
+  it('does not append the samples of a stall to a hard link in its folder', async () => {
+    const { cwd, server } = startAsRoot('');
+    await request(server, '/');
+    const [victim, samples] = [join(cwd, 'victim'), join(cwd, '.trace-concurrency', traces(cwd)[0], `${server.child.pid}.stall`)];
+    writeFileSync(victim, '');
+    chmodSync(victim, 0o666);
+    linkSync(victim, samples);
+    void request(server, '/spin');
+    await waitUntil(() => statSync(samples).size > 0);
+    server.child.kill('SIGKILL');
+    expect(readFileSync(victim, 'utf8')).toBe('');
   });
 
   it.each([

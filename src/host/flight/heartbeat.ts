@@ -2,10 +2,11 @@
 
 import { lstatSync, lutimesSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isWritableOnlyBy } from '../../model/fileModes.ts';
+import { belongsToOtherUser } from '../runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const fileName = 'heartbeat';
-const writableByOthers = 0o022;
 export const heartbeatMs = 5000;
 const abandonedAfterMs = 30_000;
 
@@ -45,14 +46,12 @@ export function isBeating(folder: string): boolean {
 
 /** The folders of this user's runs in `traces` whose heartbeat has stopped. */
 export function listAbandoned(traces: string): readonly string[] {
-  const isOwn = (path: string): boolean => process.geteuid === undefined || lstatSync(path).uid === process.geteuid();
   // A program that changes from root to another user takes the folder of its run along, if only root can create folders in `traces`.
-  const { uid, mode } = statSync(traces);
-  const ownsAll = process.geteuid?.() === 0 && uid === 0 && (mode & writableByOthers) === 0;
+  const ownsAll = process.geteuid?.() === 0 && isWritableOnlyBy(0, statSync(traces));
   return readdirSync(traces, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(traces, name))
-    .filter((folder) => (ownsAll || isOwn(folder)) && (ageMs(folder) ?? 0) >= abandonedAfterMs);
+    .filter((folder) => (ownsAll || !belongsToOtherUser(folder)) && (ageMs(folder) ?? 0) >= abandonedAfterMs);
 }
 
 /** Null if the run has no heartbeat. */

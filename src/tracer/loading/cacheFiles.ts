@@ -1,20 +1,17 @@
 // Reads and writes the files of the cache folder. The program executes their contents, so no other user may be able to write them.
 
 import type { Stats } from 'node:fs';
+import { isWritableOnlyBy } from '../../model/fileModes.ts';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, openSync, renameSync, unlinkSync } from '../originalFs.ts';
-
-const writableByOthers = 0o022;
+import { openUntrusted } from '../openUntrusted.ts';
+import { closeSync, renameSync, unlinkSync } from '../originalFs.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
 export function readCacheFile<T>(file: string, read: (descriptor: number, status: Stats) => T): T {
-  const descriptor = openSync(file, 'r');
+  const descriptor = openUntrusted(file);
   try {
     const status = fstatUnobserved(descriptor);
-    const { uid, mode } = status;
-    // Windows has no user ids. There, the folder's access control list protects the files.
-    const isOwn = process.geteuid === undefined || (uid === process.geteuid() && (mode & writableByOthers) === 0);
-    if (!isOwn) throw new Error('Other users can write this file.');
+    if (!isWritableOnlyBy(process.geteuid?.(), status)) throw new Error('Other users can write this file.');
     return read(descriptor, status);
   } finally {
     closeSync(descriptor);

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Descriptors } from './segmentFile.ts';
+import type { Descriptors } from './openSegment.ts';
 
 /**
  * All functions throw an `Error` whose message is the system's error text. The files that `open` returns have high descriptors, so that

@@ -1,43 +1,19 @@
 // A thread's segment file: keeps it open, appends frames, and reserves space after them, so that a loss can be reported on a full disk.
 
-import { closeSync, constants, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { ftruncateSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { segmentHeader, segmentHeaderBytes } from '../../model/segment.ts';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
 import { isRunFolder } from './isRunFolder.ts';
+import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
-const file = { close: closeSync, open: openSync, stat: fstatUnobserved, truncate: ftruncateSync, write: writeSync };
-const { O_CREAT, O_NOFOLLOW, O_RDWR } = constants;
-/** The folder can belong to a user with fewer rights than this process: see userChange.ts. */
-export const segmentFlags: number = O_RDWR | O_NOFOLLOW;
-
-const lastStandardDescriptor = 2;
+const file = { stat: fstatUnobserved, truncate: ftruncateSync, write: writeSync };
 
 /** Bytes that are allocated after the last frame of each segment. A disk block, so it usually needs no additional space. */
 export const reservedFileBytes = 4096;
+const notCreated: FileIdentity = { ino: -1, uid: -1 };
 const zeros = new Uint8Array(reservedFileBytes);
-
-/** Opens and closes descriptors. */
-export interface Descriptors {
-  /** @throws Error if the file can't be opened */
-  open(path: string, flags: number): number;
-  close(descriptor: number): void;
-}
-
-/** Never uses descriptors 0 to 2: a program that closes a standard stream expects the next file that it opens to get that descriptor. */
-const nodeDescriptors: Descriptors = {
-  open(path, flags) {
-    const descriptor = file.open(path, flags, 0o600);
-    if (descriptor > lastStandardDescriptor) return descriptor;
-    try {
-      return nodeDescriptors.open(path, flags);
-    } finally {
-      file.close(descriptor);
-    }
-  },
-  close: (descriptor) => file.close(descriptor),
-};
 
 /**
  * Keeps the file open, because the program may run out of descriptors, or give up the right to open it (`process.setuid`).
@@ -48,8 +24,8 @@ export class SegmentFile {
   readonly #runId: string;
   readonly #descriptors: Descriptors;
   #descriptor = -1;
-  #inode = 0;
   #device = 0;
+  identity: FileIdentity = notCreated;
   /** Offset after the last frame, a multiple of four. */
   end = 0;
   /** Whether the last attempt to write failed because the disk or the user's quota is full. */
@@ -63,24 +39,28 @@ export class SegmentFile {
 
   /**
    * Returns the descriptor, and opens the file again if the program has closed the descriptor, as daemons do.
-   * @throws Error if the file can't be opened, or was deleted
+   * @throws Error if the file can't be opened, or was deleted or replaced
    */
   open(): number {
     if (this.#isOpen()) return this.#descriptor;
-    if (this.end === 0 && !isRunFolder(dirname(this.#path), this.#runId)) throw new Error('The run has ended.');
-    // Only a file without frames is created: a new file would lack the first frames of a deleted one.
-    this.#descriptor = this.#descriptors.open(this.#path, this.end === 0 ? segmentFlags | O_CREAT : segmentFlags);
-    const { ino, dev } = file.stat(this.#descriptor);
-    this.#inode = ino;
-    this.#device = dev;
+    this.#descriptor = this.identity === notCreated ? this.#create() : reopenSegment(this.#path, this.identity, this.#descriptors);
     return this.#descriptor;
+  }
+
+  #create(): number {
+    if (!isRunFolder(dirname(this.#path), this.#runId)) throw new Error('The run has ended.');
+    const descriptor = createSegment(this.#path, this.#descriptors);
+    const { ino, uid, dev } = file.stat(descriptor);
+    this.identity = { ino, uid };
+    this.#device = dev;
+    return descriptor;
   }
 
   #isOpen(): boolean {
     if (this.#descriptor < 0) return false;
     try {
       const { ino, dev, nlink } = file.stat(this.#descriptor);
-      if (ino === this.#inode && dev === this.#device) {
+      if (ino === this.identity.ino && dev === this.#device) {
         if (nlink > 0) return true;
         // The run has ended and its folder was deleted. An open file would keep its disk space.
         this.#descriptors.close(this.#descriptor);

@@ -183,7 +183,9 @@ export class SegmentWriter {
     const { output } = this.writer;
     const records = output.total - output.count;
     const frameStart = this.#gap === 'lost' && this.#file.end === 0 ? -1 : this.#frames.frameStart;
-    this.#shared.position = { startNs: this.#location.startNs, fileIndex: this.#fileIndex, frameStart, records, lost: this.#losses.lost };
+    const { startNs } = this.#location;
+    const { identity } = this.#file;
+    this.#shared.position = { startNs, fileIndex: this.#fileIndex, identity, frameStart, records, lost: this.#losses.lost };
   }
 
   #ensureRoom(textBytes: number): void {

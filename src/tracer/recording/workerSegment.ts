@@ -1,15 +1,15 @@
 // Completes the segment of a worker that was terminated: its creator writes the records in the worker's buffer, and the last record.
 
-import { closeSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
+import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { segmentFileName } from '../../model/launch.ts';
 import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/segment.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
 import { frameBytes } from './frameWriter.ts';
-import { segmentFlags } from './segmentFile.ts';
+import { type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
-const file = { close: closeSync, open: openSync, read: readSync, truncate: ftruncateSync, write: writeSync };
+const file = { close: closeSync, read: readSync, truncate: ftruncateSync, write: writeSync };
 /** Undefined if the thread has no shared memory (`--enable-sharedarraybuffer-per-context`). */
 const SharedMemory: typeof SharedArrayBuffer | undefined = globalThis.SharedArrayBuffer;
 
@@ -17,6 +17,7 @@ const SharedMemory: typeof SharedArrayBuffer | undefined = globalThis.SharedArra
 export interface FramePosition {
   readonly startNs: number;
   readonly fileIndex: number;
+  readonly identity: FileIdentity;
   /** Offset of the current frame in the file; 0 if the segment can't be completed, −1 if the worker can't write any records. */
   readonly frameStart: number;
   /** Number of the thread's records before the frame, and of lost ones among them. */
@@ -36,35 +37,46 @@ export class WorkerSegment {
 
   constructor(memory: SharedArrayBuffer) {
     this.memory = memory;
-    this.#position = new Float64Array(memory, 0, 5);
+    this.#position = new Float64Array(memory, 0, 7);
     this.buffer = new Uint8Array(memory, positionBytes, frameBytes);
   }
 
   get position(): FramePosition {
     const position = this.#position;
-    return { startNs: position[0]!, fileIndex: position[1]!, frameStart: position[2]!, records: position[3]!, lost: position[4]! };
+    const identity = { ino: position[5]!, uid: position[6]! };
+    return {
+      startNs: position[0]!,
+      fileIndex: position[1]!,
+      identity,
+      frameStart: position[2]!,
+      records: position[3]!,
+      lost: position[4]!,
+    };
   }
 
   /** Called by the worker when it has started a frame. */
-  set position({ startNs, fileIndex, frameStart, records, lost }: FramePosition) {
+  set position({ startNs, fileIndex, identity, frameStart, records, lost }: FramePosition) {
     const position = this.#position;
     position[0] = startNs;
     position[1] = fileIndex;
     position[2] = frameStart;
     position[3] = records;
     position[4] = lost;
+    position[5] = identity.ino;
+    position[6] = identity.uid;
   }
 
   /**
    * Called by the creator when the worker has ended. The worker may have been terminated at any point, also between writing a frame and
    * starting the next one. The frame is then written a second time, to the same position.
    * @returns whether the worker could write records
-   * @throws the Node.js system error if the file can't be written
+   * @throws Error if the file can't be written, or was replaced
    */
   complete(folder: string, threadId: number, time: number, exitCode: number): boolean {
-    const { frameStart, lost, ...before } = this.position;
+    const { frameStart, lost, identity, ...before } = this.position;
     if (frameStart <= 0) return frameStart === 0;
-    const descriptor = file.open(join(folder, segmentFileName({ ...before, pid: process.pid, threadId })), segmentFlags);
+    const path = join(folder, segmentFileName({ ...before, pid: process.pid, threadId }));
+    const descriptor = reopenSegment(path, identity, nodeDescriptors);
     try {
       const buffered = readFrameHeader(this.buffer, 0);
       if (buffered !== null) file.write(descriptor, this.buffer, 0, frameHeaderBytes + buffered.payloadBytes, frameStart);

@@ -2,12 +2,13 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chownSync, linkSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pauseRecording } from '../../../src/host/pauseAndResume.ts';
 import { readManifest } from '../../../src/host/readRecordedRun.ts';
 import { listSegments, makeRunFolder, removeRunFolder, writeManifest } from '../../../src/host/runFolder.ts';
+import { manifestFileName } from '../../../src/model/launch.ts';
 import { makeTemporaryFolder, manifest } from './recordedFolder.ts';
 
 const now = new Date(2026, 10, 21, 9, 15, 30);
@@ -28,6 +29,16 @@ describe.runIf(process.platform !== 'win32')('the folder of a run that came with
     pauseRecording(folder);
     expect(readFileSync(join(folder, 'precious'), 'utf8')).toBe('text');
   });
+});
+
+it.runIf(process.getuid?.() === 0)('writeManifest overwrites no file in a folder that was given to another user', () => {
+  const folder = makeTemporaryFolder();
+  chownSync(folder, 1, 1);
+  writeFileSync(join(folder, 'precious'), 'text');
+  linkSync(join(folder, 'precious'), join(folder, manifestFileName));
+  mkdirSync(join(folder, `${manifestFileName}.part`));
+  expect(() => writeManifest(folder, manifest)).toThrow();
+  expect(readFileSync(join(folder, 'precious'), 'utf8')).toBe('text');
 });
 
 describe('makeRunFolder', () => {
