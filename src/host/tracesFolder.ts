@@ -32,7 +32,7 @@ export function traceNameOf(program: string, now: Date): string {
   return `${local.toISOString().slice(0, 19).replaceAll(':', '-')}-${cleanFileName(basename(program, extname(program)))}`;
 }
 
-/** Not a literal, and only used if necessary: V8 needs over a millisecond for these classes, which would delay the program. */
+/** Not a literal, and only used if necessary: V8 needs half a millisecond for these classes, which would delay the program. */
 const notInNames = String.raw`[^\p{L}\p{N}._-]+`;
 
 function cleanFileName(text: string): string {

@@ -12,7 +12,6 @@ const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 const flagName = /^(?:no|ask|with|without)-/;
 
 function isSecret(name: string): boolean {
-  if (name === '') return false;
   const words = name.replaceAll(/([a-z\d])([A-Z])/g, '$1-$2');
   return secretName.test(words) && !tokenCount.test(words);
 }
@@ -85,7 +84,6 @@ function maskNested(text: string, depth: number): string {
 }
 
 function maskFields(text: string): string {
-  if (!text.includes(':')) return text;
   let masked = '';
   let end = 0;
   for (const { 0: field, 1: name, index } of text.matchAll(fieldName)) {
@@ -134,7 +132,6 @@ function maskWord(argument: string, depth: number): string {
 
 /** Masks everything after the name of a secret option or variable. Returns undefined if the first word assigns none. */
 function maskAssignment(text: string): string | undefined {
-  if (!text.includes('=')) return undefined;
   // Not an array pattern: the tracer calls this, and the program can replace the array iterator.
   const match: Readonly<Record<number, string>> = assignment.exec(text) ?? {};
   const { 1: start = '', 2: name = '', 3: variable = '' } = match;
