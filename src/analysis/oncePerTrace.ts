@@ -3,8 +3,10 @@
 import type { Trace } from '../model/trace.ts';
 
 /** Each snapshot of a live trace is another trace. */
-export function oncePerTrace<Result extends object>(compute: (trace: Trace) => Result): (trace: Trace) => Result {
-  const results = new WeakMap<Trace, Result>();
+export function oncePerTrace<Result extends object, Tables extends object = Trace>(
+  compute: (trace: Tables) => Result,
+): (trace: Tables) => Result {
+  const results = new WeakMap<Tables, Result>();
   return (trace) => {
     const result = results.get(trace) ?? compute(trace);
     results.set(trace, result);

@@ -9,7 +9,7 @@ import { type Transport, transports, type UnmatchedReason, unmatchedReasons } fr
 import { type FunctionSummary, functionSummaries } from './functionSummary.ts';
 import { type MachineUse, machineUse } from './machineUse.ts';
 import { type NeverSettled, neverSettled } from './neverSettled.ts';
-import { threadName } from './threadName.ts';
+import { threadName } from './threadNames.ts';
 
 export type { FunctionSummary } from './functionSummary.ts';
 export type { MachineUse } from './machineUse.ts';

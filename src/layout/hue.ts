@@ -1,9 +1,9 @@
 // Chooses the color of each thread. Threads of one family share it, and it doesn't change while the trace grows.
 
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
+import { familyKey } from '../analysis/threadNames.ts';
 import type { ThreadIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
-import { familyKey } from './threadNames.ts';
 
 /** The color of code of Node.js and libraries. All lower hues are for threads. */
 export const grayHue = 6;

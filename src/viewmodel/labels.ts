@@ -1,6 +1,6 @@
 // Display names of tasks, threads and messages, and links to them.
 
-import { shortThreadName } from '../layout/threadNames.ts';
+import { threadName } from '../analysis/threadNames.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
@@ -36,7 +36,7 @@ export function taskPhrase(index: TraceIndex, task: TaskIndex): Phrase {
 }
 
 export function threadPhrase(trace: Trace, thread: ThreadIndex): Phrase {
-  return { text: shortThreadName(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };
+  return { text: threadName(trace, thread), select: { kind: 'lane', index: trace.threads[thread].lane } };
 }
 
 /** The message's name, such as `GET /item/17`; without a name, its transport. */

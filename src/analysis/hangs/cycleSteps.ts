@@ -5,7 +5,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { TextValue } from '../../model/translatableText.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { functionName } from '../rule.ts';
-import { threadName } from '../threadName.ts';
+import { threadName } from '../threadNames.ts';
 import { isAsleep } from './addThreads.ts';
 import { nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { isTask, type WaitNode } from './waitNode.ts';

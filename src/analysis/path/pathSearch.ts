@@ -7,11 +7,12 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
 import type { Pausable } from '../pausable.ts';
+import { threadName } from '../threadNames.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfEvent, threadOfSlice, waitBefore } from './blocks.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { stallBefore } from './lastWork.ts';
-import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, threadTitle, type WaitChain } from './pathSteps.ts';
+import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
 
 /** The work of a search is measured in blocks. */
@@ -46,7 +47,7 @@ export class PathSearch {
     const thread = threadOfSlice(trace, last.block);
     for (const wait of open) this.#chain = extendChain(trace, this.#chain, wait);
     const innermost = open.at(-1);
-    if (innermost === undefined) this.#add('waited', { name: threadTitle(trace, thread), source: 0 }, thread, null, last.atNs);
+    if (innermost === undefined) this.#add('waited', { name: threadName(trace, thread), source: 0 }, thread, null, last.atNs);
     else this.#addWait('waited', trace.waits.task[innermost], innermost, last.atNs);
     let pausedAtCost = 0;
     for (let point: Point | null = last; point !== null && this.#nowNs > this.#fromNs && this.#cost < this.#maxBlocks; this.#cost++) {
@@ -153,7 +154,7 @@ export class PathSearch {
     const { events, strings } = this.#trace;
     const isJoin = eventKinds[events.kind[index]] === 'join';
     const name = isJoin
-      ? threadTitle(this.#trace, threadOfEvent(this.#trace, events.cause[index]))
+      ? threadName(this.#trace, threadOfEvent(this.#trace, events.cause[index]))
       : strings[events.name[index]] || `${nameOf(transports, events.detail[index])}${isAccept(this.#trace, index) ? ' connection' : ''}`;
     const label = { name, source: events.source[index] };
     this.#add(isJoin ? 'waited' : 'message', label, threadOfEvent(this.#trace, index), { kind: 'event', index }, sinceNs);
@@ -161,7 +162,7 @@ export class PathSearch {
 
   #addStart(block: SliceIndex, spawn: EventIndex, sinceNs: Nanoseconds): void {
     const thread = threadOfSlice(this.#trace, block);
-    const label = { name: threadTitle(this.#trace, thread), source: spawn < 0 ? 0 : this.#trace.events.source[spawn] };
+    const label = { name: threadName(this.#trace, thread), source: spawn < 0 ? 0 : this.#trace.events.source[spawn] };
     this.#add('started', label, thread, spawn < 0 ? null : { kind: 'event', index: spawn }, sinceNs);
   }
 

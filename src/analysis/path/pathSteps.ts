@@ -6,7 +6,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
-import { threadName } from '../threadName.ts';
+import { threadName } from '../threadNames.ts';
 
 export interface PathStep {
   /** `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread was busy. */
@@ -61,16 +61,9 @@ export function labelOfCode(trace: Trace, task: TaskIndex, chain: WaitChain | nu
   const { tasks, strings } = trace;
   if (tasks.source[task] !== 0) return { name: strings[tasks.name[task]], source: tasks.source[task] };
   if (chain !== null && !functionCodes.has(tasks.kind[task]) && isOnThreadOf(trace, task, chain)) return labelOfWait(trace, task, chain);
-  return { name: threadTitle(trace, tasks.thread[task]), source: 0 };
+  return { name: threadName(trace, tasks.thread[task]), source: 0 };
 }
 
 function isOnThreadOf({ tasks, waits }: Trace, task: TaskIndex, { wait }: WaitChain): boolean {
   return tasks.thread[waits.task[wait]] === tasks.thread[task];
-}
-
-/** A main thread is named after its process. */
-export function threadTitle(trace: Trace, thread: ThreadIndex): string {
-  const { lane, threadId } = trace.threads[thread];
-  const process = trace.lanes[trace.lanes[lane].parent];
-  return threadId === 0 && process !== undefined ? process.name : threadName(trace, thread);
 }

@@ -8,8 +8,8 @@ import { codeOf, taskKinds, transports } from '../../model/vocabulary.ts';
 import { findingId } from '../finding.ts';
 import { nearestUserCode } from '../nearestUserCode.ts';
 import { busyTime } from '../path/blocks.ts';
-import { threadTitle } from '../path/pathSteps.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../rule.ts';
+import { threadName } from '../threadNames.ts';
 
 export const chattyMessages: Rule = {
   name: 'chatty-messages',
@@ -91,7 +91,7 @@ function findingOf(trace: Trace, own: Direction): Found | null {
     '{0} sent {1} messages to {2} in {3}, with almost no work for each.',
     capitalizedFunctionName(name),
     { count: own.length },
-    threadTitle(trace, threadOfEvent(trace, last)),
+    threadName(trace, threadOfEvent(trace, last)),
     { ns: events.timeNs.at(last) - events.timeNs.at(messages.send[own[0]]) },
   );
   const id = findingId('chattyMessages', location, name);

@@ -1,10 +1,10 @@
 // The sections of activities, one for each kind: tests, requests and other named intervals.
 
+import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { activityFacts } from '../activityRows.ts';
-import { inOrderOfCreation, shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addTracksOrChart } from './addCallRows.ts';
 import { foldedRow } from './foldedRow.ts';
@@ -19,15 +19,15 @@ export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
   const groups = inOrderOfCreation(trace).flatMap((thread) =>
     children[trace.threads[thread].lane].filter((child) => activities.lanes.has(child)),
   );
-  const threadName = (lane: LaneIndex): string => shortThreadName(trace, trace.lanes[lane].thread);
+  const nameOfThread = (lane: LaneIndex): string => threadName(trace, trace.lanes[lane].thread);
   for (const [heading, ofKind] of Map.groupBy(groups, (lane) => trace.lanes[lane].name)) {
-    builder.startSection(t(heading), { facts: ofKind.length === 1 && trace.threads.length > 1 ? threadName(ofKind[0]) : '' });
+    builder.startSection(t(heading), { facts: ofKind.length === 1 && trace.threads.length > 1 ? nameOfThread(ofKind[0]) : '' });
     if (ofKind.length === 1) {
       addNames(builder, index, ofKind[0], 0);
       continue;
     }
     const collapsed = ofKind.reduce((sum, lane) => sum + 1 + children[lane].length, 0) > maxListed;
-    addList(builder, index, { lanes: ofKind, level: 0, nameOf: threadName }, (row) => {
+    addList(builder, index, { lanes: ofKind, level: 0, nameOf: nameOfThread }, (row) => {
       addLane(builder, index, { ...row, collapsible: true, collapsed });
       addNames(builder, index, row.lane, row.level + 1);
     });

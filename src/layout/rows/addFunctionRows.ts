@@ -1,10 +1,10 @@
 // The section "Your functions": for each thread its top-level code, its call tree, and one row for the code of Node.js and libraries.
 
+import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
-import { inOrderOfCreation, shortThreadName } from '../threadNames.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addCallRows } from './addCallRows.ts';
 import { type Callers, findCallers, flattenTree } from './callTree.ts';
@@ -30,7 +30,7 @@ export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
   for (const own of threads) if (listed.has(own)) add(own, 0);
   const rest = threads.filter((own) => !listed.has(own));
   if (rest.length === 0) return;
-  const names = rest.map(({ thread }) => shortThreadName(trace, thread));
+  const names = rest.map(({ thread }) => threadName(trace, thread));
   builder.add(foldedRow(rowKey('moreThreads', 0), t('{0} more threads', formatCount(rest.length)), names), 'nothing');
   for (const own of rest) add(own, 1);
 }
@@ -39,7 +39,7 @@ export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
 function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunctions, level: number, collapsed: boolean): void {
   const { lane } = index.trace.threads[own.thread];
   const key = rowKey('functions', lane);
-  const row = { key, level, label: shortThreadName(index.trace, own.thread), collapsible: true, collapsed, startsBlock: true };
+  const row = { key, level, label: threadName(index.trace, own.thread), collapsible: true, collapsed, startsBlock: true };
   if (own.topLevel !== undefined && !builder.isCollapsed(key, collapsed)) {
     addCallRows(builder, index, { ...row, lane: own.topLevel, facts: t('top level') });
     return;

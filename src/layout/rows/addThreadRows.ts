@@ -1,10 +1,10 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
+import { familyName, threadFile, threadName } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
-import { familyName, shortThreadName, threadFile } from '../threadNames.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
 import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -53,16 +53,16 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
 
 function threadRow(index: TraceIndex, thread: ThreadIndex): NewRow {
   const { trace } = index;
-  const label = shortThreadName(trace, thread);
+  const label = threadName(trace, thread);
   return { kind: 'thread', lane: trace.threads[thread].lane, label, subtitle: roleOf(trace, thread), facts: busyShare(index, [thread]) };
 }
 
 function roleOf(trace: Trace, thread: ThreadIndex): string {
   const { threadId, pid, creator } = trace.threads[thread];
   if (threadId === 0) return thread === 0 ? t('main thread') : `${t('process')} · pid ${pid}`;
-  if (creator > 0) return t('worker of {0}', shortThreadName(trace, creator));
+  if (creator > 0) return t('worker of {0}', threadName(trace, creator));
   const file = threadFile(trace, thread);
-  return file === null || file === shortThreadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
+  return file === null || file === threadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
 }
 
 /** The share of their lives in which the threads ran. It is a lower bound if not everything was recorded. */

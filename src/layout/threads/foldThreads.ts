@@ -1,8 +1,8 @@
 // Folds similar threads into bands if there are too many for a strip each.
 
+import { familyKey, inOrderOfCreation } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
-import { familyKey, inOrderOfCreation } from '../threadNames.ts';
 
 type Band = readonly ThreadIndex[];
 

@@ -1,12 +1,12 @@
 // Collects the lines of messages between the strips of a tile, and labels the slowest.
 
+import { threadName } from '../../analysis/threadNames.ts';
 import type { MessageIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
-import { shortThreadName } from '../threadNames.ts';
 import type { TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { weightUntil } from '../tracks/track.ts';
@@ -60,7 +60,7 @@ function labelOf(index: TraceIndex, message: MessageIndex): string {
   const [sentNs, receivedNs] = [messages.startOf(message), messages.endOf(message)];
   const receiver = threadOfEvent(trace, trace.messages.receive[message]);
   const name = nameOf(trace.strings[trace.messages.name[message]]);
-  const [duration, thread] = [formatDuration(receivedNs - sentNs), shortThreadName(trace, receiver)];
+  const [duration, thread] = [formatDuration(receivedNs - sentNs), threadName(trace, receiver)];
   if (index.threads[receiver].user.loadedNs(trace) > (sentNs + receivedNs) / 2)
     return t('{0} took {1}: {2} was starting', name, duration, thread);
   const track = index.trackOfThread(receiver);

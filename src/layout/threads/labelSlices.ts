@@ -1,11 +1,11 @@
 // Names the slices that are wide enough for a label on the strip of their thread.
 
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
+import { threadFile } from '../../analysis/threadNames.ts';
 import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
-import { threadFile } from '../threadNames.ts';
 import type { TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type Track, weightUntil } from '../tracks/track.ts';

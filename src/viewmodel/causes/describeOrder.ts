@@ -2,8 +2,8 @@
 
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import type { ClockIndex } from '../../analysis/clocks.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { EventIndex } from '../../model/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
@@ -24,7 +24,7 @@ export function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Cause
     return {
       ...range,
       ...lanesOfThreads(trace)[index],
-      thread: shortThreadName(trace, index),
+      thread: threadName(trace, index),
       hue: hueOfThread(trace, index),
       isOwn: index === own,
       fromNs: range.before > 0 ? timeAt(range.before) : thread.startNs,

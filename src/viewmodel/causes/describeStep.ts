@@ -4,8 +4,8 @@ import type { Moment, Step } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
 import { isAccept } from '../../analysis/path/arrivals.ts';
 import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
@@ -36,7 +36,7 @@ export function describeStep(index: TraceIndex, step: Step): CauseStep {
     text,
     time,
     label: isInstant ? '' : `${text} · ${time}`,
-    thread: shortThreadName(trace, to.thread),
+    thread: threadName(trace, to.thread),
     hue: hueOfThread(trace, to.thread),
     from: lanePoint(trace, from),
     to: lanePoint(trace, to),
@@ -82,7 +82,7 @@ function codeName(index: TraceIndex, slice: SliceIndex): string {
   if (tasks.source[task] !== 0) return taskTitle(index, task);
   const name = strings[tasks.name[task]] || taskTitle(index, task);
   const isResource = taskKinds[tasks.kind[task]] === 'io' && name !== 'callback';
-  return t('{0} in {1}', isResource ? t('{0} callback', name) : name, shortThreadName(index.trace, tasks.thread[task]));
+  return t('{0} in {1}', isResource ? t('{0} callback', name) : name, threadName(index.trace, tasks.thread[task]));
 }
 
 function wordEvent(index: TraceIndex, event: EventIndex): Wording {
@@ -100,21 +100,21 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: Step): 
   const { trace } = index;
   const kind = eventKinds[trace.events.kind[event]];
   const cause = trace.events.cause[event];
-  if (kind === 'start' && cause >= 0) return { ...wordEvent(index, cause), text: t('{0} started up', shortThreadName(trace, to.thread)) };
+  if (kind === 'start' && cause >= 0) return { ...wordEvent(index, cause), text: t('{0} started up', threadName(trace, to.thread)) };
   const own = { ...wordEvent(index, event), source: sourceOfEvent(trace, cause) };
-  if (kind === 'join') return { ...own, text: t('{0} exited', shortThreadName(trace, from.thread)) };
+  if (kind === 'join') return { ...own, text: t('{0} exited', threadName(trace, from.thread)) };
   if (isAccept(trace, event))
-    return { ...own, text: t('connection from {0} to {1}', shortThreadName(trace, from.thread), receiverText(index, from.atNs, to)) };
+    return { ...own, text: t('connection from {0} to {1}', threadName(trace, from.thread), receiverText(index, from.atNs, to)) };
   if (own.select.kind !== 'message') return own;
-  const receiver = cause < 0 ? shortThreadName(trace, to.thread) : receiverText(index, from.atNs, to);
+  const receiver = cause < 0 ? threadName(trace, to.thread) : receiverText(index, from.atNs, to);
   if (cause < 0 || trace.messages.name[own.select.index] !== 0)
     return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
-  return { ...own, text: t('message from {0} to {1}', shortThreadName(trace, from.thread), receiver) };
+  return { ...own, text: t('message from {0} to {1}', threadName(trace, from.thread), receiver) };
 }
 
 /** Explains the delay of a slow message. */
 function receiverText(index: TraceIndex, sentNs: number, { thread, atNs }: Moment): string {
-  const name = shortThreadName(index.trace, thread);
+  const name = threadName(index.trace, thread);
   if (atNs - sentNs < minStepNs) return name;
   if (sentNs < index.trace.threads[thread].startNs) return t('{0}, which was still starting', name);
   return 2 * busyTime(index.trace, thread, sentNs, atNs) > atNs - sentNs ? t('{0}, which was busy', name) : name;

@@ -1,7 +1,7 @@
 // The timeline as a tree for screen readers: threads, below each its events in order, and below each event what it led to.
 
 import { eventStep, momentOfEvent, resumeStep, type Step } from '../../analysis/causes/step.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex } from '../../model/indexes.ts';
@@ -31,7 +31,7 @@ export function outlineOf(index: TraceIndex, parent: Selection | null, fromNs: N
   });
   if (parent === null)
     return pageOf([...trace.threads.entries()], ([thread, { lane }]) => ({
-      name: shortThreadName(trace, thread),
+      name: threadName(trace, thread),
       select: { kind: 'lane', index: lane },
     }));
   const thread = parent.kind === 'lane' ? trace.threads[trace.lanes[parent.index].thread] : undefined;

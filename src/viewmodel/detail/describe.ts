@@ -1,7 +1,7 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
 import { clockOf } from '../../analysis/clocks.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex } from '../../model/indexes.ts';
@@ -64,7 +64,7 @@ function descriptionOf(index: TraceIndex, selection: Selection): Description {
 function clockRows({ index, clocks }: OpenTrace, event: EventIndex): Detail['vectorClock'] {
   const own = threadOfEvent(index.trace, event);
   const rows = Array.from(clockOf(clocks, event), (value, thread) => ({
-    thread: shortThreadName(index.trace, thread),
+    thread: threadName(index.trace, thread),
     value,
     own: thread === own,
   }));

@@ -1,6 +1,6 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
-import { shortThreadName } from '../../layout/threadNames.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { MessageIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
@@ -25,7 +25,7 @@ function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender'
   if (/^[A-Z]+ \//.test(name)) return t('the request {0}', name);
   if (name !== '') return t('the message {0}', name);
   const other = end === 'sender' ? messages.receive : messages.send;
-  const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : shortThreadName(trace, threadOfEvent(trace, other[message]));
+  const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : threadName(trace, threadOfEvent(trace, other[message]));
   if (otherEnd === '') return t('a message over {0}', transportLabel(messages.transport[message]));
   return end === 'sender' ? t('a message to {0}', otherEnd) : t('a message from {0}', otherEnd);
 }

@@ -1,7 +1,7 @@
 // Says when a busy machine explains much of a run's duration.
 
 import { findSeries, integralOf } from '../../analysis/counterTimes.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -15,5 +15,5 @@ export function describeCpuWait(trace: Trace): string | undefined {
     .map((index) => ({ thread: series[index].thread, ns: integralOf(trace, index) }))
     .sort((a, b) => b.ns - a.ns);
   if (longest === undefined || longest.ns <= trace.header.durationNs * minShareOfRun) return undefined;
-  return t('The machine was busy: {0} waited {1} for a CPU.', shortThreadName(trace, longest.thread), formatDuration(longest.ns));
+  return t('The machine was busy: {0} waited {1} for a CPU.', threadName(trace, longest.thread), formatDuration(longest.ns));
 }

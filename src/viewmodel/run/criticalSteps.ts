@@ -5,8 +5,8 @@ import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import type { PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -50,8 +50,8 @@ export function* criticalSteps(trace: Trace): Pausable<readonly ActionStep[]> {
 
 function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs, endNs, isGuess }: PathStep, actionOf: ActionOf): Action {
   const { tasks, slices, waits, events } = trace;
-  const threadName = shortThreadName(trace, thread);
-  const subject = location === null || anonymous.test(name) ? threadName : name;
+  const ownThread = threadName(trace, thread);
+  const subject = location === null || anonymous.test(name) ? ownThread : name;
   const isBusy = (): boolean => busyTime(trace, thread, startNs, endNs) > (endNs - startNs) / 2;
   const blocking = (kind: ActionKind): Action | undefined => {
     const frame = blockingFunction(trace, thread, startNs, endNs);
@@ -59,9 +59,9 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
   };
   switch (what) {
     case 'started':
-      return actionOf('start', threadName, location);
+      return actionOf('start', ownThread, location);
     case 'message':
-      return blocking('blocked') ?? actionOf(isBusy() ? 'queued' : 'message', threadName, null);
+      return blocking('blocked') ?? actionOf(isBusy() ? 'queued' : 'message', ownThread, null);
     case 'ready':
       // A whole thread doesn't wait for its turn: it runs something else.
       return blocking('blocked') ?? actionOf(location === null && isBusy() ? 'run' : 'ready', subject, location);
@@ -70,7 +70,7 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
       return blocking('run') ?? actionOf('run', subject, location);
     case 'waited':
       if (row === null) return actionOf('wait', subject, location);
-      if (row.kind === 'event') return actionOf('exit', shortThreadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
+      if (row.kind === 'event') return actionOf('exit', threadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
       return actionOf(isGuess ? 'unknown' : kindOfWait(trace, waits.task[row.index]), subject, location);
   }
 }

@@ -1,9 +1,9 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { awaitedCall } from '../../layout/calls/labelWaits.ts';
 import { hueOfThread } from '../../layout/hue.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import { lifeOf } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
@@ -82,7 +82,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
   const hue = hueOfThread(trace, tasks.thread[task]);
   const run = isUserFunction(trace, task)
     ? actionOf('run', strings[tasks.name[task]], sourceLocation(trace, tasks.source[task]))
-    : actionOf('run', shortThreadName(trace, tasks.thread[task]), null);
+    : actionOf('run', threadName(trace, tasks.thread[task]), null);
   let nowNs = Math.max(sinceNs, header.excerpt?.fromNs ?? 0);
   for (const select of historyOf(trace, task)) {
     const { kind, index } = select;
@@ -101,7 +101,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
 
 /** Loading a module and running its code can't be distinguished until the first top-level `await`. */
 export function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: ActionOf): Action {
-  return actionOf(trace.slices.previous[slice] < 0 ? 'load' : 'run', shortThreadName(trace, threadOfSlice(trace, slice)), null);
+  return actionOf(trace.slices.previous[slice] < 0 ? 'load' : 'run', threadName(trace, threadOfSlice(trace, slice)), null);
 }
 
 function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action {

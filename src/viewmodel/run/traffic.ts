@@ -1,7 +1,7 @@
 // Counts the messages between threads, and groups the threads until a small graph can show them.
 
+import { familyKey, familyName, inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
-import { familyKey, familyName, inOrderOfCreation, shortThreadName } from '../../layout/threadNames.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
@@ -85,7 +85,7 @@ function nodeOf(trace: Trace, group: Group): Traffic['nodes'][number] {
   if (first < 0) return { name: t('unknown'), hue: grayHue };
   const count = formatCount(group.length);
   if (group.some((thread) => familyKey(trace, thread) !== familyKey(trace, first))) return { name: t('{0} others', count), hue: grayHue };
-  const name = group.length === 1 ? shortThreadName(trace, first) : `${count} × ${familyName(trace, first).replace(/\.\w+$/, '')}`;
+  const name = group.length === 1 ? threadName(trace, first) : `${count} × ${familyName(trace, first).replace(/\.\w+$/, '')}`;
   return { name, hue: hueOfThread(trace, first) };
 }
 

@@ -1,7 +1,7 @@
 // Lists the first matches of a query, with their names and facts.
 
+import { threadName } from '../../analysis/threadNames.ts';
 import { spanName } from '../../layout/spanName.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
@@ -54,7 +54,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
       return { title: messageTitle(trace, at), facts: `${transportLabel(messages.transport[at])} · ${duration}` };
     case 'event': {
       const label = eventKindLabel(trace, at);
-      return { title: strings[events.name[at]] || label, facts: `${label} · ${shortThreadName(trace, threadOfEvent(trace, at))}` };
+      return { title: strings[events.name[at]] || label, facts: `${label} · ${threadName(trace, threadOfEvent(trace, at))}` };
     }
     case 'span': {
       const kind = spanKindLabel(spans.kind[at]);

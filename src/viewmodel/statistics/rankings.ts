@@ -1,7 +1,7 @@
 // Ranks functions by their running time, and source lines by the time that was waited there.
 
+import { threadName } from '../../analysis/threadNames.ts';
 import { grayHue } from '../../layout/hue.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SourceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -38,7 +38,7 @@ export function rankRunning(index: TraceIndex, runningNs: Float64Array, lanes: r
     const [{ lane }] = members;
     if (isUser[lane] === 0) return { label: [{ text: t('Node and libraries') }], note: [], ns, hue: grayHue };
     const { source, thread } = trace.lanes[lane];
-    const threads = members.length > 1 ? t('{0} threads', formatCount(members.length)) : source === 0 ? shortThreadName(trace, thread) : '';
+    const threads = members.length > 1 ? t('{0} threads', formatCount(members.length)) : source === 0 ? threadName(trace, thread) : '';
     const label = [lanePhrase(trace, lane), ...sourcePhrases(trace, source), { text: threads && ` · ${threads}` }];
     return { label, note: [], ns, hue: index.hueOfLane[lane] };
   });

@@ -1,7 +1,7 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
+import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
-import { shortThreadName } from '../../layout/threadNames.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -44,7 +44,7 @@ export function threadsOf(trace: Trace, { lanes }: Scope): ReadonlySet<ThreadInd
 export function describeScope(trace: Trace, { lanes }: Scope): string | null {
   if (trace.threads.every(({ lane }) => lanes.has(lane))) return null;
   const outermost = [...lanes].map((lane) => trace.lanes[lane]).filter(({ parent }) => !lanes.has(parent));
-  const names = outermost.slice(0, maxNames).map(({ kind, name, thread }) => (kind === 'thread' ? shortThreadName(trace, thread) : name));
+  const names = outermost.slice(0, maxNames).map(({ kind, name, thread }) => (kind === 'thread' ? threadName(trace, thread) : name));
   return outermost.length > maxNames ? t('{0} and {1} more', names.join(', '), formatCount(outermost.length - maxNames)) : names.join(', ');
 }
 

@@ -54,8 +54,8 @@ describe('criticalPath', () => {
       [
         "8.5 started A",
         "3.5 ran A",
-        "9.5 started A ▸ B",
-        "5.5 ran A ▸ B",
+        "9.5 started B",
+        "5.5 ran B",
         "10 message messagePort",
         "15 ran A",
       ]

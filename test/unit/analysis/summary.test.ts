@@ -74,8 +74,8 @@ B:               recv(m)
       }),
     ]);
     expect(summarize(totals).stalls).toEqual([
-      { startNs: 410_000, durationNs: 80_000, thread: 'app.ts ▸ main thread', task: 'top-level code' },
-      { startNs: 40_000, durationNs: 50_000, thread: 'app.ts ▸ main thread', task: 'top-level code' },
+      { startNs: 410_000, durationNs: 80_000, thread: 'app.ts', task: 'top-level code' },
+      { startNs: 40_000, durationNs: 50_000, thread: 'app.ts', task: 'top-level code' },
     ]);
   });
 

@@ -16,7 +16,7 @@ const summary: Summary = {
   excerpt: null,
   counts: { machines: 1, processes: 2, threads: 1, tasks: 1318, slices: 1, waits: 1, events: 12043, messages: 412, records: 1 },
   ended: { code: 3, signal: null },
-  threads: [{ name: 'server.ts ▸ main thread', pid: 4711, threadId: 0, runningNs: 3.2e8, lifetimeNs: 1.4e9, exitCode: 3 }],
+  threads: [{ name: 'server.ts', pid: 4711, threadId: 0, runningNs: 3.2e8, lifetimeNs: 1.4e9, exitCode: 3 }],
   functions: [
     {
       name: 'fetchPage',
@@ -32,7 +32,7 @@ const summary: Summary = {
     { name: '', kind: 'promise', source: null, tasks: 7, runningNs: 812, waitingNs: 0, readyNs: 0, pending: 0, rejected: 0 },
   ],
   transports: [{ transport: 'http', messages: 412, bytes: 44_200, unmatched: [{ reason: 'inFlight', messages: 2 }] }],
-  stalls: [{ startNs: 1e9, durationNs: 8.02e7, thread: 'server.ts ▸ main thread', task: 'rankPages' }],
+  stalls: [{ startNs: 1e9, durationNs: 8.02e7, thread: 'server.ts', task: 'rankPages' }],
   neverSettled: [{ name: 'watch', tasks: 1, source, awaiting: [{ reason: 'await', source: { ...source, line: 33 }, tasks: 1 }] }],
   machine: {
     cpus: 2,
@@ -58,8 +58,8 @@ describe('summaryLines', () => {
       "Exit code 3 after 1.46 s
       1 machine · 2 processes · 1 thread · 1,318 tasks · 12,043 events · 412 messages
 
-        Threads                   pid  lifetime  running
-        server.ts ▸ main thread  4711    1.40 s   320 ms  23%
+        Threads     pid  lifetime  running
+        server.ts  4711    1.40 s   320 ms  23%
 
         Processes   pid  on CPU  waiting for CPU   memory
         server.ts  4711  340 ms          12.0 ms  87.3 MB
@@ -78,7 +78,7 @@ describe('summaryLines', () => {
         http        412  44.2 kB  2 in transit at the end
 
         Longest stalls      at  in
-        80.2 ms         1.00 s  rankPages  server.ts ▸ main thread
+        80.2 ms         1.00 s  rankPages  server.ts
 
         Waiting at the end  tasks  waiting at
         watch                   1  src/server.ts:33

@@ -1,42 +1,44 @@
-// The short names of threads in the timeline, and the families of threads that run the same code.
+// The names of threads in the timeline, in findings and in the summary, and the families of threads that run the same code.
 
-import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import type { ThreadIndex } from '../model/indexes.ts';
-import type { Trace } from '../model/trace.ts';
+import type { RunTotals } from '../model/runTotals.ts';
+import { oncePerTrace } from './oncePerTrace.ts';
+
+type ThreadTables = Pick<RunTotals, 'header' | 'lanes' | 'threads'>;
 
 const extension = /\.[cm]?[jt]sx?$/;
 
 /** Unique in the trace: `crawler.ts` for a main thread, `reader 1` for one of several threads of `reader.ts`. */
-export function shortThreadName(trace: Trace, thread: ThreadIndex): string {
+export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
   return namesOf(trace)[thread];
 }
 
 /** The file of a thread, or the name that the program gave it, without a number at its end. */
-export function familyName(trace: Trace, thread: ThreadIndex): string {
+export function familyName(trace: ThreadTables, thread: ThreadIndex): string {
   const name = recordedName(trace, thread);
   return name.replace(/[ #:_-]{0,2}\d{1,10}$/, '') || 'worker';
 }
 
 /** Null if the program gave the thread another name. */
-export function threadFile(trace: Trace, thread: ThreadIndex): string | null {
+export function threadFile(trace: ThreadTables, thread: ThreadIndex): string | null {
   const name = recordedName(trace, thread);
   return extension.test(name) ? name : null;
 }
 
 /** Equal for the workers of one file, and for the child processes of one file. Doesn't change while the trace grows. */
-export function familyKey(trace: Trace, thread: ThreadIndex): string {
+export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
   if (thread === 0) return 'program';
   return `${trace.threads[thread].threadId === 0 ? 'process' : 'worker'} ${familyName(trace, thread)}`;
 }
 
 /** The program's process comes first. Threads often start in another order than the program has created and numbered them. */
-export function inOrderOfCreation({ threads }: Trace): readonly ThreadIndex[] {
+export function inOrderOfCreation({ threads }: ThreadTables): readonly ThreadIndex[] {
   const rank = (thread: ThreadIndex): number => (threads[thread].pid === threads[0].pid ? -1 : threads[thread].pid);
   return [...threads.keys()].sort((a, b) => rank(a) - rank(b) || threads[a].threadId - threads[b].threadId);
 }
 
 /** Without the suffix that makes the names of lanes unique. */
-function recordedName({ lanes, threads, header }: Trace, thread: ThreadIndex): string {
+function recordedName({ lanes, threads, header }: ThreadTables, thread: ThreadIndex): string {
   if (thread === 0 && isTestRunner(header.command)) return 'node --test';
   const { lane, threadId, pid } = threads[thread];
   const { name } = (threadId === 0 && lanes[lanes[lane].parent]) || lanes[lane];
@@ -50,7 +52,7 @@ function isTestRunner(command: readonly string[]): boolean {
   return /(?:^|[\\/])node(?:\.exe)?$/.test(command[0]) && command.slice(1, script < 0 ? undefined : script).includes('--test');
 }
 
-const namesOf = oncePerTrace((trace): readonly string[] => {
+const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
   const names = trace.threads.map((_, thread) => recordedName(trace, thread));
   const taken = new Set(names);
   const lastOrdinals = new Map<string, number>();
