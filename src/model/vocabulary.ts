@@ -120,6 +120,7 @@ export const siteKinds = [
   'named callback', // a call such as `forEach(save)`, and named like that
   'awaited callback API', // follows the site of an `await` of a call that seems to report its end by a callback or an event
   'possible loop step', // a `loop step` if the called function turns out to await only steps
+  'timer callback', // follows the site of a call that starts a timer, and is named after the function that the timer calls
 ] as const;
 /** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
 export type SiteKind = (typeof siteKinds)[number];

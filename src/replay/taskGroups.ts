@@ -1,6 +1,9 @@
 // Groups the tasks of one thread by function or call site, or by kind and name if the site is unknown.
 
+import { codeOf, siteKinds } from '../model/vocabulary.ts';
 import type { TraceTexts } from './traceTexts.ts';
+
+const timerCallback = codeOf(siteKinds, 'timer callback');
 
 export interface ReplayedGroup {
   readonly name: number;
@@ -27,9 +30,15 @@ export class TaskGroups {
 
   /** Returns the index of a group, and creates the group if necessary. `kind` and `name` are used only if the site is unknown. */
   groupOf(kind: number, name: string, site: number): number {
-    if (site !== 0) return this.#bySite.get(site) ?? this.#add(this.#bySite, site, this.#texts.sites[site]?.name || name, site);
+    if (site !== 0) return this.#bySite.get(site) ?? this.#add(this.#bySite, site, this.#nameOfSite(site) || name, site);
     this.#byName[kind] ??= new Map();
     return this.#byName[kind].get(name) ?? this.#add(this.#byName[kind], name, name, 0);
+  }
+
+  /** A timer is named after its callback, if that has a name. */
+  #nameOfSite(site: number): string | undefined {
+    const { sites } = this.#texts;
+    return sites[sites[site + 1]?.kind === timerCallback ? site + 1 : site]?.name;
   }
 
   #add<Key>(known: Map<Key, number>, key: Key, name: string, site: number): number {

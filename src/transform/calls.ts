@@ -6,6 +6,7 @@ import { addAwaitedEvent } from './awaitedEvents.ts';
 import { planListenerProbe } from './listeners.ts';
 import { lastSegment, type NamedPart } from './names.ts';
 import { type CallNode, is, type Node } from './syntax.ts';
+import { addTimerCallback } from './timerCallbacks.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
 
 const functions: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask']);
@@ -28,8 +29,9 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
 }
 
 /** Under a debugger `[X,k[site]][0]`, because after an assignment V8 would name the anonymous functions among the arguments. */
-function probeArgument(argument: Node, call: Node, site: number, scope: Scope, walk: Walk): void {
+function probeArgument(argument: Node, call: CallNode, site: number, scope: Scope, walk: Walk): void {
   if (is(call, 'NewExpression')) addAwaitedEvent(argument, walk);
+  else addTimerCallback(call, walk);
   if (walk.isDebugged) walk.edits.insert(argument.start, '[');
   else walk.edits.insert(argument.start, walk.probes.open('k', '\0'), site);
   walk.visit(argument, call, scope);

@@ -16,6 +16,7 @@ import { findFlows } from './sharedState/flows.ts';
 import { StatementProbes } from './sharedState/statementProbes.ts';
 import { existsAtRuntime } from './structure.ts';
 import { forEachChild, isErased, type Node, type NodeOf } from './syntax.ts';
+import { findPlainFunctions } from './timerCallbacks.ts';
 import { desugarAlias, dropUnusedNames } from './typescript/modules.ts';
 import { findMemberPrefixes } from './typescript/references.ts';
 import { visitorOf } from './visitors.ts';
@@ -93,6 +94,7 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     mergedDeclarations: new Set(),
     aliases: [],
     knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, settings.isLibrary),
+    plainFunctions: findPlainFunctions(program, settings.source),
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
     instantProbes: new Set(),

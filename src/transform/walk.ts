@@ -65,6 +65,8 @@ export interface Walk {
   readonly aliases: Alias[];
   /** Names of functions whose calls start with a probe: see knownFunctions.ts. */
   readonly knownFunctions: ReadonlySet<string>;
+  /** Names that a timer can be named after: see timerCallbacks.ts. */
+  readonly plainFunctions: ReadonlySet<string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteKind>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;

@@ -9,7 +9,7 @@ const file = join(programs, 'names.ts');
 
 /** Name, kind, line:column and number of calls of each async function in the program. */
 const functions = [
-  'declared | async function | 4:1 | 1',
+  'declared | async function | 4:1 | 2',
   'arrow | async function | 9:15 | 1',
   'named | async function | 11:20 | 1',
   'Store.load | async function | 16:3 | 1',
@@ -47,8 +47,17 @@ const waits = [
   'await 60:1',
 ];
 
-/** Tasks of callbacks, with the source location of the call that created them. */
-const callbackTasks = ['setImmediate | immediate | 42:7', 'setTimeout | timer | 58:15', 'then | promise | 60:26'];
+/** Tasks of callbacks, with the source location of the call that created them. A timer has the name of a synchronous function. */
+const callbackTasks = [
+  'setImmediate | immediate | 42:7',
+  'setTimeout | timer | 58:15',
+  'then | promise | 60:26',
+  'poll | timer | 65:1',
+  'flush | immediate | 66:1',
+  'tick | interval | 67:18',
+  'setTimeout | timer | 70:1',
+  'setTimeout | timer | 64:46',
+];
 
 interface Source {
   readonly file: string;

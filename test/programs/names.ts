@@ -58,3 +58,14 @@ await Promise.all([1, 2].map(async (value) => await value));
 const timer = setTimeout(() => {}, 1);
 timer.ref();
 await Promise.resolve(1).then((value) => value + 1);
+
+function poll(): void {}
+const poller = { flush(): void {} };
+const pause = () => new Promise((resolve) => setTimeout(resolve, 1));
+setTimeout(poll, 1);
+setImmediate(poller.flush.bind(poller));
+const interval = setInterval(function tick() {
+  clearInterval(interval);
+}, 1);
+setTimeout(declared, 1);
+void pause();
