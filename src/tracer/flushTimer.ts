@@ -22,8 +22,6 @@ const cell: Int32Array | undefined = typeof SharedArrayBuffer === 'function' ? n
 export interface FlushDependencies {
   /** Called shortly after the program has run. */
   afterActivity(): void;
-  /** Called before buffered records are written. */
-  beforeFlush(): void;
   /** Whether the program has async hooks, which would see the two promises of a wait. An unreferenced timeout is then used instead. */
   hasProgramHooks(): boolean;
 }
@@ -32,13 +30,12 @@ export interface FlushDependencies {
  * Starts a timer that runs only while there are records to write, so that it doesn't wake an idle program.
  * @returns the timeout, which the caller must exclude from the trace
  */
-export function startFlushTimer(recorder: Recorder, { afterActivity, beforeFlush, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
+export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
   let isArmed = true;
   const onTimeout = (): void => {
+    // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
     guarded(afterActivity);
     isArmed = recorder.hasUnwritten;
-    // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
-    if (isArmed) guarded(beforeFlush);
     recorder.flush();
     // More records are likely to follow.
     if (isArmed) start();

@@ -19,7 +19,7 @@ type Series = readonly [kind: CounterKind, value: (passedNs: number) => number];
 
 /**
  * Reads only statistics that Node.js keeps anyway, without timers, handles or observers that the program could see. Samples are
- * taken when records are flushed, so that they never wake an idle thread.
+ * taken shortly after the program has run, so that they never wake an idle thread.
  */
 export class LoopCounters {
   readonly #recorder: Recorder;

@@ -35,9 +35,11 @@ export function replaceFunction(
  * request: V8 can inline it, whereas a proxy adds 0.5 µs to a call.
  */
 export function wrapMethod(owner: object, name: PropertyKey, registerPatch: RegisterPatch, wrap: (original: Method) => Method): unknown {
-  return replace(owner, name, registerPatch, (original) =>
-    Object.defineProperties(wrap(original), Object.getOwnPropertyDescriptors(original)),
-  );
+  return replace(owner, name, registerPatch, (original) => withPropertiesOf(original, wrap(original)));
+}
+
+export function withPropertiesOf(original: object, wrapper: Method): Method {
+  return Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(original));
 }
 
 function replace(owner: object, name: PropertyKey, registerPatch: RegisterPatch, create: (original: Method) => Method): unknown {

@@ -1,8 +1,10 @@
 // Observes writes to process.stdout and process.stderr, unless these are files.
 
 import type { OutputStream } from './outputLines.ts';
-import { guarded, mimicOriginal, type RegisterPatch } from './patchMethod.ts';
+import { guarded, type Method, mimicOriginal, type RegisterPatch, withPropertiesOf } from './patchMethod.ts';
 import { withRaisedStackTraceLimit } from './stackTraceLimit.ts';
+
+type Report = (self: unknown, chunk: unknown, encoding: unknown) => void;
 
 /**
  * Calls `onWrite` before each chunk is written. Starts to observe a stream when the program first accesses it, because accessing
@@ -14,9 +16,9 @@ export function observeStandardStreams(
 ): void {
   const streams: Partial<Record<OutputStream, unknown>> = {};
   const patched = new Set<object>();
-  const report = (self: unknown, args: readonly unknown[]): void => {
-    if (self === streams.stdout) onWrite('stdout', args[0], args[1]);
-    else if (self === streams.stderr) onWrite('stderr', args[0], args[1]);
+  const report: Report = (self, chunk, encoding) => {
+    if (self === streams.stdout || self === streams.stderr)
+      guarded(() => onWrite(self === streams.stdout ? 'stdout' : 'stderr', chunk, encoding));
   };
   for (const name of ['stdout', 'stderr'] as const) {
     whenOpened(name, registerPatch, (stream) => {
@@ -50,7 +52,7 @@ function whenOpened(name: OutputStream, registerPatch: RegisterPatch, act: (stre
   Object.defineProperty(process, name, { ...property, get });
 }
 
-/** Number of stack frames that the patch adds: the proxy trap, {@link withRaisedStackTraceLimit} and the function that it calls. */
+/** Number of stack frames that the patch adds: the wrapper, {@link withRaisedStackTraceLimit} and the function that it calls. */
 const tracerFrames = 3;
 
 /**
@@ -58,17 +60,16 @@ const tracerFrames = 3;
  * `constructor.prototype`, and use a fallback if they differ. An inherited `write` is looked up at each call, because the program may
  * replace it later.
  */
-function observeWrites(prototype: object, registerPatch: RegisterPatch, report: (self: unknown, args: readonly unknown[]) => void): void {
+function observeWrites(prototype: object, registerPatch: RegisterPatch, report: Report): void {
   const property = Reflect.getOwnPropertyDescriptor(prototype, 'write');
   const parent = Reflect.getPrototypeOf(prototype) ?? prototype;
   const original: unknown = Reflect.get(prototype, 'write');
   if (typeof original !== 'function') return;
-  const replacement = new Proxy(original, {
-    apply(target, self, args) {
-      guarded(() => report(self, args));
-      const write = property === undefined ? (Reflect.get(parent, 'write') as typeof target) : target;
-      return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(write, self, args as never[]));
-    },
+  // Not a proxy: if the stream is a pipe, this runs for each write to any socket.
+  const replacement = withPropertiesOf(original, function (this: unknown, ...args: never[]) {
+    report(this, args[0], args[1]);
+    const write = property === undefined ? (parent as { write: Method }).write : original;
+    return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(write, this, args));
   });
   if (property === undefined) registerPatch(replacement, original);
   else mimicOriginal(original, replacement, registerPatch);

@@ -85,8 +85,8 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
       levels?.update();
+      counters?.sample();
     },
-    beforeFlush: () => counters?.sample(),
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
   const stallDetector = new StallDetector(recorder);

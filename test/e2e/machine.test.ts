@@ -1,9 +1,10 @@
 // System counters of real programs: CPU use, memory and the libuv thread pool.
 
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { commandLine, exportLines, type Line, run, runTraced } from './support/runs.ts';
+import { commandLine, exportLines, type Line, makeFolder, run, runTraced } from './support/runs.ts';
 
 const isSampled = existsSync('/proc/self/schedstat');
 
@@ -82,3 +83,14 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
     expect(info.sampler).toEqual({ everyMs: 50, end: { passes: expect.any(Number), costNs: expect.any(Number), unsampledThreads: 0 } });
   });
 });
+
+it.each(['full', 'watch'].flatMap((level) => ['mapped', 'buffered'].map((mode) => [level, mode])))(
+  'a thread samples its heap and its event loop at level %s, in %s mode',
+  async (level, mode) => {
+    const file = join(makeFolder(), 'sleeps.mjs');
+    writeFileSync(file, 'for (let round = 0; round < 8; round++) await new Promise((resolve) => setTimeout(resolve, 40));');
+    const lines = exportLines((await runTraced(['--level', level, '--write-mode', mode, file], { node: process.execPath })).trace);
+    const kinds = lines.filter(({ type }) => type === 'counter').map(({ kind }) => kind);
+    expect(kinds).toEqual(expect.arrayContaining(['heap', 'eventLoop']));
+  },
+);

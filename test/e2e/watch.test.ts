@@ -95,6 +95,13 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
   });
 
+  it('writes nothing for a turn in which all calls are short', async () => {
+    const file = join(makeFolder(), 'turns.mjs');
+    writeFileSync(file, 'let rest = 20_000;\nasync function step() {\n  if (--rest > 0) setImmediate(step);\n}\nstep();');
+    const { header } = await startDirectly(path, file, { level: 'watch' }).trace;
+    expect(header.records).toBeLessThan(10_000);
+  });
+
   it('records pipelined requests with their own routes and statuses, each until its response is sent', async () => {
     const traced = await runTraced([...watch, join(programs, 'levels/pipelined.mjs')], { node: path });
     expect(traced.stdout).toBe('/first /second /third\n');

@@ -179,9 +179,10 @@ function patchWrite(owner: object, name: string, dependencies: PatchDependencies
     });
   wrapMethod(owner, name, registerPatch, (original) => {
     const methods = {
-      write(this: object, ...args: unknown[]): unknown {
-        if (isRecording(this)) record(this, args[1], args[2]);
-        return apply(original, this, args);
+      // No native write method takes more arguments, or counts them.
+      write(this: object, request: unknown, data: unknown, option: unknown): unknown {
+        if (isRecording(this)) record(this, data, option);
+        return apply(original, this, [request, data, option]);
       },
     };
     return methods.write;

@@ -67,6 +67,8 @@ export class Streams {
   readonly #listener: StreamListener;
   readonly #userListeners: DataListeners;
   readonly #streams = new WeakMap<object, Stream>();
+  /** Saves a lookup for each write of a server. */
+  #hasChannel = false;
 
   constructor(
     recorder: MessageRecorder,
@@ -88,7 +90,7 @@ export class Streams {
 
   /** Undefined unless the handle is an IPC channel. */
   ofChannel(handle: object): Stream | undefined {
-    const stream = this.#streams.get(handle);
+    const stream = this.#hasChannel ? this.#streams.get(handle) : undefined;
     return stream?.identity?.transport === 'ipc' ? stream : undefined;
   }
 
@@ -133,6 +135,7 @@ export class Streams {
 
   identify(stream: Stream, identity: Identity): void {
     stream.identity = identity;
+    this.#hasChannel ||= identity.transport === 'ipc';
   }
 
   /** To be called when a handle is reused for another request. It gets a new async id, and the previous one is no longer used. */

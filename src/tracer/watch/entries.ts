@@ -2,13 +2,22 @@
 
 import type { Recorder } from '../recorder.ts';
 import { failedCalls } from '../stackOverflow.ts';
-import { type EntryKind, type EntryWriter, entryKinds } from './entryWriter.ts';
+import { type EntryWriter, entryKinds } from './entryWriter.ts';
 
-const maxEntries = 2048;
+export const maxEntries = 2048;
 /** The code of an entry has its kind in the lowest bits, then a bit that says whether it has a time, then its site. */
 const kindMask = 7;
 const hasTime = 8;
-const siteShift = 4;
+export const siteShift = 4;
+
+// One thread has one journal. As constants, the columns have a known address and length in compiled code.
+const codes = new Int32Array(maxEntries);
+const tasks = new Float64Array(maxEntries);
+const times = new Float64Array(maxEntries);
+/** By id of a new task, counted from the first: 1 if it has ended. */
+const hasEnded = new Uint8Array(maxEntries);
+/** The positions of the entries that are kept, the last one first. */
+const kept = new Int32Array(maxEntries);
 
 /** Drops each task that starts and ends among the entries, and each wait in which no other recorded task runs. */
 export class Entries {
@@ -17,19 +26,10 @@ export class Entries {
   length = 0;
   readonly #recorder: Recorder;
   readonly #writer: EntryWriter;
-  readonly #codes = new Int32Array(maxEntries);
-  readonly #tasks = new Float64Array(maxEntries);
-  readonly #times = new Float64Array(maxEntries);
-  /** By id of a new task, counted from {@link firstTask}: 1 if it has ended. */
-  readonly #hasEnded = new Uint8Array(maxEntries);
 
   constructor(recorder: Recorder, writer: EntryWriter) {
     this.#recorder = recorder;
     this.#writer = writer;
-  }
-
-  get free(): number {
-    return maxEntries - this.length;
   }
 
   /** To be called when no task is running and there are no entries: at the start of level `watch`, and of each turn. */
@@ -39,67 +39,66 @@ export class Entries {
   }
 
   /** Adds an entry with the time of the previous one. */
-  add(kind: EntryKind, task: number, site: number): void {
+  add(code: number, task: number): void {
     const at = this.length++;
-    this.#codes[at] = kind | (site << siteShift);
-    this.#tasks[at] = task;
-    if (kind === entryKinds.enter) this.#hasEnded[task - this.firstTask] = 0;
-    else if (kind === entryKinds.exit && task >= this.firstTask) this.#hasEnded[task - this.firstTask] = 1;
+    codes[at] = code;
+    tasks[at] = task;
   }
 
   /** Adds an entry at the clock's last reading. */
-  addWithTime(kind: EntryKind, task: number, site: number): void {
-    const at = this.length;
-    this.add(kind, task, site);
-    this.#codes[at]! |= hasTime;
-    this.#times[at] = this.#recorder.clock.time;
+  addWithTime(code: number, task: number): void {
+    times[this.length] = this.#recorder.clock.time;
+    this.add(code | hasTime, task);
   }
 
-  /** Writes the records and removes all entries. Changes the clock's last reading. */
-  write(): void {
-    const { length } = this;
+  /** Writes the records and removes all entries. Changes the clock's last reading. @returns whether any entry was kept */
+  write(): boolean {
+    const count = this.#findKept();
+    let rest = count;
     this.length = 0;
-    let at = 0;
     try {
-      // Only after a stack overflow are there ids to skip here.
-      this.#writer.skipTo(this.firstTask - 1);
-      at = this.#findKept(0, length);
-      while (at < length) {
-        const next = this.#findKept(at + 1, length);
-        const isShortWait = next < length && this.#isWait(at, next);
-        if (!isShortWait) this.#writeEntry(at);
-        at = isShortWait ? this.#findKept(next + 1, length) : next;
+      if (count > 0) this.#writer.skipTo(this.firstTask - 1);
+      while (rest > 0) {
+        const at = kept[rest - 1]!;
+        if (rest > 1 && isWait(at, kept[rest - 2]!)) rest--;
+        else this.#writeEntry(at, at > (rest === count ? 0 : kept[rest]! + 1));
+        rest--;
       }
-      this.#writer.skipTo(this.#recorder.lastTask);
     } finally {
-      failedCalls.count += length - at;
+      failedCalls.count += rest;
       this.firstTask = this.#recorder.lastTask + 1;
     }
+    return count > 0;
   }
 
-  #findKept(from: number, length: number): number {
-    let at = from;
-    while (at < length && this.#isDropped(at)) at++;
-    return at;
+  /** Goes backwards, so that the end of a task is known before its other entries. @returns the length of {@link kept} */
+  #findKept(): number {
+    const { firstTask } = this;
+    let count = 0;
+    for (let at = this.length - 1; at >= 0; at--) {
+      const offset = tasks[at]! - firstTask;
+      const kind = kindOf(codes[at]!);
+      if (offset < 0 || (kind !== entryKinds.exit && hasEnded[offset | 0] === 0)) kept[count++] = at;
+      else hasEnded[offset | 0] = kind === entryKinds.enter ? 0 : 1;
+    }
+    return count;
   }
 
-  #isDropped(at: number): boolean {
-    const index = this.#tasks[at]! - this.firstTask;
-    return index >= 0 && this.#hasEnded[index | 0] === 1;
-  }
-
-  #isWait(first: number, second: number): boolean {
-    const kind = this.#codes[first]! & kindMask;
-    if (kind !== entryKinds.suspend && kind !== entryKinds.suspendOnCall) return false;
-    return (this.#codes[second]! & kindMask) === entryKinds.resume && this.#tasks[first] === this.#tasks[second];
-  }
-
-  #writeEntry(at: number): void {
-    const codes = this.#codes;
+  #writeEntry(at: number, followsDropped: boolean): void {
     let timed = at;
     while ((codes[timed]! & hasTime) === 0) timed--;
     // Set first, because a new file that starts here gets this time.
-    this.#recorder.clock.time = this.#times[timed]!;
-    this.#writer.write(codes[at]! & kindMask, this.#tasks[at]!, codes[at]! >> siteShift, at > 0 && this.#isDropped(at - 1));
+    this.#recorder.clock.time = times[timed]!;
+    this.#writer.write(kindOf(codes[at]!), tasks[at]!, codes[at]! >> siteShift, followsDropped);
   }
+}
+
+export function kindOf(code: number): number {
+  return code & kindMask;
+}
+
+function isWait(first: number, second: number): boolean {
+  const kind = kindOf(codes[first]!);
+  if (kind !== entryKinds.suspend && kind !== entryKinds.suspendOnCall) return false;
+  return kindOf(codes[second]!) === entryKinds.resume && tasks[first] === tasks[second];
 }

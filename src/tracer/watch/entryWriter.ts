@@ -15,7 +15,6 @@ export const entryKinds = {
   returnPromise: 6,
   exit: 7,
 } as const;
-export type EntryKind = (typeof entryKinds)[keyof typeof entryKinds];
 
 export class EntryWriter {
   readonly #recorder: Recorder;

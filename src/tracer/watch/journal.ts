@@ -4,8 +4,8 @@ import { performance } from 'node:perf_hooks';
 import { currentAsyncId } from '../asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
-import { Entries } from './entries.ts';
-import { type EntryKind, EntryWriter, entryKinds } from './entryWriter.ts';
+import { Entries, kindOf, maxEntries } from './entries.ts';
+import { EntryWriter, entryKinds } from './entryWriter.ts';
 import type { Turns } from './turns.ts';
 
 /** Entries are written at this age, so every call and every wait that lasts longer has records. */
@@ -24,14 +24,15 @@ export class Journal {
   readonly #recorder: Recorder;
   readonly #turns: Turns;
   readonly #count: Int32Array;
+  readonly #writer: EntryWriter;
   readonly #entries: Entries;
   #turn = 0;
   #firstTaskOfTurn = 0;
   /** Whether a reader takes some task as running, or may do so. */
   #isTurnOpen = false;
   #isMainScript = false;
-  /** How many more entries can be added without a time. 0 if there are none, because the first one needs a time. */
-  #unreadProbes = 0;
+  /** The entries before this position can be added without a time. 0 if there are none, because the first one needs a time. */
+  #untimedEnd = 0;
   /** The position of an entry that needs no reading of the clock. */
   #instantEntry = -1;
   #isTight = false;
@@ -47,7 +48,8 @@ export class Journal {
     this.#recorder = recorder;
     this.#turns = turns;
     this.#count = turns.count;
-    this.#entries = new Entries(recorder, new EntryWriter(recorder, awaitedCalls));
+    this.#writer = new EntryWriter(recorder, awaitedCalls);
+    this.#entries = new Entries(recorder, this.#writer);
   }
 
   /** To be called when no async function is running. */
@@ -62,15 +64,18 @@ export class Journal {
     return task < this.#entries.firstTask;
   }
 
-  add(kind: EntryKind, task: number, site: number): void {
-    if (--this.#unreadProbes < 0 || this.#count[0] !== this.#turn || this.isRecorded(task)) this.#addNow(kind, task, site);
-    else this.#entries.add(kind, task, site);
+  /** `code`: one of {@link entryKinds}, and the site from bit `siteShift` on. */
+  add(code: number, task: number): void {
+    const entries = this.#entries;
+    if (entries.length < this.#untimedEnd && task >= entries.firstTask && this.#count[0] === this.#turn) entries.add(code, task);
+    else this.#addNow(code, task);
   }
 
   /** As {@link add}, for a probe that follows the last one without measurable time, or whose record has no time. */
-  addInstant(kind: EntryKind, task: number, site: number): void {
-    if (--this.#unreadProbes < 0) this.#addAtLastReading(kind, task, site);
-    else this.#entries.add(kind, task, site);
+  addInstant(code: number, task: number): void {
+    const entries = this.#entries;
+    if (entries.length < this.#untimedEnd) entries.add(code, task);
+    else this.#addAtLastReading(code, task);
   }
 
   /** The next probe follows without measurable time. */
@@ -78,31 +83,31 @@ export class Journal {
     this.#instantEntry = this.#entries.length;
   }
 
-  #addNow(kind: EntryKind, task: number, site: number): void {
-    if (this.#instantEntry !== this.#entries.length) this.#readClock(kind, task);
-    this.#addAtLastReading(kind, task, site);
-    if (this.#isTight) this.#unreadProbes = maxUnreadProbes;
+  #addNow(code: number, task: number): void {
+    if (this.#instantEntry !== this.#entries.length) this.#readClock(kindOf(code), task);
+    this.#addAtLastReading(code, task);
+    if (this.#isTight) this.#untimedEnd = this.#entries.length + maxUnreadProbes;
   }
 
-  #addAtLastReading(kind: EntryKind, task: number, site: number): void {
+  #addAtLastReading(code: number, task: number): void {
     const entries = this.#entries;
-    if (entries.free <= maxUnreadProbes) this.write();
+    if (entries.length >= maxEntries - maxUnreadProbes) this.write();
     if (entries.length === 0) this.#open();
-    entries.addWithTime(kind, task, site);
-    this.#unreadProbes = 0;
+    entries.addWithTime(code, task);
+    this.#untimedEnd = 0;
   }
 
   /** Records the tasks that are in progress. Called before every other record, which then belongs to the task that is running. */
   write(): void {
     const hasTurnEnded = this.#count[0] !== this.#turn;
     if (this.#entries.length === 0 && !hasTurnEnded) return;
-    this.#unreadProbes = 0;
+    this.#untimedEnd = 0;
     this.#instantEntry = -1;
     const recorder = this.#recorder;
     const { time } = recorder.clock;
     recorder.journal = undefined;
     try {
-      this.#entries.write();
+      if (this.#entries.write()) this.#isTurnOpen = true;
       if (hasTurnEnded) this.#endTurn();
     } finally {
       recorder.journal = this;
@@ -110,9 +115,14 @@ export class Journal {
     }
   }
 
+  /** As {@link write}, and also records that the other task ids so far are used up. The next `enter` record would do that otherwise. */
+  writeAll(): void {
+    this.write();
+    this.#writer.skipTo(this.#recorder.lastTask);
+  }
+
   #open(): void {
     this.#oldestNs = this.#recorder.clock.time;
-    this.#isTurnOpen = true;
     this.#recorder.requestFlush();
   }
 
@@ -128,10 +138,10 @@ export class Journal {
     this.#entries.reset();
     this.#firstTaskOfTurn = this.#entries.firstTask;
     this.#isTurnOpen = this.#isTight = false;
-    this.#readings = this.#unreadProbes = 0;
+    this.#readings = this.#untimedEnd = 0;
   }
 
-  #readClock(kind: EntryKind, task: number): void {
+  #readClock(kind: number, task: number): void {
     const time = this.#recorder.clock.read();
     const isNewTurn = this.#count[0] !== this.#turn;
     const isOld = time - this.#oldestNs > maxAgeNs;
@@ -142,7 +152,7 @@ export class Journal {
   }
 
   /** Whether the event loop may have called another callback since the last probe. */
-  #startsCallback(kind: EntryKind, task: number): boolean {
+  #startsCallback(kind: number, task: number): boolean {
     if (kind === entryKinds.enter) {
       const previous = this.#asyncId;
       this.#asyncId = currentAsyncId() || previous;

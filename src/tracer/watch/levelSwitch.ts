@@ -58,11 +58,12 @@ export class LevelSwitch {
 
   /** Follows the policy. To be called outside of the program's callbacks; at level `watch`, also at the start of one. */
   update(): void {
-    const { recorder, policy } = this.#parts;
+    const { recorder, policy, journal } = this.#parts;
     if (recorder.hasEnded) return;
     const { clock } = recorder;
     const { time: lastActive, ran } = clock;
     const time = clock.read();
+    if (this.#detail === 'watch') journal.writeAll();
     if (!policy.isFull && time >= this.#nextCheckNs) this.#readDemand(time);
     const detail = policy.detailAt(time, recorder.records, recorder.runsTests);
     if (detail !== this.#detail) return this.#change(detail);

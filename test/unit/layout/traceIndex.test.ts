@@ -110,8 +110,20 @@ describe('TraceIndex, for late records', () => {
   });
 
   it('extends an open span when only the duration of the trace has grown', () => {
-    const markAt = (time: number) => (records: RecordWriter) => records.mark(time, 0, 'still running');
-    expect(problemsOf((records) => records.watchStart(10), markAt(20), markAt(1000))).toEqual([]);
+    const run = new LiveRun(testManifest);
+    const startWatch = (records: RecordWriter): void => {
+      records.watchStart(10);
+      records.mark(20, 0, 'running');
+    };
+    const first = recordedBytes({}, startWatch);
+    run.push(0, [{ payload: first }]);
+    run.grow();
+    const all = recordedBytes({}, (records) => {
+      startWatch(records);
+      records.mark(1000, 0, 'still running');
+    });
+    run.push(0, [{ payload: all.subarray(first.length) }]);
+    expect(compareLiveIndex(run.grow(true))).toEqual([]);
   });
 
   it('moves a task to its group when its function becomes known after a gap', () => {
