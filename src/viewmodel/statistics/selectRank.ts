@@ -3,13 +3,14 @@
 /**
  * Returns the value that would be at index `rank` if `values` were sorted. Values must not be NaN.
  * Reorders the values from `low` on, so that none before `rank` is greater and none after it is smaller.
- * No value before `low` may be greater than a later one. O(values) on average.
+ * No value before `low` may be greater than a later one. Expected O(values) for any input.
  */
 export function selectRank(values: Float64Array, rank: number, low = 0): number {
   let first = low;
   let last = values.length - 1;
   while (first < last) {
-    const pivot = medianOf(values[first], values[(first + last) >>> 1], values[last]);
+    // For any fixed choice, some order takes quadratic time. For the median of three, rising durations with a short last one do.
+    const pivot = values[first + Math.floor(Math.random() * (last - first + 1))];
     let left = first;
     let right = last;
     while (left <= right) {
@@ -25,9 +26,4 @@ export function selectRank(values: Float64Array, rank: number, low = 0): number 
     else return values[rank];
   }
   return values[rank];
-}
-
-/** The median of three values, a pivot that avoids quadratic time for sorted input. */
-function medianOf(a: number, b: number, c: number): number {
-  return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
 }

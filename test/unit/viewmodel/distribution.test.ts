@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { distributionOf } from '../../../src/viewmodel/statistics/distribution.ts';
+import { distributionOf, percentiles } from '../../../src/viewmodel/statistics/distribution.ts';
 
 /** Durations with many equal values, as clocks return them. */
 const durations = fc.array(fc.oneof(fc.nat(5), fc.nat(1e9), fc.double({ min: 0, max: 1e12, noNaN: true })), {
@@ -24,4 +24,19 @@ it('property: distributionOf returns the nearest-rank percentiles and counts eac
     }),
     { numRuns: 500 },
   );
+});
+
+it('finds the percentiles of rising durations with a short last one in linear time', () => {
+  const count = 2000;
+  const durations = Float64Array.from({ length: count }, (_, at) => (at + 1) % count);
+  let reads = 0;
+  const counted = new Proxy(durations, {
+    get(target, key) {
+      reads++;
+      return Reflect.get(target, key);
+    },
+    set: (target, key, value) => Reflect.set(target, key, value),
+  });
+  expect(percentiles(counted, [0, 0.5, 0.99, 1])).toEqual([0, 999, 1979, 1999]);
+  expect(reads).toBeLessThan(100 * count);
 });
