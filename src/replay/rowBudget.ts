@@ -8,24 +8,17 @@ import type { Frame } from '../model/segment.ts';
  * messages cost no more than the bytes that the tracer writes for them. `npm run soak -- dense` checks the costs.
  */
 const rowCosts = {
-  events: 1,
-  promises: 1,
-  tasks: 2,
-  slices: 2,
-  waits: 3,
-  messages: 5,
-  strings: 6,
-  sitesAndFiles: 15,
-  spans: 15,
-  endpoints: 15,
-  series: 15,
-  ignoredCalls: 15,
-  childExits: 15,
-  activities: 30,
-  /** Errors and tests. */
-  possibleFindings: 80,
-  /** Functions, and processes that may have no records. */
-  possibleLanes: 100,
+  /** Rows of columns that are only read in order: events and promises. */
+  points: 1,
+  /** Rows of columns that are also indexed and drawn: tasks, slices and waits. */
+  intervals: 2,
+  /** Rows that are looked up or matched: strings and messages. */
+  entries: 5,
+  /** Rows that replay keeps as objects, such as sites, spans and endpoints. */
+  objects: 15,
+  /** Rows that can get their own lane or finding, with its texts: functions, processes without records, errors and tests. */
+  subjects: 80,
+  /** Each has several lanes, and its own state during replay. */
   threads: 400,
 } as const;
 

@@ -170,23 +170,15 @@ export class ThreadReplay implements Records {
   /** Only the changes during a replay have a meaning, because some tables are shared with other threads. */
   #costOfRows(): number {
     const { events, promises, tasks, slices, waits, texts, groups } = this.state;
+    const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
+    // An activity also becomes a span.
+    const spans = this.spans.length + 2 * this.activities.list.length;
     return costOfRows({
-      events: events.length,
-      promises: promises.length,
-      tasks: tasks.length,
-      slices: slices.added,
-      waits: waits.added,
-      messages: this.messages.length + this.sharing.notifies.length,
-      strings: texts.strings.length,
-      sitesAndFiles: texts.sites.length + texts.fileCount,
-      spans: this.spans.length,
-      endpoints: this.messages.endpointCount,
-      series: this.counters.series.length,
-      ignoredCalls: this.ignoredCalls.length,
-      childExits: this.childExits.length,
-      activities: this.activities.list.length,
-      possibleFindings: this.#alarms + this.activities.testCount,
-      possibleLanes: groups.own.length + this.spawns.length,
+      points: events.length + promises.length,
+      intervals: tasks.length + slices.added + waits.added,
+      entries: texts.strings.length + this.messages.length + this.sharing.notifies.length,
+      objects: definitions + spans + this.ignoredCalls.length + this.childExits.length,
+      subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
       threads: this.header === null ? 0 : 1,
     });
   }

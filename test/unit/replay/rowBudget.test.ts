@@ -30,12 +30,12 @@ function traceOf(kind: DenseKind, bytes: number): Trace {
 }
 
 describe('threads that each fit into the budget, but not together, are read in part and with one notice', () => {
-  const { manifest, threads } = runOf({ threads: 4, repeat: () => [spawn] }, 800_000);
+  const { manifest, threads } = runOf({ threads: 4, repeat: () => [spawn] }, 1_000_000);
 
   it.each(Object.entries(readers))('%s', (_, read) => {
     const { header, threads: known } = read(manifest, threads);
-    expect(header.records).toBeGreaterThan(100_000);
-    expect(header.records).toBeLessThan(115_000);
+    expect(header.records).toBeGreaterThan(130_000);
+    expect(header.records).toBeLessThan(145_000);
     expect(known.map(({ complete }) => complete)).toEqual([true, true, false]);
     expect(header.gaps).toEqual([expect.stringMatching(notice), expect.stringMatching(/^Thread 2 .*: records after .* were not read\.$/)]);
   });
@@ -49,12 +49,12 @@ it('a trace of 10 MB of nothing but the shortest calls is read completely', () =
 
 describe('a trace of more than 10 MB has a larger budget, also for its first part', () => {
   const text: RawRecord = ['string', 'a'.repeat(12e6)];
-  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(140_000).fill(spawn) : [text]);
+  const start = (thread: number): RawRecord[] => (thread === 0 ? Array<RawRecord>(175_000).fill(spawn) : [text]);
   const { manifest, threads } = runOf({ threads: 2, start, repeat: () => [] }, 0);
 
   it.each(Object.entries(readers))('%s', (_, read) => {
     const { header } = read(manifest, threads);
     expect(header.gaps).toEqual([]);
-    expect(header.records).toBeGreaterThan(140_000);
+    expect(header.records).toBeGreaterThan(175_000);
   });
 });
