@@ -1,6 +1,6 @@
 // Reads valid traces that are packed with the cheapest records, with each reader in its own process, and checks time and memory.
-// All of it takes most of an hour.
-// `SOAK_MB` sets the size of the files; `SOAK_ONLY` and `SOAK_READERS` are regular expressions that select files and readers.
+// `info` and the timeline read all files. The timeline does most of the work of the other readers, so these read only its worst files.
+// `SOAK_MB` sets the size of the files. `SOAK_ONLY` is a regular expression that selects files, which all readers then read.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,59 +8,84 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withCompileCache } from '../support/compileCache.ts';
 import { denseKinds } from '../support/dense/denseKinds.ts';
-import { denseTrace } from '../support/dense/denseTrace.ts';
+import { type DenseKind, denseTrace } from '../support/dense/denseTrace.ts';
 import { commandLine, type SoakResult, workloads } from './soak.ts';
 
 const fileMb = Number(process.env.SOAK_MB ?? 10);
-const only = new RegExp(process.env.SOAK_ONLY ?? '');
-const onlyReaders = new RegExp(process.env.SOAK_READERS ?? '');
+const only = process.env.SOAK_ONLY === undefined ? null : new RegExp(process.env.SOAK_ONLY);
 
-interface Reader {
-  /** The arguments of Node.js. */
-  readonly args: (trace: string) => readonly string[];
-  /** CPU time of all threads of the process, including those of the garbage collector. */
-  readonly maxSeconds: number;
-  readonly maxMb: number;
+/** The limits of docs/decisions/0017-private-and-untrusted-traces.md. CPU time includes the threads of the garbage collector. */
+const maxSeconds = 10;
+const maxMbPerFile = 1000;
+/** By time, and as many by memory. */
+const worstCount = 6;
+
+/** The arguments of Node.js. The HTML export only copies the records; its page is the timeline. */
+const readers = {
+  info: (trace: string) => [commandLine, 'info', trace],
+  timeline: (trace: string) => [join(workloads, 'viewTrace.ts'), trace],
+  check: (trace: string) => [commandLine, 'check', trace],
+  ndjson: (trace: string) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'],
+  diff: (trace: string) => [commandLine, 'diff', trace, trace],
+} as const;
+
+type Reader = keyof typeof readers;
+
+interface Usage {
+  readonly seconds: number;
+  readonly mb: number;
 }
 
-/** The limits of docs/decisions/0017-private-and-untrusted-traces.md. The HTML export only copies the records; its page is the timeline. */
-const readers: Readonly<Record<string, Reader>> = {
-  info: { args: (trace) => [commandLine, 'info', trace], maxSeconds: 10, maxMb: 2500 },
-  check: { args: (trace) => [commandLine, 'check', trace], maxSeconds: 10, maxMb: 2500 },
-  ndjson: { args: (trace) => [commandLine, 'export', trace, '--format', 'ndjson', '-o', '-'], maxSeconds: 10, maxMb: 2500 },
-  diff: { args: (trace) => [commandLine, 'diff', trace, trace], maxSeconds: 20, maxMb: 3500 },
-  timeline: { args: (trace) => [join(workloads, 'viewTrace.ts'), trace], maxSeconds: 20, maxMb: 2500 },
-};
+interface DenseFile {
+  readonly title: string;
+  readonly kind: DenseKind;
+}
 
-function measure({ args, maxSeconds, maxMb }: Reader, trace: string): SoakResult {
-  const { output, stderr, signal } = spawnSync(process.execPath, ['--require', join(workloads, 'printUsage.cjs'), ...args(trace)], {
+const files: readonly DenseFile[] = Object.entries(denseKinds)
+  .flatMap(([record, kinds]) => Object.entries(kinds).map(([name, kind]) => ({ title: `${record}: ${name}`, kind })))
+  .filter(({ title }) => only?.test(title) ?? true);
+
+/** A reader that fails counts as the worst. */
+function measure(reader: Reader, trace: string): SoakResult & Usage {
+  const args = readers[reader](trace);
+  const { output, stderr, signal } = spawnSync(process.execPath, ['--require', join(workloads, 'printUsage.cjs'), ...args], {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     env: withCompileCache,
     encoding: 'utf8',
     timeout: 6 * maxSeconds * 1000,
     killSignal: 'SIGKILL',
   });
-  if (signal !== null) return { text: signal, hasPassed: false };
-  if (/^\s+at /m.test(stderr)) return { text: stderr, hasPassed: false };
-  const { seconds, mb } = JSON.parse(output[3]!) as { seconds: number; mb: number };
-  return { text: `${seconds.toFixed(1).padStart(4)} s ${mb.toFixed(0).padStart(4)} MB`, hasPassed: seconds <= maxSeconds && mb <= maxMb };
+  if (signal !== null || /^\s+at /m.test(stderr))
+    return { text: `${reader} ${signal ?? stderr}`, hasPassed: false, seconds: Number.MAX_VALUE, mb: Number.MAX_VALUE };
+  const { seconds, mb } = JSON.parse(output[3]!) as Usage;
+  const hasPassed = seconds <= maxSeconds && mb <= maxMbPerFile * args.filter((arg) => arg === trace).length;
+  return { text: `${reader} ${seconds.toFixed(1).padStart(4)} s ${mb.toFixed(0).padStart(4)} MB`, hasPassed, seconds, mb };
+}
+
+function lineOf({ title }: DenseFile, results: readonly SoakResult[]): SoakResult {
+  return { text: [title.padEnd(44), ...results.map(({ text }) => text)].join(' | '), hasPassed: results.every((each) => each.hasPassed) };
+}
+
+function worstOf(usages: ReadonlyMap<DenseFile, Usage>): ReadonlySet<DenseFile> {
+  const worstBy = (key: keyof Usage) => files.toSorted((a, b) => usages.get(b)![key] - usages.get(a)![key]).slice(0, worstCount);
+  return new Set([...worstBy('seconds'), ...worstBy('mb')]);
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'dense.ctrace');
+  const read = ({ kind }: DenseFile, ...names: readonly Reader[]) => {
+    writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
+    return names.map((reader) => measure(reader, trace));
+  };
   try {
-    for (const [record, kinds] of Object.entries(denseKinds))
-      for (const [name, kind] of Object.entries(kinds)) {
-        const title = `${record}: ${name}`;
-        if (!only.test(title)) continue;
-        writeFileSync(trace, denseTrace(kind, fileMb * 1e6));
-        const results = Object.entries(readers)
-          .filter(([reader]) => onlyReaders.test(reader))
-          .map(([reader, limits]) => ({ reader, ...measure(limits, trace) }));
-        const text = [title.padEnd(44), ...results.map(({ reader, text }) => `${reader} ${text}`)].join(' | ');
-        yield { text, hasPassed: results.every(({ hasPassed }) => hasPassed) };
-      }
+    const ofTimeline = new Map<DenseFile, Usage>();
+    for (const file of files) {
+      const results = read(file, 'timeline', 'info');
+      ofTimeline.set(file, results[0]!);
+      yield lineOf(file, results);
+    }
+    for (const file of only === null ? worstOf(ofTimeline) : files) yield lineOf(file, read(file, 'check', 'ndjson', 'diff'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
