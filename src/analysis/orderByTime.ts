@@ -32,6 +32,12 @@ export function orderByTime(times: Pick<Times, 'at'>, items: Uint32Array): Uint3
   return insertFractions(from.keys, from.items);
 }
 
+/** Sorts in place. O(n) if the times are already in order, as most are. */
+export function sortTimes(times: Float64Array): Float64Array {
+  for (let i = 1; i < times.length; i++) if (!(times[i - 1] <= times[i])) return times.sort();
+  return times;
+}
+
 /** The integers from `first` up to, but not including, `end`. */
 export function indexes(first: number, end: number): Uint32Array {
   const result = new Uint32Array(end - first);

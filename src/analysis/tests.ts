@@ -52,7 +52,8 @@ export function createTestFinder(trace: Trace): (thread: ThreadIndex, atNs: Nano
   const byThread = Map.groupBy(testsOf(trace), (test) => spans.thread[test]);
   for (const [thread, tests] of byThread) byThread.set(thread, withoutOverlaps(trace, tests));
   return (thread, atNs) => {
-    const tests = byThread.get(thread) ?? [];
+    const tests = byThread.get(thread);
+    if (tests === undefined) return -1;
     const test = tests[countBefore(tests.length, (at) => spans.startNs.at(tests[at]) <= atNs) - 1];
     return test !== undefined && atNs <= spans.endNs.at(test) ? test : -1;
   };

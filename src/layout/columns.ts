@@ -1,5 +1,7 @@
 // Growable numeric columns for building a tile.
 
+import type { IntegerColumn } from '../model/integerColumn.ts';
+
 /** A growable column of numbers, returned as Float32. */
 export class FloatColumn {
   #values: Float32Array<ArrayBuffer> = new Float32Array(256);
@@ -20,40 +22,6 @@ export class FloatColumn {
     const result = new Float32Array(order.length);
     for (let i = 0; i < order.length; i++) result[i] = this.#values[order[i]];
     return result;
-  }
-}
-
-/** A growable column of integers from −2³¹ to 2³² − 1. */
-export class IntegerColumn {
-  #values: Uint32Array<ArrayBuffer> = new Uint32Array(256);
-  #length = 0;
-
-  get length(): number {
-    return this.#length;
-  }
-
-  push(value: number): void {
-    if (this.#length === this.#values.length) {
-      const larger = new Uint32Array(this.#length * 2);
-      larger.set(this.#values);
-      this.#values = larger;
-    }
-    this.#values[this.#length++] = value;
-  }
-
-  at(index: number): number {
-    return this.#values[index];
-  }
-
-  take(order?: Uint32Array): Uint32Array<ArrayBuffer> {
-    if (order === undefined) return this.#values.slice(0, this.#length);
-    const result = new Uint32Array(order.length);
-    for (let i = 0; i < order.length; i++) result[i] = this.#values[order[i]];
-    return result;
-  }
-
-  takeBytes(order?: Uint32Array): Uint8Array<ArrayBuffer> {
-    return new Uint8Array(this.take(order));
   }
 }
 

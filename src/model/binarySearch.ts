@@ -5,7 +5,7 @@ export function countBefore(length: number, isBefore: (index: number) => boolean
   let low = 0;
   let high = length;
   while (low < high) {
-    const middle = Math.floor((low + high) / 2);
+    const middle = (low + high) >>> 1;
     if (isBefore(middle)) low = middle + 1;
     else high = middle;
   }

@@ -10,6 +10,7 @@ export type EventIndex = IndexOf<'events'>;
 export type MessageIndex = IndexOf<'messages'>;
 export type SpanIndex = IndexOf<'spans'>;
 export type ObservationIndex = IndexOf<'observations'>;
+export type PendingPromiseIndex = IndexOf<'pendingPromises'>;
 export type LaneIndex = IndexOf<'lanes'>;
 export type ThreadIndex = IndexOf<'threads'>;
 export type SourceIndex = IndexOf<'sources'>;

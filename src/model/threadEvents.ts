@@ -39,13 +39,6 @@ export function visitEvents({ eventRanges }: Thread, visit: (event: EventIndex) 
   for (const { first, end } of eventRanges) for (let event = first; event < end; event++) visit(event);
 }
 
-/** Without `countBefore`, whose callback would take most of the time of an export with many threads. */
 function rangeOf({ events: { ranges } }: Trace, event: EventIndex): EventRange {
-  let low = 0;
-  for (let high = ranges.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (ranges[middle]!.end <= event) low = middle + 1;
-    else high = middle;
-  }
-  return ranges[low]!;
+  return ranges[countBefore(ranges.length, (at) => ranges[at]!.end <= event)]!;
 }

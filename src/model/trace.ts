@@ -23,7 +23,7 @@ import type {
 import type { RunExcerpt, WriteMode } from './launch.ts';
 import type { TraceLevel } from './levels.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
-import type { PendingPromise } from './pendingPromise.ts';
+import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { Times } from './times.ts';
@@ -52,7 +52,7 @@ export interface Trace {
   readonly spans: SpanTable;
   readonly observations: ObservationTable;
   /** Empty while the program runs. */
-  readonly pendingPromises: readonly PendingPromise[];
+  readonly pendingPromises: PendingPromiseTable;
   readonly counters: CounterTable;
 }
 

@@ -63,16 +63,22 @@ function growthOf(promises: PromiseRows, rows: readonly number[], threadEndNs: n
   const { createdNs, owner, creator } = promises;
   const last = rows.at(-1)!;
   const [startNs, endNs] = [createdNs[rows[0]], createdNs[last]];
-  const pendingAt = (atNs: number): number =>
-    rows.reduce((sum, row) => sum + Number(createdNs[row] <= atNs && atNs < settledAt(promises, row)), 0);
   const task = owner[last] >= 0 ? owner[last] : creator[last];
-  if (task < 0 || pendingAt(endNs) < minPending) return null;
+  if (task < 0 || countPending(promises, rows, endNs) < minPending) return null;
   const lifetimeOf = (row: number): number => Math.min(settledAt(promises, row), threadEndNs) - createdNs[row];
   const firstSettled = rows.find((row) => promises.settleEvent[row] >= 0);
-  const pending = Array.from({ length: parts }, (_, part) => pendingAt(endNs - ((endNs - startNs) * (parts - 1 - part)) / parts));
+  const pending = Array.from({ length: parts }, (_, part) =>
+    countPending(promises, rows, endNs - ((endNs - startNs) * (parts - 1 - part)) / parts),
+  );
   const firstLifetimeNs = firstSettled === undefined ? Number.NaN : lifetimeOf(firstSettled);
   const longestLifetimeNs = rows.reduce((longest, row) => Math.max(longest, lifetimeOf(row)), 0);
   return { startNs, endNs, pending, firstLifetimeNs, longestLifetimeNs, task };
+}
+
+function countPending(promises: PromiseRows, rows: readonly number[], atNs: number): number {
+  let count = 0;
+  for (let at = 0; at < rows.length; at++) if (promises.createdNs[rows[at]] <= atNs && atNs < settledAt(promises, rows[at])) count++;
+  return count;
 }
 
 function settledAt({ settleEvent, settledNs }: PromiseRows, promise: number): number {

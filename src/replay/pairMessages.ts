@@ -5,23 +5,19 @@ import { visitMessages } from './matching/matchMessages.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from './matching/messageOperations.ts';
 import { type WakeMessage, type WakingThread, wakeMessages } from './synchronization/wakeMessages.ts';
 
-export interface PairedMessages {
+interface PairedMessages {
   /** By thread. */
   readonly threads: readonly ThreadMessages[];
-  readonly matched: readonly MatchedMessage[];
   /** They order events, but are not messages. */
   readonly accepts: readonly MatchedAccept[];
   readonly wakes: readonly WakeMessage[];
 }
 
-/** For details and complexity, see {@link visitMessages} and {@link wakeMessages}. */
-export function pairMessages(metadata: RunMetadata): PairedMessages {
-  const matched: MatchedMessage[] = [];
-  return { ...visitPaired(metadata, (message) => matched.push(message)), matched };
-}
-
-/** Like {@link pairMessages}, but does not store the matched messages. */
-export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessage) => void): Omit<PairedMessages, 'matched'> {
+/** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link wakeMessages}. */
+export function pairMessages(
+  metadata: RunMetadata,
+  visit: (message: MatchedMessage, threads: readonly ThreadMessages[]) => void,
+): PairedMessages {
   const threads = metadata.known.map(({ replay, header }, thread) =>
     replay.messages.finish({
       pid: header.pid,
@@ -38,7 +34,7 @@ export function visitPaired(metadata: RunMetadata, visit: (message: MatchedMessa
   const accepts: MatchedAccept[] = [];
   const visitLoaded = (message: MatchedMessage): void => {
     if (!isLoaded(message)) return;
-    visit(message);
+    visit(message, threads);
     if (metadata.known[message.sendThread]?.replay.sharing.sent.has(message.sendRow)) withBuffers.push(message);
   };
   visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));

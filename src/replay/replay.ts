@@ -10,7 +10,7 @@ import { TraceBuilder } from './traceBuilder.ts';
 
 export interface SegmentInput {
   /** In the order in which they were written. */
-  readonly frames: readonly Pick<Frame, 'payload' | 'payloadBytes'>[];
+  readonly frames: readonly (Pick<Frame, 'payload' | 'payloadBytes'> & Partial<Pick<Frame, 'records'>>)[];
   /** Size of the incomplete frame at the end, in bytes. */
   readonly cutBytes: number;
 }
@@ -26,6 +26,7 @@ export interface ReplayOptions {
  */
 export function replay(manifest: RunManifest, segments: readonly SegmentInput[], { live = false }: ReplayOptions = {}): Trace {
   const builder = new TraceBuilder(manifest, new RowBudget(segments));
+  builder.reserve(segments.flatMap(({ frames }) => frames).reduce((sum, { records = 0 }) => sum + records, 0));
   for (const { frames, cutBytes } of segments) {
     let segment: SegmentReplay | undefined;
     const damage = replayUntilDamage(() => {

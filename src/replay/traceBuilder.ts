@@ -15,10 +15,10 @@ import { blameStalls } from './blameStalls.ts';
 import { eventCode } from './codes.ts';
 import { activityOf } from './derivedCounters.ts';
 import { LaneList } from './laneList.ts';
-import { pairMessages } from './pairMessages.ts';
 import { RowBudget } from './rowBudget.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { GroupColumns } from './rows/groupColumns.ts';
+import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
 import { viewTables } from './rows/viewTables.ts';
@@ -83,7 +83,7 @@ export class TraceBuilder {
       threads,
       ...tables,
       ...derived,
-      pendingPromises: header.ended === null ? [] : assemblePendingPromises(parts, tables, this.#waitingTasks()),
+      pendingPromises: header.ended === null ? noPendingPromises : assemblePendingPromises(parts, tables, this.#waitingTasks()),
     };
     return this.#last;
   }
@@ -114,7 +114,7 @@ export class TraceBuilder {
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
-      messages: assembleMessages(pairMessages(metadata), this.#rows, this.#derived?.messages),
+      messages: assembleMessages(metadata, this.#rows, this.#derived?.messages),
       spans,
       ...assembleCounters(metadata, activityOf(tables, texts.strings, metadata.header.durationNs)),
     };

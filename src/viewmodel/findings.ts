@@ -1,5 +1,6 @@
 // The findings of a trace: as a list and by timeline item.
 
+import { EvidenceMap } from '../analysis/evidenceMap.ts';
 import type { Finding } from '../analysis/finding.ts';
 import { applyRules } from '../analysis/findings.ts';
 import type { Pausable } from '../analysis/pausable.ts';
@@ -16,31 +17,25 @@ export interface Findings {
   readonly of: (selection: Selection) => Finding | null;
 }
 
-/** By the kind of a row, then by its index. */
-type ByEvidence = ReadonlyMap<string, ReadonlyMap<number, Finding>>;
-
 export function* createFindings(trace: Trace): Pausable<Findings> {
   const findings = yield* applyRules(trace);
-  let byEvidence: ByEvidence | undefined;
+  let byEvidence: EvidenceMap<Finding> | undefined;
   return {
     list: () => findings.map((finding) => ({ ...finding, evidence: finding.evidence.slice(0, maxEvidence) })),
     of({ kind, index }) {
       byEvidence ??= indexEvidence(trace, findings);
-      const task = kind === 'slice' ? trace.slices.task[index] : -1;
-      return byEvidence.get(kind)?.get(index) ?? byEvidence.get('task')?.get(task) ?? null;
+      if (kind === 'slice') return byEvidence.get('task', trace.slices.task[index]) ?? null;
+      return kind === 'lane' || kind === 'message' || kind === 'counter' ? null : (byEvidence.get(kind, index) ?? null);
     },
   };
 }
 
-function indexEvidence(trace: Trace, findings: readonly Finding[]): ByEvidence {
-  const byEvidence = new Map<string, Map<number, Finding>>();
-  const add = (kind: string, index: number, finding: Finding): void => {
-    byEvidence.set(kind, (byEvidence.get(kind) ?? new Map()).set(index, finding));
-  };
+function indexEvidence(trace: Trace, findings: readonly Finding[]): EvidenceMap<Finding> {
+  const byEvidence = new EvidenceMap<Finding>(trace);
   for (const finding of findings) {
     for (const { kind, index } of finding.evidence) {
-      add(kind, index, finding);
-      if (kind === 'wait') add('task', trace.waits.task[index], finding);
+      byEvidence.set(kind, index, finding);
+      if (kind === 'wait') byEvidence.set('task', trace.waits.task[index], finding);
     }
   }
   return byEvidence;

@@ -1,6 +1,5 @@
 // Keyboard navigation from an item to the next or previous one of its task.
 
-import { indexes, orderByTime } from '../analysis/orderByTime.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import type { EventIndex, LaneIndex } from '../model/indexes.ts';
 import { historyOf, lastSliceBy, type TaskStep } from '../model/taskHistory.ts';
@@ -23,11 +22,7 @@ export function neighborOf(index: TraceIndex, selection: Selection, direction: '
     case 'event':
       return adjacentOfKind(trace, at, step);
     case 'message':
-      return adjacentIn(
-        orderByTime({ at: (message) => index.messages.startOf(message) }, indexes(0, trace.messages.count)),
-        selection,
-        step,
-      );
+      return adjacentIn(index.messages.byStart, selection, step);
     case 'span':
       return adjacentIn(index.spans[trace.spans.thread[at]].items, selection, step);
     case 'lane':

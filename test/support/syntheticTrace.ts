@@ -17,6 +17,7 @@ import {
   unmatchedReasons,
 } from '../../src/model/vocabulary.ts';
 import { ObservationRows } from '../../src/replay/rows/observationRows.ts';
+import { noPendingPromises } from '../../src/replay/rows/pendingPromiseRows.ts';
 import { viewColumns } from '../../src/replay/rows/viewTables.ts';
 import { NumberList } from './numberList.ts';
 import { type Recording, simulateThreads } from './simulateThreads.ts';
@@ -126,7 +127,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     promises: { hasGaps: [], ignored: [], backlogs: [] },
     spans: spansOf(recording, strings.length - 1),
     observations: viewColumns(new ObservationRows(), 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
-    pendingPromises: [],
+    pendingPromises: noPendingPromises,
     counters: noCounters,
   };
 }

@@ -23,8 +23,9 @@ export function actionOfCreate({ tasks, strings }: Trace, task: TaskIndex): Acti
 
 /** What a task does at the end of a wait. */
 export function actionOfWait({ tasks, waits, strings }: Trace, wait: WaitIndex): Action | null {
+  if (wait < 0) return null;
   const reason = waitReasons[waits.reason[wait]];
-  if (wait < 0 || reason === 'debugger' || reason === 'Atomics.wait') return null;
+  if (reason === 'debugger' || reason === 'Atomics.wait') return null;
   const task = waits.task[wait];
   const name = strings[tasks.name[task]];
   if (functionCodes.has(tasks.kind[task])) return waits.source[wait] === 0 ? null : { kind: 'resume', name, source: waits.source[wait] };

@@ -29,7 +29,7 @@ export function collectSteps(run: Run, identities: Identities): void {
     const { kind, name, source } = action;
     const { task, thread, wait, position, hasHappened } = at;
     const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
-    const cause = steps[causeIndex] ?? null;
+    const cause = causeIndex < 0 ? null : steps[causeIndex];
     const step = { run, kind, name, source, key, label, task, thread, wait, position, hasHappened, cause, effect: null, twin: null };
     const isEffect = kind === 'resume' || kind === 'reaction' || kind === 'response' || cause?.kind === 'request';
     if (cause !== null && hasHappened && isEffect) cause.effect ??= step;
@@ -47,13 +47,15 @@ export function collectSteps(run: Run, identities: Identities): void {
     const kind = eventKinds[events.kind[event]];
     const task = events.task[event];
     const thread = threadOfEvent(trace, event);
-    const ofCause = stepOfEvent[events.cause[event]] ?? -1;
-    const latest = Math.max(stepOfTask[actorOf(trace, event)] ?? -1, steps[ofCause]?.thread === thread ? ofCause : -1);
+    const ofCause = events.cause[event] < 0 ? -1 : stepOfEvent[events.cause[event]];
+    const actor = actorOf(trace, event);
+    const latest = Math.max(actor < 0 ? -1 : stepOfTask[actor], ofCause >= 0 && steps[ofCause].thread === thread ? ofCause : -1);
     if (kind === 'create' && task >= 0) keys.addTask(task);
     const wait = kind === 'wake' && task >= 0 ? endWait(task, event) : -1;
     const action = actionOf(event, thread, wait);
     const added = action === null ? latest : add(action, { task, thread, wait, position: event, hasHappened: true }, latest);
-    stepOfEvent[event] = stepOfTask[task] = kind === 'mark' ? latest : added;
+    stepOfEvent[event] = kind === 'mark' ? latest : added;
+    if (task >= 0) stepOfTask[task] = stepOfEvent[event];
   }
   for (let task = 0; task < tasks.count && steps.length < maxSteps; task++) {
     const wait = tasks.lastWait[task];

@@ -6,7 +6,7 @@ import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';
 import { locksOf } from './lockUses.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
-import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 import { findWorkerQueues } from './workerQueues.ts';
 
 /** A pool may be opening another connection, but a mutex has no reason to take long. */
@@ -15,23 +15,29 @@ const closesPool = /\.(?:end|drain)\(\)$/;
 
 export function addLocks(trace: Trace, graph: WaitGraph): void {
   for (const lock of locksOf(trace).concat(findWorkerQueues(trace))) {
-    const promises = graph.byPromise[lock.thread];
-    const holds = lock.uses.filter((use) => (use.grantedNs < never && use.releasedNs === never) || promises.has(use.result));
+    const nodeOf = (promise: number): WaitNode => graph.ofPromiseId(lock.thread, promise);
+    const holds = lock.uses.filter((use) => (use.grantedNs < never && use.releasedNs === never) || nodeOf(use.result) >= 0);
     for (const hold of holds) {
-      const call = promises.get(hold.promise);
+      const call = nodeOf(hold.promise);
       const job = holderOf(graph, hold);
-      if (call?.needs.length === 0 && job !== undefined) call.needs = [job];
+      if (call >= 0 && graph.needs.count(call) === 0 && job >= 0) graph.needs.set(call, [job]);
     }
-    const requests = lock.uses.filter((use) => use.grantedNs === never && waiterOf(trace, graph, use) !== undefined);
+    const requests = lock.uses.filter((use) => use.grantedNs === never && waiterOf(trace, graph, use) >= 0);
     if (isExhausted(trace, lock, holds, requests)) addLock(trace, graph, holds, requests);
   }
 }
 
 function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requests: readonly LockUse[]): void {
-  const node = addNode(graph, holds[0].lock.thread, { holds });
-  node.needs = holds.flatMap((hold) => (hold.kind === 'callback' ? [] : (holderOf(graph, hold) ?? [])));
-  node.needsAny = true;
-  for (const request of requests) Object.assign(waiterOf(trace, graph, request)!, { request, needs: [node] });
+  const node = graph.add(holds[0].lock.thread);
+  const holders = holds.map((hold) => (hold.kind === 'callback' ? -1 : holderOf(graph, hold))).filter((holder) => holder >= 0);
+  graph.holds.set(node, holds);
+  graph.needs.set(node, holders);
+  graph.needsAny.add(node);
+  for (const request of requests) {
+    const waiter = waiterOf(trace, graph, request);
+    graph.requests.set(waiter, request);
+    graph.needs.set(waiter, [node]);
+  }
 }
 
 /** Whether only a release can end the requests. The capacity of a lock is unknown, but at least its largest number of holders. */
@@ -50,13 +56,13 @@ function isExhausted(trace: Trace, lock: Lock, holds: readonly LockUse[], reques
   return isOverdue(trace, lock.thread, sinceNs, isMutex(trace, lock) ? longMutexWaitNs : longWaitNs);
 }
 
-function holderOf({ byTask, byPromise }: WaitGraph, { holder, lock, result }: LockUse): WaitNode | undefined {
-  return byTask.get(holder) ?? byPromise[lock.thread].get(result);
+function holderOf(graph: WaitGraph, { holder, lock, result }: LockUse): WaitNode {
+  return graph.ofTask(holder) >= 0 ? graph.ofTask(holder) : graph.ofPromiseId(lock.thread, result);
 }
 
-function waiterOf(trace: Trace, { byTask, byPromise }: WaitGraph, use: LockUse): WaitNode | undefined {
-  if (use.kind === 'job') return byPromise[use.lock.thread].get(use.promise);
-  const node = byTask.get(use.requester);
-  const isWaiting = node !== undefined && node.wait >= 0 && Number.isNaN(trace.waits.readyNs.at(node.wait));
-  return isWaiting && node.wait === waitOfRequest(trace, use) ? node : undefined;
+function waiterOf(trace: Trace, graph: WaitGraph, use: LockUse): WaitNode {
+  if (use.kind === 'job') return graph.ofPromiseId(use.lock.thread, use.promise);
+  const node = graph.ofTask(use.requester);
+  const wait = node < 0 ? -1 : graph.waitOf(node);
+  return wait >= 0 && Number.isNaN(trace.waits.readyNs.at(wait)) && wait === waitOfRequest(trace, use) ? node : -1;
 }

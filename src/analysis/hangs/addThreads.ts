@@ -1,12 +1,13 @@
 // Adds waits between threads and processes to the wait-for graph: a blocked thread needs any of the threads that could wake it.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
+import type { ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
 import { awaitedEventOf, isLooping } from './describeWaits.ts';
 import { isOverdue } from './overdue.ts';
+import { NodeSet, reachable } from './reachable.ts';
 import { threadStatesOf } from './threadStates.ts';
-import { addNode, reachable, type WaitGraph, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 const fromOtherThread = /^(?:message|exit)$/;
 /** The end of a killed thread is its last sample, which can be this long before the end of the run. */
@@ -18,44 +19,49 @@ export function addThreads(trace: Trace, graph: WaitGraph): void {
   const alive = [...threads.keys()].filter((at) => !threads[at].isFinished && header.durationNs - threads[at].endNs < sameEndNs);
   if (alive.length < 2) return;
   const blocked = findBlocked(trace, graph, alive);
-  const outside = addNode(graph, 0, {});
+  const outside = graph.add(0);
   const nodeOf = (thread: ThreadIndex): WaitNode => blocked.get(thread) ?? outside;
   const children = Map.groupBy(alive, (thread) => threads[thread].creator);
   const isAlive = new Set(alive);
   const peersOf = (thread: ThreadIndex): readonly ThreadIndex[] =>
     (children.get(thread) ?? []).concat(threads[thread].creator).filter((peer) => isAlive.has(peer));
   const links = Array.from(blocked, ([thread, node]) => {
-    const peers = peersOf(thread).filter((peer) => !isAsleep(trace, node) || threads[peer].pid === threads[thread].pid);
+    const peers = peersOf(thread).filter((peer) => !isAsleep(graph, node) || threads[peer].pid === threads[thread].pid);
     return { node, peers: peers.map(nodeOf) };
   });
   // A thread whose peer may go on keeps its own needs, which say more about its wait.
   const byNode = new Map(links.map(({ node, peers }) => [node, peers]));
   const open = links.filter(({ peers }) => peers.length === 0 || peers.includes(outside)).map(({ node }) => node);
-  const mayGoOn = new Set(reachable(open, (node) => byNode.get(node) ?? []));
-  const stuck = links.filter(({ node }) => !mayGoOn.has(node));
-  for (const { node, peers } of stuck) Object.assign(node, { needs: peers, needsAny: true });
+  const mayGoOn = new NodeSet(graph);
+  reachable(open, (node) => byNode.get(node) ?? [], mayGoOn);
+  for (const { node, peers } of links) {
+    if (mayGoOn.has(node)) continue;
+    graph.needs.set(node, peers);
+    graph.needsAny.add(node);
+  }
 }
 
-export function isAsleep({ waits }: Trace, { wait }: WaitNode): boolean {
-  return waitReasons[waits.reason[wait]] === 'Atomics.wait';
+export function isAsleep(graph: WaitGraph, node: WaitNode): boolean {
+  return waitReasons[graph.trace.waits.reason[graph.waitOf(node)]] === 'Atomics.wait';
 }
 
 /** By thread that only another thread can wake: the task that waits for this. */
 function findBlocked(trace: Trace, graph: WaitGraph, alive: readonly ThreadIndex[]): ReadonlyMap<ThreadIndex, WaitNode> {
-  const byThread = Map.groupBy(graph.byTask.values(), ({ thread }) => thread);
+  const byThread = Map.groupBy(graph.tasks, (node) => graph.threadOf(node));
   const blocked = new Map<ThreadIndex, WaitNode>();
   for (const thread of alive) {
-    const own = byThread.get(thread)?.filter(({ wait }) => wait >= 0 && isOverdue(trace, thread, trace.waits.startNs.at(wait))) ?? [];
-    const sleeper = own.findLast((each) => isAsleep(trace, each));
-    const node = sleeper ?? own.findLast((each) => awaitsOtherThread(trace, each));
+    const isLong = (wait: WaitIndex): boolean => wait >= 0 && isOverdue(trace, thread, trace.waits.startNs.at(wait));
+    const own = byThread.get(thread)?.filter((each) => isLong(graph.waitOf(each))) ?? [];
+    const sleeper = own.findLast((each) => isAsleep(graph, each));
+    const node = sleeper ?? own.findLast((each) => awaitsOtherThread(graph, each));
     if (node === undefined) continue;
     const { hasOwnWork, timedWait } = threadStatesOf(trace)[thread];
-    if (node === sleeper ? node.wait !== timedWait : !hasOwnWork) blocked.set(thread, node);
+    if (node === sleeper ? graph.waitOf(node) !== timedWait : !hasOwnWork) blocked.set(thread, node);
   }
   return blocked;
 }
 
-function awaitsOtherThread(trace: Trace, node: WaitNode): boolean {
-  if (fromOtherThread.test(awaitedEventOf(trace, node))) return !isLooping(trace, node);
-  return threadStatesOf(trace)[node.thread].unreadSender === node.task;
+function awaitsOtherThread(graph: WaitGraph, node: WaitNode): boolean {
+  if (fromOtherThread.test(awaitedEventOf(graph, node))) return !isLooping(graph, node);
+  return threadStatesOf(graph.trace)[graph.threadOf(node)].unreadSender === graph.taskOf(node);
 }

@@ -7,7 +7,7 @@ import { codeOf, transports } from '../../model/vocabulary.ts';
 import { awaitedEventOf, nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 import { threadStatesOf } from './threadStates.ts';
-import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 const pipe = codeOf(transports, 'pipe');
 /** Node.js buffers up to this much of a stream that the program does not read. */
@@ -15,8 +15,9 @@ const maxBufferedBytes = 128 * 1024;
 
 export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
   const { tasks, threads } = trace;
-  const awaitsEnd = (node: WaitNode): boolean => !threads[node.thread].isFinished && /^(?:exit|close)$/.test(awaitedEventOf(trace, node));
-  const parents = Map.groupBy(threads.length < 2 ? [] : graph.byTask.values().filter(awaitsEnd), ({ thread }) => thread);
+  const awaitsEnd = (node: WaitNode): boolean =>
+    !threads[graph.threadOf(node)].isFinished && /^(?:exit|close)$/.test(awaitedEventOf(graph, node));
+  const parents = Map.groupBy(threads.length < 2 ? [] : graph.tasks.filter(awaitsEnd), (node) => graph.threadOf(node));
   if (parents.size === 0) return;
   const unread = findUnreadOutput(trace);
   for (let task = 0; task < tasks.count; task++) {
@@ -25,10 +26,10 @@ export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
     // The write fails if only the parent is stopped.
     const blockedNs = (tasks.settledNs.at(task) || threads[thread].endNs) - tasks.createdNs.at(task);
     const parent = parents.get(threads[thread].creator)?.at(-1);
-    if (parent === undefined || blockedNs < longWaitNs || threadStatesOf(trace)[parent.thread].hasOwnWork) continue;
-    const write = addNode(graph, thread, { task, wait: tasks.lastWait[task] });
-    write.needs = [parent];
-    parent.needs = [write];
+    if (parent === undefined || blockedNs < longWaitNs || threadStatesOf(trace)[graph.threadOf(parent)].hasOwnWork) continue;
+    const write = graph.add(thread, task, tasks.lastWait[task]);
+    graph.needs.set(write, [parent]);
+    graph.needs.set(parent, [write]);
   }
 }
 

@@ -8,7 +8,7 @@ import { functionName } from '../rule.ts';
 import { threadName } from '../threadNames.ts';
 import { isAsleep } from './addThreads.ts';
 import { nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
-import { isTask, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 /** A participant, and where it waits for the next one. */
 export interface Step {
@@ -19,15 +19,17 @@ export interface Step {
 }
 
 /** Starts with the first step in the source code, so that it is the same in each run. */
-export function stepsOf(trace: Trace, cycle: readonly WaitNode[]): readonly Step[] {
-  const crossesThreads = cycle.some(({ thread }) => thread !== cycle[0].thread);
-  const jobs = new Map(cycle.flatMap(({ holds }) => holds ?? []).map(({ holder, requester }) => [holder, requester]));
-  const requests = cycle.filter(({ request }) => request !== null);
-  const steps = (requests.length > 0 ? requests : cycle.filter(isTask)).map((node): Step => {
-    const task = node.request?.requester ?? node.task;
-    const source = node.request?.source ?? sourceOfWait(trace, node);
-    const who = crossesThreads ? threadName(trace, node.thread) : functionName(nameOfCall(trace, task, jobs.get(task) ?? task));
-    const isCall = node.request !== null || (isAsleep(trace, node) && source > 0);
+export function stepsOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly Step[] {
+  const { trace } = graph;
+  const crossesThreads = cycle.some((node) => graph.threadOf(node) !== graph.threadOf(cycle[0]));
+  const jobs = new Map(cycle.flatMap((node) => graph.holds.get(node) ?? []).map(({ holder, requester }) => [holder, requester]));
+  const requests = cycle.filter((node) => graph.requests.has(node));
+  const steps = (requests.length > 0 ? requests : cycle.filter((node) => graph.isTask(node))).map((node): Step => {
+    const request = graph.requests.get(node);
+    const task = request?.requester ?? graph.taskOf(node);
+    const source = request?.source ?? sourceOfWait(graph, node);
+    const who = crossesThreads ? threadName(trace, graph.threadOf(node)) : functionName(nameOfCall(trace, task, jobs.get(task) ?? task));
+    const isCall = request !== undefined || (isAsleep(graph, node) && source > 0);
     return { task, source, who, where: isCall ? nameOfSource(trace, source) : placeOf(trace, source) };
   });
   // A task that has only returned a promise has no line to change.

@@ -13,6 +13,7 @@ import { sameEndNs } from './addThreads.ts';
 import { isLooping, nameOfSource } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
+import { waitGraphOf } from './waitGraph.ts';
 
 const missedByTask = oncePerTrace((trace) =>
   Map.groupBy(observationsOf(trace, 'unheardEvent', 'lateListener'), (row) => trace.observations.task[row]),
@@ -87,7 +88,7 @@ function describeMissedEvent(
   { name, related }: Found,
 ): Partial<Found> | null {
   // A consumer that waits for its next job has not listened during the last one.
-  if (event === '' || promise === null || (ending === 'stopped' && isLooping(trace, waiting[0]))) return null;
+  if (event === '' || promise === null || (ending === 'stopped' && isLooping(waitGraphOf(trace), waiting[0]))) return null;
   const { source, timeNs } = trace.observations;
   const [emitted, listened] = missedByTask(trace).get(promise.creator)?.slice(-2) ?? [];
   if (listened === undefined || nameOfSource(trace, source[listened]) !== event || timeNs.at(listened) < promise.createdNs) return null;

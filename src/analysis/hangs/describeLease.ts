@@ -8,15 +8,16 @@ import { capitalizedFunctionName, type Found } from '../rule.ts';
 import { describeWaiters, foundAt, nameOfSource, nameOfTask, placeOf, tasksAmong } from './describeWaits.ts';
 import type { StalledLease } from './stalledLeases.ts';
 import { waitGraphOf } from './waitGraph.ts';
-import type { WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 /** Points to the last request that was served: for a mutex, that of its holder. */
 export function describeLease(trace: Trace, { thread, served, blocked, behind }: StalledLease): Found {
   const { source, task } = trace.observations;
+  const graph = waitGraphOf(trace);
   const last = served.at(-1)!;
   const others = [...new Set(served.map((row) => source[row]))].filter((site) => site !== source[last]);
   // In a loop, the earlier request has the same site.
-  const isNested = source[blocked[0]] !== source[last] && behind.some((node) => node.task === task[last]);
+  const isNested = source[blocked[0]] !== source[last] && behind.some((node) => graph.taskOf(node) === task[last]);
   return {
     ...foundAt(trace, 'exhausted', task[last], source[last]),
     severity: trace.threads[thread].isFinished ? 'error' : 'information',
@@ -27,10 +28,10 @@ export function describeLease(trace: Trace, { thread, served, blocked, behind }:
     ...(isNested && describeNested(trace, task[last], source[blocked[0]])),
     count: blocked.length,
     evidence: [{ kind: 'task', index: task[last] }],
-    explains: tasksAmong(behind.concat(blocked.flatMap((row) => pendingCallOf(trace, thread, row)))),
+    explains: tasksAmong(graph, behind.concat(blocked.flatMap((row) => pendingCallOf(graph, thread, row)))),
     related: others
       .flatMap((site) => relatedAt(trace, site, translatableText('It is also acquired here')))
-      .concat(describeWaiters(trace, behind)),
+      .concat(describeWaiters(graph, behind)),
   };
 }
 
@@ -43,9 +44,9 @@ function describeNested(trace: Trace, holder: TaskIndex, request: SourceIndex): 
 }
 
 /** The call of `acquire` itself, if that is an async function in user code. With `then`, there is one more promise in between. */
-function pendingCallOf(trace: Trace, thread: ThreadIndex, request: ObservationIndex): readonly WaitNode[] {
-  const { observations, tasks } = trace;
-  const first = waitGraphOf(trace).byPromise[thread].get(observations.value[request])?.needs[0];
-  const call = first?.promise ? first.needs[0] : first;
-  return call !== undefined && tasks.parent[call.task] === observations.task[request] ? [call] : [];
+function pendingCallOf(graph: WaitGraph, thread: ThreadIndex, request: ObservationIndex): readonly WaitNode[] {
+  const { observations, tasks } = graph.trace;
+  const first = graph.needs.at(graph.ofPromiseId(thread, observations.value[request]), 0);
+  const call = graph.promiseOf(first) >= 0 ? graph.needs.at(first, 0) : first;
+  return call >= 0 && tasks.parent[graph.taskOf(call)] === observations.task[request] ? [call] : [];
 }

@@ -19,6 +19,7 @@ import {
   victimsOfStream,
   victimsOfUndici,
 } from './obstacleVictims.ts';
+import { waitGraphOf } from './waitGraph.ts';
 import type { WaitNode } from './waitNode.ts';
 
 interface Traits {
@@ -100,6 +101,7 @@ function describe(
   victims: readonly WaitNode[],
 ): Omit<Found, 'severity'> {
   const { message, suggestion } = traits[kind];
+  const graph = waitGraphOf(trace);
   const name = nameOfSource(trace, source);
   const location = sourceLocation(trace, source);
   const end: Evidence = { kind: 'event', index: eventAt(trace.threads[thread], trace.threads[thread].eventCount) };
@@ -110,9 +112,9 @@ function describe(
     count,
     message: message(name, toNs - fromNs),
     suggestion,
-    evidence: victims.length > 0 ? victims.map(evidenceOf) : [end],
+    evidence: victims.length > 0 ? evidenceOf(graph, victims) : [end],
     // A blocked child is also what keeps the process open.
-    explains: tasksAmong(victims).concat(kind === 'unreadOutput' || kind === 'openInput' ? end : []),
-    related: describeWaiters(trace, victims),
+    explains: tasksAmong(graph, victims).concat(kind === 'unreadOutput' || kind === 'openInput' ? end : []),
+    related: describeWaiters(graph, victims),
   };
 }

@@ -7,16 +7,18 @@ import { relatedAt } from '../relatedAt.ts';
 import type { Found } from '../rule.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
+import { waitGraphOf } from './waitGraph.ts';
 
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
   const { ending, waiting, behind } = unsettled;
+  const graph = waitGraphOf(trace);
   const created = relatedAt(trace, creationElsewhere(trace, unsettled), translatableText('The promise was created here'));
   return {
-    ...foundAt(trace, ending, waiting[0].task, sourceOfWait(trace, waiting[0])),
+    ...foundAt(trace, ending, graph.taskOf(waiting[0]), sourceOfWait(graph, waiting[0])),
     count: waiting.length,
-    evidence: waiting.map(evidenceOf),
-    explains: tasksAmong(waiting.concat(behind)),
-    related: created.concat(describeWaiters(trace, behind)),
+    evidence: evidenceOf(graph, waiting),
+    explains: tasksAmong(graph, waiting.concat(behind)),
+    related: created.concat(describeWaiters(graph, behind)),
   };
 }
 
@@ -25,11 +27,15 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
   const { event, timer, waiting } = unsettled;
   if (event !== '') return translatableText('the event "{0}"', event);
   if (timer >= 0)
-    return trace.threads[waiting[0].thread].isFinished ? translatableText('an unreferenced timer') : translatableText('a timer');
+    return trace.threads[waitGraphOf(trace).threadOf(waiting[0])].isFinished
+      ? translatableText('an unreferenced timer')
+      : translatableText('a timer');
   const source = creationElsewhere(trace, unsettled);
   return source === 0 ? null : translatableText('the promise created at {0}', placeOf(trace, source));
 }
 
 function creationElsewhere(trace: Trace, { promise, waiting }: Unsettled): SourceIndex {
-  return promise === null || placeOf(trace, promise.source) === placeOf(trace, sourceOfWait(trace, waiting[0])) ? 0 : promise.source;
+  return promise === null || placeOf(trace, promise.source) === placeOf(trace, sourceOfWait(waitGraphOf(trace), waiting[0]))
+    ? 0
+    : promise.source;
 }

@@ -1,7 +1,6 @@
 // Describes the nodes of the wait-for graph: where they wait, for what, and who waits behind them.
 
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import type { PendingPromise } from '../../model/pendingPromise.ts';
+import type { PendingPromiseIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { waitsOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -10,7 +9,7 @@ import { siteKinds, waitReasons } from '../../model/vocabulary.ts';
 import { type Evidence, type Finding, findingId } from '../finding.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../rule.ts';
-import { isTask, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 export type Related = Finding['related'];
 
@@ -23,8 +22,11 @@ export function nameOfSource({ strings, sources }: Trace, source: SourceIndex): 
 }
 
 /** Where the task waits. If it has returned a promise: where that was created, or else where its function is defined. */
-export function sourceOfWait({ tasks, waits }: Trace, { task, wait, needs }: WaitNode): SourceIndex {
-  return waits.source[wait] || needs[0]?.request?.source || needs[0]?.promise?.source || tasks.source[task];
+export function sourceOfWait(graph: WaitGraph, node: WaitNode): SourceIndex {
+  const { tasks, waits, pendingPromises } = graph.trace;
+  const need = graph.needs.at(node, 0);
+  const ofNeed = (): SourceIndex => graph.requests.get(need)?.source || pendingPromises.source[graph.promiseOf(need)];
+  return waits.source[graph.waitOf(node)] || ofNeed() || tasks.source[graph.taskOf(node)];
 }
 
 /** `orders.ts:12` */
@@ -34,28 +36,39 @@ export function placeOf(trace: Trace, source: SourceIndex): string {
 }
 
 /** The name of the event that a task waits for, according to the source code; empty if unknown. */
-export function awaitedEventOf(trace: Trace, node: WaitNode, promise: PendingPromise | null = node.needs[0]?.promise): string {
-  const places = [trace.waits.source[node.wait], promise?.source ?? 0];
+export function awaitedEventOf(
+  graph: WaitGraph,
+  node: WaitNode,
+  promise: PendingPromiseIndex = graph.promiseOf(graph.needs.at(node, 0)),
+): string {
+  const { trace } = graph;
+  const places = [trace.waits.source[graph.waitOf(node)], trace.pendingPromises.source[promise]];
   const source = places.find((each) => each > 0 && siteKinds[trace.sources.kind[each + 1]] === 'awaited event');
   return source === undefined ? '' : nameOfSource(trace, source + 1);
 }
 
 /** Whether the task has waited at the same place before, or is in a `for await`. */
-export function isLooping(trace: Trace, { task, wait }: WaitNode): boolean {
+export function isLooping(graph: WaitGraph, node: WaitNode): boolean {
+  const { trace } = graph;
+  const [task, wait] = [graph.taskOf(node), graph.waitOf(node)];
   const { source, reason } = trace.waits;
   return (
     waitReasons[reason[wait]] === 'for await' || waitsOf(trace, task).some((other) => other !== wait && source[other] === source[wait])
   );
 }
 
-export function evidenceOf({ task, wait }: Pick<WaitNode, 'task' | 'wait'>): Evidence {
-  return wait < 0 ? { kind: 'task', index: task } : { kind: 'wait', index: wait };
+export function evidenceOf(graph: WaitGraph, nodes: readonly WaitNode[]): readonly Evidence[] {
+  return nodes.map((node) =>
+    graph.waitOf(node) < 0 ? { kind: 'task', index: graph.taskOf(node) } : { kind: 'wait', index: graph.waitOf(node) },
+  );
 }
 
 /** One entry for each place, in the order of `waiters`. */
-export function describeWaiters(trace: Trace, waiters: readonly WaitNode[]): Related {
-  return [...Map.groupBy(waiters.filter(isTask), (node) => sourceOfWait(trace, node))].flatMap(([source, { 0: first, length: count }]) => {
-    const name = nameOfTask(trace, first.task);
+export function describeWaiters(graph: WaitGraph, waiters: readonly WaitNode[]): Related {
+  const { trace } = graph;
+  const tasks = waiters.filter((node) => graph.isTask(node));
+  return [...Map.groupBy(tasks, (node) => sourceOfWait(graph, node))].flatMap(([source, { 0: first, length: count }]) => {
+    const name = nameOfTask(trace, graph.taskOf(first));
     const message =
       count === 1
         ? translatableText('{0} is waiting for it here', capitalizedFunctionName(name))
@@ -65,8 +78,8 @@ export function describeWaiters(trace: Trace, waiters: readonly WaitNode[]): Rel
 }
 
 /** The tasks among `nodes`, for `Found.explains`. */
-export function tasksAmong(nodes: readonly WaitNode[]): readonly Evidence[] {
-  return nodes.filter(isTask).map(({ task }) => ({ kind: 'task', index: task }));
+export function tasksAmong(graph: WaitGraph, nodes: readonly WaitNode[]): readonly Evidence[] {
+  return nodes.filter((node) => graph.isTask(node)).map((node) => ({ kind: 'task', index: graph.taskOf(node) }));
 }
 
 /** The fields of a finding that say where it is. */
@@ -78,10 +91,14 @@ export function foundAt(trace: Trace, kind: string, task: TaskIndex, source: Sou
 
 /** Combines findings with the same id. */
 export function mergeAlike(found: readonly Found[]): readonly Found[] {
-  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
+  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => (alike.length === 1 ? alike[0] : merge(alike)));
+}
+
+function merge(alike: readonly Found[]): Found {
+  return {
     ...alike[0],
     count: alike.reduce((sum, { count }) => sum + count, 0),
     evidence: alike.flatMap(({ evidence }) => evidence),
     explains: alike.flatMap(({ explains = [] }) => explains),
-  }));
+  };
 }

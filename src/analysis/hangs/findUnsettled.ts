@@ -1,18 +1,18 @@
 // Follows the tasks that the program needed through the wait-for graph, to the waits for something outside of it.
 
-import type { TaskIndex } from '../../model/indexes.ts';
-import type { PendingPromise } from '../../model/pendingPromise.ts';
+import type { PendingPromiseIndex, TaskIndex } from '../../model/indexes.ts';
+import { type PendingPromise, pendingPromiseAt } from '../../model/pendingPromise.ts';
 import type { Trace } from '../../model/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isAsleep } from './addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
 import { neededTasks } from './neededTasks.ts';
-import { NodeSet } from './nodeCollections.ts';
 import { hungActivityOf, isOverdue, withActiveChild } from './overdue.ts';
 import { timerOfPromise } from './pendingTimers.ts';
+import { NodeSet, reachable, waitingBehind } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
-import { isTask, reachable, type WaitGraph, type WaitNode } from './waitNode.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 /** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. */
 type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped';
@@ -38,36 +38,34 @@ const shutdownEvent = /^(?:SIG[A-Z]+|close|abort|disconnect)$/;
 /** Without the waits of deadlocks and leaked locks. Those with the most calls first. O(graph). */
 export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) => {
   const graph = waitGraphOf(trace);
-  if (graph.nodes.length === 0) return [];
-  const needed = Map.groupBy(neededTasks(trace, graph), (node) => endingOf(trace, node));
-  const seen = new NodeSet(graph, explainedNodes(trace, graph));
+  if (graph.size === 0) return [];
+  const needed = Map.groupBy(neededTasks(graph), (node) => endingOf(graph, node));
+  const seen = new NodeSet(graph, explainedNodes(graph));
   const listed = new NodeSet(graph);
   const promises = outsidePromises(graph);
   const found = endings.flatMap((ending) => {
-    const reached = reachable(needed.get(ending) ?? [], (node) => busyNeeds(trace, node, ending), seen);
-    const last = reached.filter((node) => isTask(node) && (node.needs.length === 0 || promises.has(node)));
-    const hung = last.filter((node) => isHung(trace, node, promises.get(node) ?? null, ending));
-    return Array.from(Map.groupBy(hung, (node) => sourceOfWait(trace, node)).values(), (waiting): Unsettled => {
-      const promise = promises.get(waiting[0]) ?? null;
-      const behind = reachable(
-        waiting.flatMap(({ neededBy }) => neededBy),
-        ({ neededBy }) => neededBy,
-        listed,
-      );
+    const reached = reachable(needed.get(ending) ?? [], (node) => busyNeeds(graph, node, ending), seen);
+    const isLast = (node: WaitNode): boolean => graph.isTask(node) && (graph.needs.count(node) === 0 || promises[node] >= 0);
+    const hung = reached.filter((node) => isLast(node) && isHung(graph, node, promises[node], ending));
+    return Array.from(Map.groupBy(hung, (node) => sourceOfWait(graph, node)).values(), (waiting): Unsettled => {
+      const promise = pendingPromiseAt(trace.pendingPromises, promises[waiting[0]]);
+      const behind = waitingBehind(graph, waiting, listed);
       const timer = promise === null ? -1 : timerOfPromise(trace, promise);
-      return { ending, waiting, promise, event: awaitedEventOf(trace, waiting[0], promise), timer, behind };
+      return { ending, waiting, promise, event: awaitedEventOf(graph, waiting[0], promises[waiting[0]]), timer, behind };
     });
   });
   // What a library waits for, as in `queue.onIdle()`, is probably the stuck work.
-  const withStuck = new Set(graph.nodes.flatMap(({ isStuck, thread }) => (isStuck ? [thread] : [])));
+  const withStuck = new Set(Array.from(graph.stuck, (node) => graph.threadOf(node)));
   return found
-    .filter(({ promise, event, waiting }) => promise?.source || event !== '' || !withStuck.has(waiting[0].thread))
+    .filter(({ promise, event, waiting }) => promise?.source || event !== '' || !withStuck.has(graph.threadOf(waiting[0])))
     .sort((a, b) => b.waiting.length - a.waiting.length);
 });
 
 /** Null if the program itself ended the thread while the task was in progress. */
-function endingOf(trace: Trace, { task, thread }: WaitNode): Ending | null {
-  const { isFinished, complete, exitCode } = trace.threads[thread];
+function endingOf(graph: WaitGraph, node: WaitNode): Ending | null {
+  const { trace } = graph;
+  const task = graph.taskOf(node);
+  const { isFinished, complete, exitCode } = trace.threads[graph.threadOf(node)];
   const activity = hungActivityOf(trace, task);
   if (activity === 'timedOut') return activity;
   if (!isFinished) return activity !== null || (trace.header.ended?.signal != null && exitCode === null) ? 'stopped' : null;
@@ -76,40 +74,50 @@ function endingOf(trace: Trace, { task, thread }: WaitNode): Ending | null {
 }
 
 /** What is stuck, and the code inside of a lock that a task waits for. */
-function explainedNodes({ tasks }: Trace, { nodes, byTask }: WaitGraph): readonly WaitNode[] {
-  const callers = new Set(nodes.flatMap(({ request }) => (request === null ? [] : [request.requester])));
-  const awaitedBefore = nodes.filter(
-    ({ promise, neededBy }) => neededBy.length === 0 && promise?.awaitedBy.some((task) => callers.has(task)),
-  );
-  const insides = nodes.flatMap(({ request, promise }) => (request === null ? [] : (byTask.get(promise?.owner ?? -1) ?? [])));
-  const inLocks = reachable(awaitedBefore.concat(insides), ({ needs }) => needs.filter(({ holds }) => holds === null));
-  return nodes.filter(({ isStuck }) => isStuck).concat(inLocks.filter(({ task }) => taskKinds[tasks.kind[task]] !== 'root'));
+function explainedNodes(graph: WaitGraph): readonly WaitNode[] {
+  const { trace, requests, needs, neededBy, holds, stuck } = graph;
+  const { owner, awaits } = trace.pendingPromises;
+  const callers = new Set(Array.from(requests.values(), ({ requester }) => requester));
+  const ofCallers = awaits.promise.filter((_, at) => callers.has(awaits.task[at]));
+  const awaitedBefore = Array.from(ofCallers, (row) => graph.ofPromise(row)).filter((node) => neededBy.count(node) === 0);
+  const insides = Array.from(requests.keys(), (node) => graph.ofTask(owner[graph.promiseOf(node)] ?? -1)).filter((node) => node >= 0);
+  const inLocks = reachable(awaitedBefore.concat(insides), (node) => needs.of(node).filter((need) => !holds.has(need)), new NodeSet(graph));
+  return [...stuck, ...inLocks.filter((node) => taskKinds[trace.tasks.kind[graph.taskOf(node)]] !== 'root')];
 }
 
-/** By node: a promise that only something outside of the graph can settle, and that the node needs without a task in between. */
-function outsidePromises({ nodes }: WaitGraph): ReadonlyMap<WaitNode, PendingPromise> {
-  const found = new Map<WaitNode, PendingPromise>();
-  for (const node of nodes) if (node.promise !== null && node.needs.length === 0) found.set(node, node.promise);
-  for (const [node, promise] of found) {
-    if (!isTask(node)) for (const waiter of node.neededBy) if (!found.has(waiter)) found.set(waiter, promise);
-  }
+/** By node: a promise that only something outside of the graph can settle, and that the node needs without a task in between; or −1. */
+function outsidePromises(graph: WaitGraph): Int32Array {
+  const found = new Int32Array(graph.size).map((_, node) => (graph.needs.count(node) === 0 ? graph.promiseOf(node) : -1));
+  const queue: WaitNode[] = [];
+  for (let node = 0; node < graph.size; node++) if (found[node] >= 0) queue.push(node);
+  for (const node of queue)
+    for (const waiter of graph.neededBy.of(node)) {
+      if (found[waiter] >= 0) continue;
+      found[waiter] = found[node];
+      if (!graph.isTask(waiter)) queue.push(waiter);
+    }
   return found;
 }
 
 /** When a program is stopped, the consumers in `Promise.all(consumers)` are idle. */
-function busyNeeds(trace: Trace, { needs }: WaitNode, ending: Ending): readonly WaitNode[] {
+function busyNeeds(graph: WaitGraph, node: WaitNode, ending: Ending): readonly WaitNode[] {
+  const needs = graph.needs.of(node);
   if (ending !== 'stopped' || needs.length < 2) return needs;
-  return needs.some(({ needs: [call] }) => call !== undefined && isTask(call) && isLooping(trace, call)) ? [] : needs;
+  const calls = needs.map((need) => graph.needs.at(need, 0));
+  return calls.some((call) => call >= 0 && graph.isTask(call) && isLooping(graph, call)) ? [] : needs;
 }
 
-function isHung(trace: Trace, node: WaitNode, promise: PendingPromise | null, ending: Ending): boolean {
-  const { waits, threads } = trace;
+function isHung(graph: WaitGraph, node: WaitNode, row: PendingPromiseIndex, ending: Ending): boolean {
   if (ending === 'finished' || ending === 'exitedEarly') return true;
-  if (node.wait < 0 || !isOverdue(trace, node.thread, waits.startNs.at(node.wait))) return false;
+  const { trace } = graph;
+  const { waits, threads } = trace;
+  const [thread, wait] = [graph.threadOf(node), graph.waitOf(node)];
+  if (wait < 0 || !isOverdue(trace, thread, waits.startNs.at(wait))) return false;
   if (ending === 'timedOut') return true;
-  if (isAsleep(trace, node)) return threads[node.thread].threadId === 0;
-  const event = awaitedEventOf(trace, node, promise);
-  if (event === 'exit' && withActiveChild(trace).has(node.thread)) return false;
+  if (isAsleep(graph, node)) return threads[thread].threadId === 0;
+  const event = awaitedEventOf(graph, node, row);
+  if (event === 'exit' && withActiveChild(trace).has(thread)) return false;
+  const promise = pendingPromiseAt(trace.pendingPromises, row);
   const isSleeping = promise !== null && timerOfPromise(trace, promise) >= 0;
-  return !isSleeping && waitReasons[waits.reason[node.wait]] === 'await' && !shutdownEvent.test(event);
+  return !isSleeping && waitReasons[waits.reason[wait]] === 'await' && !shutdownEvent.test(event);
 }

@@ -14,10 +14,8 @@ import type { WaitNode } from './waitNode.ts';
 export type Victims = readonly WaitNode[] | null;
 
 function waitersOfChild(trace: Trace, { thread }: Obstacle): readonly WaitNode[] {
-  const own = waitGraphOf(trace)
-    .byTask.values()
-    .filter((node) => node.thread === thread);
-  return own.filter((node) => /^(?:exit|close)$/.test(awaitedEventOf(trace, node)));
+  const graph = waitGraphOf(trace);
+  return graph.tasks.filter((node) => graph.threadOf(node) === thread && /^(?:exit|close)$/.test(awaitedEventOf(graph, node)));
 }
 
 export function victimsOfOutput(trace: Trace, obstacle: Obstacle): Victims {
@@ -44,9 +42,10 @@ export function victimsOfUndici(trace: Trace, obstacle: Obstacle): Victims {
 
 export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
   if (isStillRunning(trace, obstacle)) return null;
+  const graph = waitGraphOf(trace);
   const waiters = findUnsettled(trace)
     .filter(({ event, promise }) => (event === '' ? !promise?.source : /^(?:finish|end|close|drain)$/.test(event)))
-    .flatMap(({ waiting }) => waiting.filter(({ thread }) => thread === obstacle.thread));
+    .flatMap(({ waiting }) => waiting.filter((node) => graph.threadOf(node) === obstacle.thread));
   return waiters.length > 0 ? waiters : null;
 }
 
@@ -61,8 +60,9 @@ function isLong({ fromNs, toNs }: Obstacle): boolean {
 }
 
 function waitersAt(trace: Trace, { thread, source }: Obstacle): readonly WaitNode[] {
+  const graph = waitGraphOf(trace);
   return findUnsettled(trace).flatMap(({ waiting }) =>
-    waiting[0].thread === thread && placeOf(trace, sourceOfWait(trace, waiting[0])) === placeOf(trace, source) ? waiting : [],
+    graph.threadOf(waiting[0]) === thread && placeOf(trace, sourceOfWait(graph, waiting[0])) === placeOf(trace, source) ? waiting : [],
   );
 }
 

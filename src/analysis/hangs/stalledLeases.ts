@@ -1,13 +1,15 @@
 // Finds the locks and pools that have stopped granting requests, among those whose releases are not recorded.
 
 import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
+import { findPendingPromise } from '../../model/pendingPromise.ts';
 import type { Trace } from '../../model/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { incompleteThreads } from './lockUses.ts';
 import { isOverdue, unfinishedSince } from './overdue.ts';
+import { reachable } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
-import { isTask, reachable, type WaitNode } from './waitNode.ts';
+import type { WaitNode } from './waitNode.ts';
 
 type Rows = readonly ObservationIndex[];
 
@@ -28,14 +30,17 @@ export function findStalledLeases(trace: Trace): readonly StalledLease[] {
   const grants = byThread(observationsOf(trace, 'leaseGranted'));
   const followed = byThread(observationsOf(trace, 'lockRequested', 'jobQueued'));
   const incomplete = incompleteThreads(trace);
-  const needed = new Set(findUnsettled(trace).flatMap(({ waiting, behind }) => waiting.concat(behind.filter(isTask))));
+  const graph = waitGraphOf(trace);
+  const needed = new Set(
+    findUnsettled(trace).flatMap(({ waiting, behind }) => waiting.concat(behind.filter((node) => graph.isTask(node)))),
+  );
   return [...byThread(leases)].flatMap(([thread, all]) => {
     if (incomplete.has(thread)) return [];
     // The holder of such a lock need not be a lease.
     const mixed = new Set(followed.get(thread)?.map((row) => observations.object[row])).add(0);
     const unfinishedNs = unfinishedSince(trace, thread);
     return stalledInThread(trace, thread, all, grants.get(thread) ?? []).filter(({ blocked, behind }) => {
-      if (mixed.has(observations.object[blocked[0]]) || behind.some(({ request }) => request)) return false;
+      if (mixed.has(observations.object[blocked[0]]) || behind.some((node) => graph.requests.has(node))) return false;
       return behind.some((node) => needed.has(node)) || unfinishedNs <= observations.timeNs.at(blocked.at(-1)!);
     });
   });
@@ -44,11 +49,12 @@ export function findStalledLeases(trace: Trace): readonly StalledLease[] {
 function stalledInThread(trace: Trace, thread: ThreadIndex, requests: Rows, grants: Rows): readonly StalledLease[] {
   const { source, object, value, timeNs } = trace.observations;
   const grantsAt = Map.groupBy(grants, (row) => source[row]);
-  const pending = new Set(trace.pendingPromises.flatMap((promise) => (promise.thread === thread ? promise.id : []))).add(0);
+  const graph = waitGraphOf(trace);
+  const isPending = (id: number): boolean => id === 0 || findPendingPromise(trace.pendingPromises, thread, id) >= 0;
   const waiting = new Set(
     [...Map.groupBy(requests, (row) => source[row])].flatMap(([site, rows]) => {
       const missing = rows.length - (grantsAt.get(site)?.length ?? 0);
-      return missing > 0 ? rows.filter((row) => pending.has(value[row])).slice(-missing) : [];
+      return missing > 0 ? rows.filter((row) => isPending(value[row])).slice(-missing) : [];
     }),
   );
   const listed = new Set<WaitNode>();
@@ -58,7 +64,7 @@ function stalledInThread(trace: Trace, thread: ThreadIndex, requests: Rows, gran
     if (blocked.length === 0 || served.length === 0) return [];
     const sinceNs = served.reduce((last, row) => Math.max(last, timeNs.at(grantsAt.get(source[row])!.at(-1)!)), timeNs.at(blocked[0]));
     if (!isOverdue(trace, thread, sinceNs)) return [];
-    const promises = blocked.flatMap((row) => waitGraphOf(trace).byPromise[thread].get(value[row]) ?? []);
-    return [{ thread, served, blocked, behind: reachable(promises, ({ neededBy }) => neededBy, listed) }];
+    const promises = blocked.map((row) => graph.ofPromiseId(thread, value[row])).filter((node) => node >= 0);
+    return [{ thread, served, blocked, behind: reachable(promises, (node) => graph.neededBy.of(node), listed) }];
   });
 }

@@ -7,8 +7,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
-import { NodeMap } from './nodeCollections.ts';
-import { addNode, type WaitGraph, type WaitNode } from './waitNode.ts';
+import { WaitGraph, type WaitNode } from './waitNode.ts';
 
 const pending = codeOf(outcomes, 'pending');
 const root = codeOf(taskKinds, 'root');
@@ -17,15 +16,15 @@ const sleeping = codeOf(waitReasons, 'Atomics.wait');
 
 /** Empty while the program runs. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
-  const graph: WaitGraph = { nodes: [], byTask: new NodeMap(), byPromise: trace.threads.map(() => new NodeMap()) };
+  const graph = new WaitGraph(trace);
   if (trace.header.ended !== null) addTasks(trace, graph);
-  if (graph.nodes.length === 0) return graph;
+  if (graph.size === 0) return graph;
   addPromises(trace, graph);
   addLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);
-  linkWaiters(graph.nodes);
-  reduceGraph(graph.nodes);
+  graph.neededBy = graph.needs.reversed();
+  graph.stuck = findStuck(graph);
   return graph;
 });
 
@@ -37,40 +36,37 @@ function addTasks(trace: Trace, graph: WaitGraph): void {
     const wait = openWaitOf(trace, task);
     // The top-level code of a worker counts as finished before its module runs.
     if (tasks.outcome[task] !== pending && wait < 0) continue;
-    if (functionCodes.has(tasks.kind[task]) || waits.reason[wait] === sleeping) addNode(graph, tasks.thread[task], { task, wait });
+    if (functionCodes.has(tasks.kind[task]) || waits.reason[wait] === sleeping) graph.add(tasks.thread[task], task, wait);
   }
 }
 
 function addPromises({ pendingPromises }: Trace, graph: WaitGraph): void {
-  const { byTask, byPromise } = graph;
-  for (const node of pendingPromises.map((promise) => addNode(graph, promise.thread, { promise }))) {
-    const { owner, needs, needsAny, awaitedBy, thread } = node.promise!;
-    const call = byTask.get(owner);
-    node.needs = call === undefined ? needs.map((id) => byPromise[thread].get(id)!) : [call];
-    node.needsAny = needsAny && needs.length > 0;
-    for (const task of awaitedBy) if (byTask.has(task)) byTask.get(task)!.needs = [node];
+  const { count, owner, needs, needsEnd, needsAny, awaits } = pendingPromises;
+  graph.addPromises();
+  for (let row = 0, need = 0; row < count; row++) {
+    const promises: WaitNode[] = [];
+    for (; need < needsEnd[row]; need++) promises.push(graph.ofPromise(needs[need]));
+    const call = graph.ofTask(owner[row]);
+    graph.needs.set(graph.ofPromise(row), call < 0 ? promises : [call]);
+    if (needsAny[row] === 1 && promises.length > 0) graph.needsAny.add(graph.ofPromise(row));
   }
-}
-
-/** Fills `neededBy`. The lists have their exact lengths, because one that grows reserves room for 17 items. */
-function linkWaiters(nodes: readonly WaitNode[]): void {
-  const counts = new Uint32Array(nodes.length);
-  for (const { needs } of nodes) for (const { index } of needs) counts[index]++;
-  const lists = nodes.map(({ index }) => (counts[index] === 0 ? null : new Array<WaitNode>(counts[index])));
-  for (const node of nodes)
-    for (const need of node.needs) {
-      const list = lists[need.index]!;
-      list[list.length - counts[need.index]--] = node;
-      need.neededBy = list;
-    }
+  awaits.task.forEach((task, at) => {
+    if (graph.ofTask(task) >= 0) graph.needs.set(graph.ofTask(task), [graph.ofPromise(awaits.promise[at])]);
+  });
 }
 
 /** Graph reduction (Holt 1972): assumes that everything outside of the graph happens, and frees each node whose needs are then met. */
-function reduceGraph(nodes: readonly WaitNode[]): void {
-  const missing = new Int32Array(nodes.length).map((_, at) => (nodes[at].needsAny ? 1 : nodes[at].needs.length));
-  const freed = nodes.filter(({ needs, needsAny }) => needs.length === 0 && !needsAny);
-  for (const node of freed) {
-    node.isStuck = false;
-    for (const waiter of node.neededBy) if (--missing[waiter.index] === 0) freed.push(waiter);
+function findStuck({ size, needs, needsAny, neededBy }: WaitGraph): ReadonlySet<WaitNode> {
+  const missing = new Int32Array(size);
+  const freed = new Int32Array(size);
+  let freedCount = 0;
+  for (let node = 0; node < size; node++) {
+    missing[node] = needsAny.has(node) ? 1 : needs.count(node);
+    if (missing[node] === 0) freed[freedCount++] = node;
   }
+  for (let at = 0; at < freedCount; at++)
+    for (const waiter of neededBy.of(freed[at])) if (--missing[waiter] === 0) freed[freedCount++] = waiter;
+  const stuck = new Set<WaitNode>();
+  for (let node = 0; node < size; node++) if (missing[node] > 0) stuck.add(node);
+  return stuck;
 }

@@ -1,81 +1,100 @@
 // The nodes of the wait-for graph: what had not ended when the run did, and what each needs to go on.
 
-import type { TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import type { PendingPromise } from '../../model/pendingPromise.ts';
+import type { IndexOf, PendingPromiseIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
+import { findPendingPromise } from '../../model/pendingPromise.ts';
+import type { Trace } from '../../model/trace.ts';
+import { Edges } from './edges.ts';
 import type { LockUse } from './lock.ts';
-import type { NodeMap, NodeSet } from './nodeCollections.ts';
 
-export interface WaitNode {
-  /** Its position in the graph. */
-  readonly index: number;
-  readonly thread: ThreadIndex;
+/** A task, a promise or a lock; −1 means "none". */
+export type WaitNode = IndexOf<'waitNodes'>;
+
+/** Stored as columns, because a program that leaks calls has millions of nodes. */
+export class WaitGraph {
+  readonly trace: Trace;
+  /** The nodes of tasks, ascending. */
+  readonly tasks: WaitNode[] = [];
+  /** By lock: its holders. */
+  readonly holds: Map<WaitNode, readonly LockUse[]> = new Map();
+  /** By task or promise that waits for a lock. */
+  readonly requests: Map<WaitNode, LockUse> = new Map();
+  /** Empty for a node that waits for something outside of the graph, such as a timer or a socket. */
+  readonly needs: Edges = new Edges();
+  /** The nodes for which one of their needs is enough. Without any, they can't go on. */
+  readonly needsAny: Set<WaitNode> = new Set();
+  neededBy: Edges = new Edges();
+  /** The nodes that can't go on, whatever happens outside of the graph. Ascending. */
+  stuck: ReadonlySet<WaitNode> = new Set();
+  readonly #thread = new IntegerColumn();
+  readonly #task = new IntegerColumn();
+  readonly #wait = new IntegerColumn();
+  /** By task: its node plus 1. */
+  #byTask: Uint32Array | undefined;
+  /** −1 without {@link addPromises}. */
+  #firstPromise = -1;
+
+  constructor(trace: Trace) {
+    this.trace = trace;
+  }
+
+  get size(): number {
+    return this.#thread.length;
+  }
+
+  add(thread: ThreadIndex, task: TaskIndex = -1, wait: WaitIndex = -1): WaitNode {
+    const node = this.size;
+    this.#thread.push(thread);
+    this.#task.push(task);
+    this.#wait.push(wait);
+    this.needs.addNode();
+    if (task < 0) return node;
+    this.tasks.push(node);
+    this.#byTask ??= new Uint32Array(this.trace.tasks.count);
+    this.#byTask[task] = node + 1;
+    return node;
+  }
+
+  /** Adds a node for each pending promise of the trace. */
+  addPromises(): void {
+    const { count, thread } = this.trace.pendingPromises;
+    this.#firstPromise = this.size;
+    for (let row = 0; row < count; row++) this.add(thread[row]);
+  }
+
+  threadOf(node: WaitNode): ThreadIndex {
+    return this.#thread.at(node);
+  }
+
   /** For a function or top-level code; otherwise −1. */
-  readonly task: TaskIndex;
+  taskOf(node: WaitNode): TaskIndex {
+    return this.#task.at(node);
+  }
+
   /** The task's open wait; otherwise −1. */
-  readonly wait: WaitIndex;
-  readonly promise: PendingPromise | null;
-  /** For a lock: its holders. */
-  readonly holds: readonly LockUse[] | null;
-  /** For a task or a promise that waits for a lock. */
-  request: LockUse | null;
-  /** Empty if it waits for something outside of the graph, such as a timer or a socket. */
-  needs: readonly WaitNode[];
-  /** Whether one of `needs` is enough. If there is none, the node can't go on. */
-  needsAny: boolean;
-  neededBy: readonly WaitNode[];
-  /** Whether it can't go on, whatever happens outside of the graph. */
-  isStuck: boolean;
-}
+  waitOf(node: WaitNode): WaitIndex {
+    return this.#wait.at(node);
+  }
 
-export interface WaitGraph {
-  readonly nodes: WaitNode[];
-  /** In the order of the tasks. */
-  readonly byTask: NodeMap<WaitNode>;
-  /** By thread, then by id. */
-  readonly byPromise: readonly NodeMap<WaitNode>[];
-}
+  /** −1 if the node is not a promise. */
+  promiseOf(node: WaitNode): PendingPromiseIndex {
+    const row = node - this.#firstPromise;
+    return this.#firstPromise >= 0 && row >= 0 && row < this.trace.pendingPromises.count ? row : -1;
+  }
 
-/** Shared, because a graph can have millions of nodes. */
-const none: readonly WaitNode[] = [];
+  isTask(node: WaitNode): boolean {
+    return this.taskOf(node) >= 0;
+  }
 
-type Subject = Partial<Pick<WaitNode, 'task' | 'wait' | 'promise' | 'holds'>>;
+  ofTask(task: TaskIndex): WaitNode {
+    return task >= 0 && this.#byTask !== undefined ? this.#byTask[task] - 1 : -1;
+  }
 
-export function addNode(graph: WaitGraph, thread: ThreadIndex, { task = -1, wait = -1, promise = null, holds = null }: Subject): WaitNode {
-  const node = {
-    index: graph.nodes.length,
-    thread,
-    task,
-    wait,
-    promise,
-    holds,
-    request: null,
-    needs: none,
-    needsAny: false,
-    neededBy: none,
-    isStuck: true,
-  };
-  graph.nodes.push(node);
-  if (task >= 0) graph.byTask.set(task, node);
-  if (promise !== null) graph.byPromise[thread].set(promise.id, node);
-  return node;
-}
+  ofPromise(row: PendingPromiseIndex): WaitNode {
+    return row >= 0 && this.#firstPromise >= 0 ? this.#firstPromise + row : -1;
+  }
 
-/** `starts` and what is reachable from them, the nearest first. Skips the nodes in `seen`, and adds the others to it. */
-export function reachable(
-  starts: readonly WaitNode[],
-  next: (node: WaitNode) => readonly WaitNode[],
-  seen: Set<WaitNode> | NodeSet = new Set(),
-): readonly WaitNode[] {
-  const found: WaitNode[] = [];
-  const add = (node: WaitNode): void => {
-    if (!seen.has(node)) found.push(node);
-    seen.add(node);
-  };
-  starts.forEach(add);
-  for (const node of found) next(node).forEach(add);
-  return found;
-}
-
-export function isTask(node: WaitNode): boolean {
-  return node.task >= 0;
+  ofPromiseId(thread: ThreadIndex, id: number): WaitNode {
+    return this.ofPromise(findPendingPromise(this.trace.pendingPromises, thread, id));
+  }
 }

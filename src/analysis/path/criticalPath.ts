@@ -10,7 +10,7 @@ import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from 
 import { lastWorkUpTo } from './lastWork.ts';
 import { lastSignalOf, launchedBy } from './launchers.ts';
 import { PathSearch } from './pathSearch.ts';
-import type { PathStep } from './pathSteps.ts';
+import type { StepList } from './stepList.ts';
 
 /** The path of a task or a span covers its lifetime. The others begin with the run. */
 export type PathEnd =
@@ -35,15 +35,15 @@ const maxOpenWaits = 64;
  * In order of time. Each step starts where the previous one ends, except at a pause in a debugger. The start is missing if the path has
  * more than about `maxBlocks` blocks, or ten times as many steps. O(slices + events) once per trace, then O(steps × log slices).
  */
-export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): readonly PathStep[] {
+export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): StepList {
   return withoutPauses(searchCriticalPath(trace, end, maxBlocks));
 }
 
-export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: number): Pausable<readonly PathStep[]> {
+export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: number): Pausable<StepList> {
   const { fromNs, toNs, last, open } = boundsOf(trace, end);
   const search = new PathSearch(trace, fromNs, toNs, maxBlocks);
   if (last !== null) yield* search.search(last, open);
-  return search.steps.reverse();
+  return search.steps;
 }
 
 /** The end of the last work on a thread that no other thread started. */

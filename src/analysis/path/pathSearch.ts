@@ -1,7 +1,6 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -14,6 +13,7 @@ import { dependenciesOf } from './dependencies.ts';
 import { stallBefore } from './lastWork.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
+import { StepList } from './stepList.ts';
 
 /** The work of a search is measured in blocks. */
 const costOfStep = 1 / 10;
@@ -24,8 +24,7 @@ const costBetweenPauses = 1_000;
 const minStepsOfBlock = 100_000;
 
 export class PathSearch {
-  /** Latest first. */
-  readonly steps: PathStep[] = [];
+  readonly steps: StepList;
   readonly #trace: Trace;
   readonly #maxBlocks: number;
   #fromNs: Nanoseconds;
@@ -35,6 +34,7 @@ export class PathSearch {
   #cost = 0;
 
   constructor(trace: Trace, fromNs: Nanoseconds, toNs: Nanoseconds, maxBlocks: number) {
+    this.steps = new StepList(trace);
     this.#trace = trace;
     this.#maxBlocks = maxBlocks;
     this.#fromNs = fromNs;
@@ -88,7 +88,7 @@ export class PathSearch {
       if (latest.what === 'waited') this.#addStall(block, wait, since.atNs);
       const count = this.steps.length;
       this.#addWait(latest.what, slices.task[block], wait, since.atNs);
-      if (latest.isGuess && this.steps.length > count) this.steps[count] = { ...this.steps[count], isGuess: true };
+      if (latest.isGuess && this.steps.length > count) this.steps.markGuess();
       return since;
     }
     return latest ?? null;
@@ -169,8 +169,7 @@ export class PathSearch {
   #add(what: PathStep['what'], { name, source }: StepLabel, thread: ThreadIndex, row: PathStep['row'], sinceNs: Nanoseconds): void {
     const startNs = Math.max(sinceNs, this.#fromNs);
     if (startNs < this.#nowNs) {
-      const location = sourceLocation(this.#trace, source);
-      this.steps.push({ what, name, location, thread, startNs, endNs: this.#nowNs, row, chain: this.#chain });
+      this.steps.prepend({ what, name, source, thread, startNs, endNs: this.#nowNs, row, chain: this.#chain });
       this.#nowNs = startNs;
     }
     while (this.#chain !== null && this.#trace.waits.startNs.at(this.#chain.wait) >= this.#nowNs) this.#chain = this.#chain.outer;

@@ -8,9 +8,12 @@ import { isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
 import { threadName } from '../threadNames.ts';
 
+/** `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread was busy. */
+export const stepKinds = ['ran', 'waited', 'started', 'message', 'ready'] as const;
+export const rowKinds = ['slice', 'wait', 'event'] as const;
+
 export interface PathStep {
-  /** `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread was busy. */
-  readonly what: 'ran' | 'waited' | 'started' | 'message' | 'ready';
+  readonly what: (typeof stepKinds)[number];
   /** The function, thread or message. */
   readonly name: string;
   readonly location: SourceLocation | null;
@@ -19,7 +22,7 @@ export interface PathStep {
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
   /** The slice that ran, the wait, or the receive, accept, join or spawn. Null if the trace has no row for this time. */
-  readonly row: { readonly kind: 'slice' | 'wait' | 'event'; readonly index: number } | null;
+  readonly row: { readonly kind: (typeof rowKinds)[number]; readonly index: number } | null;
   readonly chain: WaitChain | null;
   /** Set for a wait whose cause is unknown. The path continues with the code that ran last before it, which may be unrelated. */
   readonly isGuess?: boolean;

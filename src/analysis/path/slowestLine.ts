@@ -28,8 +28,8 @@ const minLongestPart = 1 / 4;
 const maxWrappers = 8;
 
 /** Null unless it took at least `minNs`, and twice as long as any other line. O(steps). */
-export function slowestLine(trace: Trace, path: readonly PathStep[], minNs: Nanoseconds): SlowLine | null {
-  const waited = path.flatMap((step) => outsideWaitOf(trace, step) ?? []);
+export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
+  const waited = Array.from(path, (step) => outsideWaitOf(trace, step)).filter((line) => line !== null);
   const lines = Array.from(Map.groupBy(waited, ({ chain }) => trace.waits.source[chain.wait]).values(), (own) => ({
     longest: own.reduce((a, b) => (b.ns > a.ns ? b : a)),
     ns: own.reduce((sum, { ns }) => sum + ns, 0),

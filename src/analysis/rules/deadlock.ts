@@ -17,8 +17,9 @@ import {
 } from '../hangs/describeWaits.ts';
 import { findCycles } from '../hangs/findCycles.ts';
 import type { LockUse } from '../hangs/lock.ts';
+import { NodeSet, waitingBehind } from '../hangs/reachable.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
-import { isTask, reachable, type WaitNode } from '../hangs/waitNode.ts';
+import type { WaitGraph, WaitNode } from '../hangs/waitNode.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
@@ -33,21 +34,20 @@ export const deadlock: Rule = {
   severity: 'error',
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
   find(trace) {
-    const cycles = findCycles(waitGraphOf(trace)).filter((cycle) => cycle.some(isTask));
-    const listed = new Set(cycles.flat());
-    return mergeAlike(cycles.map((cycle) => describeCycle(trace, cycle, listed)));
+    const graph = waitGraphOf(trace);
+    const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node)));
+    const listed = new NodeSet(graph, cycles.flat());
+    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)));
   },
 };
 
-function describeCycle(trace: Trace, cycle: readonly WaitNode[], listed: Set<WaitNode>): Found {
-  const steps = stepsOf(trace, cycle);
-  const locks = cycle.flatMap(({ holds }) => (holds === null ? [] : [holds]));
-  const behind = reachable(
-    cycle.flatMap(({ neededBy }) => neededBy),
-    ({ neededBy }) => neededBy,
-    listed,
-  );
-  const others = cycle.filter((node) => isTask(node) && sourceOfWait(trace, node) !== steps[0].source && node.task !== steps[0].task);
+function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: NodeSet): Found {
+  const { trace } = graph;
+  const steps = stepsOf(graph, cycle);
+  const locks = cycle.map((node) => graph.holds.get(node)).filter((holds) => holds !== undefined);
+  const behind = waitingBehind(graph, cycle, listed);
+  const tasks = cycle.filter((node) => graph.isTask(node));
+  const others = tasks.filter((node) => sourceOfWait(graph, node) !== steps[0].source && graph.taskOf(node) !== steps[0].task);
   const acquired = [...new Map(locks.map(([{ source, holder }]) => [source, holder]))].flatMap(([source, holder]) =>
     relatedAt(
       trace,
@@ -57,18 +57,18 @@ function describeCycle(trace: Trace, cycle: readonly WaitNode[], listed: Set<Wai
   );
   return {
     ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),
-    ...(describeSleepers(trace, cycle.concat(behind)) ?? explain(trace, steps, locks)),
+    ...(describeSleepers(graph, cycle.concat(behind)) ?? explain(trace, steps, locks)),
     severity: 'error',
     count: 1,
-    evidence: cycle.filter(isTask).map(evidenceOf),
-    explains: tasksAmong(cycle.concat(behind)),
-    related: describeWaiters(trace, others).concat(acquired, describeWaiters(trace, behind)),
+    evidence: evidenceOf(graph, tasks),
+    explains: tasksAmong(graph, cycle.concat(behind)),
+    related: describeWaiters(graph, others).concat(acquired, describeWaiters(graph, behind)),
   };
 }
 
 /** Which of several threads should have woken another one is unknown. */
-function describeSleepers(trace: Trace, nodes: readonly WaitNode[]): Pick<Found, 'message'> | null {
-  const count = nodes.filter((node) => isAsleep(trace, node)).length;
+function describeSleepers(graph: WaitGraph, nodes: readonly WaitNode[]): Pick<Found, 'message'> | null {
+  const count = nodes.filter((node) => isAsleep(graph, node)).length;
   if (count < 2) return null;
   return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
 }

@@ -8,6 +8,7 @@ import { describeObstacles } from '../hangs/describeObstacles.ts';
 import { describeAwaited, describeUnsettled } from '../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../hangs/findUnsettled.ts';
+import { waitGraphOf } from '../hangs/waitGraph.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
 export const neverSettled: Rule = {
@@ -33,7 +34,11 @@ function describe(trace: Trace, unsettled: Unsettled): Found {
   const awaited = describeAwaited(trace, unsettled);
   if (unsettled.ending !== 'stopped') return { ...found, severity: 'warning', message: neverSettledText(found, awaited) };
   const { threads, waits } = trace;
-  const ns = unsettled.waiting.reduce((longest, { thread, wait }) => Math.max(longest, threads[thread].endNs - waits.startNs.at(wait)), 0);
+  const graph = waitGraphOf(trace);
+  const ns = unsettled.waiting.reduce(
+    (longest, node) => Math.max(longest, threads[graph.threadOf(node)].endNs - waits.startNs.at(graph.waitOf(node))),
+    0,
+  );
   return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns) };
 }
 

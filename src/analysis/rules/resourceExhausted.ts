@@ -13,9 +13,10 @@ import { type Lock, type LockUse, never } from '../hangs/lock.ts';
 import { holdersAt, isLeaked, peakHolders, waitOfRequest } from '../hangs/lockFacts.ts';
 import { locksOf } from '../hangs/lockUses.ts';
 import { isOverdue } from '../hangs/overdue.ts';
+import { NodeSet, waitingBehind } from '../hangs/reachable.ts';
 import { findStalledLeases } from '../hangs/stalledLeases.ts';
 import { waitGraphOf } from '../hangs/waitGraph.ts';
-import { reachable, type WaitNode } from '../hangs/waitNode.ts';
+import type { WaitGraph, WaitNode } from '../hangs/waitNode.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 
@@ -33,29 +34,30 @@ export const resourceExhausted: Rule = {
   severity: 'error',
   suggestion: translatableText('Release it in a finally block, so that no path can skip the release.'),
   find(trace) {
-    const listed = new Set<WaitNode>();
-    const locks = waitGraphOf(trace).nodes.filter(({ holds }) => holds !== null);
-    const blocking = new Set(locks.map(({ holds }) => holds![0].lock));
+    const graph = waitGraphOf(trace);
+    const listed = new NodeSet(graph);
+    const blocking = new Set(Array.from(graph.holds.values(), ([{ lock }]) => lock));
     const failed = locksOf(trace).flatMap((lock) => (blocking.has(lock) ? [] : describeFailed(trace, lock)));
     const stalled = findStalledLeases(trace).map((lease) => describeLease(trace, lease));
     return mergeAlike(
-      locks
-        .flatMap((node) => describeBlocking(trace, node, listed))
+      [...graph.holds.keys()]
+        .flatMap((node) => describeBlocking(graph, node, listed))
         .concat(failed, stalled, describeObstacles(trace, 'resource-exhausted')),
     );
   },
 };
 
 /** For a lock that had waiters at the end. */
-function describeBlocking(trace: Trace, node: WaitNode, listed: Set<WaitNode>): readonly Found[] {
-  const holds = node.holds!;
+function describeBlocking(graph: WaitGraph, node: WaitNode, listed: NodeSet): readonly Found[] {
+  const { trace } = graph;
+  const [holds, thread] = [graph.holds.get(node)!, graph.threadOf(node)];
   const lost = holds.filter((hold) => hold.kind === 'callback' || isLeaked(trace, hold));
   const sinceNs = holds.reduce((last, { grantedNs }) => Math.max(last, grantedNs), 0);
-  const isSlow = !node.isStuck && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, node.thread, sinceNs);
+  const isSlow = !graph.stuck.has(node) && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, thread, sinceNs);
   if (lost.length === 0 && !isSlow) return [];
-  const behind = reachable(node.neededBy, ({ neededBy }) => neededBy, listed);
-  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, trace.threads[node.thread].endNs);
-  return [{ ...found, explains: tasksAmong(behind), related: found.related.concat(describeWaiters(trace, behind)) }];
+  const behind = waitingBehind(graph, [node], listed);
+  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, trace.threads[thread].endNs);
+  return [{ ...found, explains: tasksAmong(graph, behind), related: found.related.concat(describeWaiters(graph, behind)) }];
 }
 
 /** For a lock whose request has failed after a while. */

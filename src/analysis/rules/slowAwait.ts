@@ -76,7 +76,7 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
 
 function findInRun(trace: Trace): readonly Found[] {
   if (trace.header.ended?.code !== 0 || trace.header.excerpt !== null || testsOf(trace).length > 0) return [];
-  const path = criticalPath(trace, { kind: 'run' }, maxBlocks.run);
+  const path = [...criticalPath(trace, { kind: 'run' }, maxBlocks.run)];
   const startUpNs = path.at(0)?.what === 'started' ? (path.find(({ location }) => location !== null)?.startNs ?? 0) : 0;
   const line = slowestLine(trace, path, Math.max(minNs.run, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
   if (line === null || isPlainSleep(trace, line)) return [];

@@ -1,5 +1,6 @@
 // Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
 
+import { sortTimes } from '../../analysis/orderByTime.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Intervals } from '../tracks/track.ts';
@@ -71,7 +72,7 @@ class SortedTimes {
 
   /** Returns the earliest new time. */
   merge(added: Float64Array): Nanoseconds {
-    added.sort();
+    sortTimes(added);
     if (this.count + added.length > this.times.length) this.times = resizeColumn(this.times, 2 * this.count + added.length);
     const { times } = this;
     for (let old = this.count - 1, next = added.length - 1; next >= 0; )

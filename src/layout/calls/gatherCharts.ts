@@ -1,9 +1,10 @@
 // Collects the concurrency charts of a tile, for the rows that have too many calls or activities for tracks.
 
 import type { SpanIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import type { ConcurrencyChart } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
 import { lifeOf } from '../threads/threadLives.ts';

@@ -2,8 +2,9 @@
 
 import { countBefore } from '../../model/binarySearch.ts';
 import type { EventIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Trace } from '../../model/trace.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfLane, rowOfTask } from '../rows.ts';
 import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';

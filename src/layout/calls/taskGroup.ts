@@ -70,8 +70,7 @@ export class TaskGroup {
   /** The position of a task in {@link byCreation}. */
   ordinalOf(task: TaskIndex): number {
     const { byCreation } = this;
-    const { createdNs } = this.#source.trace.tasks;
-    return countBefore(byCreation.length, (at) => (createdNs.at(byCreation[at]) - createdNs.at(task) || byCreation[at] - task) < 0);
+    return countBefore(byCreation.length, (at) => this.#isCreatedBefore(byCreation[at], task));
   }
 
   get hasRun(): boolean {
@@ -106,9 +105,17 @@ export class TaskGroup {
     return this.#tracks[grouping][row]?.[kind].build(this.#source[kind]) ?? null;
   }
 
+  #isCreatedBefore(task: TaskIndex, other: TaskIndex): boolean {
+    const { createdNs } = this.#source.trace.tasks;
+    return (createdNs.at(task) - createdNs.at(other) || task - other) < 0;
+  }
+
   #rowsByTask(grouping: Grouping): (task: TaskIndex) => number {
     if (grouping === 'collapsed') return () => 0;
-    if (grouping === 'oneTaskPerRow') return (task) => Math.min(this.ordinalOf(task), maxTaskRows - 1);
+    if (grouping === 'oneTaskPerRow') {
+      const shared = this.byCreation.at(maxTaskRows - 1);
+      return (task) => (shared === undefined || this.#isCreatedBefore(task, shared) ? this.ordinalOf(task) : maxTaskRows - 1);
+    }
     const packing = this.#packed();
     return (task) => packing.rowAt(this.#source.positionInGroup[task]);
   }

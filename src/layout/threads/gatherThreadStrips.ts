@@ -1,8 +1,9 @@
 // Collects the strips of threads and bands for a tile.
 
 import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
 import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';

@@ -3,6 +3,7 @@
 import { indexes, orderByTime } from '../../analysis/orderByTime.ts';
 import { countBefore } from '../../model/binarySearch.ts';
 import type { Column, EventIndex, MessageIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { Times } from '../../model/times.ts';
 import type { MessageTable, Trace } from '../../model/trace.ts';
@@ -26,6 +27,7 @@ export class MessageLookup {
   readonly receivedNs: Times;
   readonly pairs: readonly MessagePair[];
   readonly #messages: MessageTable;
+  #byStart: Uint32Array | undefined;
   #bySend: MessagesOfEvent | undefined;
   #byReceive: MessagesOfEvent | undefined;
 
@@ -36,21 +38,27 @@ export class MessageLookup {
     this.sentNs = timesOf(trace, send);
     this.receivedNs = timesOf(trace, receive);
     const threadOf = (event: EventIndex): number => (event < 0 ? -1 : threadOfEvent(trace, event));
-    const members = new Map<number, number[]>();
+    const members = new Map<number, IntegerColumn>();
     const threads = trace.threads.length + 1;
     for (let message = 0; message < count; message++) {
       const key = (threadOf(send[message]) + 1) * threads + threadOf(receive[message]) + 1;
-      const list = members.get(key);
-      if (list === undefined) members.set(key, [message]);
-      else list.push(message);
+      const list = members.get(key) ?? new IntegerColumn();
+      if (list.length === 0) members.set(key, list);
+      list.push(message);
     }
     this.pairs = Array.from(members, ([key, list]) => {
       const from = Math.floor(key / threads) - 1;
       const to = (key % threads) - 1;
-      const items = new Uint32Array(list);
+      const items = list.take();
       const bySend = from < 0 ? new Uint32Array(0) : orderByTime(this.sentNs, items);
       return { from, to, bySend, byReceive: to < 0 ? new Uint32Array(0) : orderByTime(this.receivedNs, items) };
     });
+  }
+
+  /** All messages in the order of {@link startOf}. */
+  get byStart(): Uint32Array {
+    this.#byStart ??= orderByTime({ at: (message) => this.startOf(message) }, indexes(0, this.#messages.count));
+    return this.#byStart;
   }
 
   /** Messages that an event sent; a broadcast sends several. */

@@ -1,5 +1,6 @@
 // The times in which threads existed.
 
+import { sortTimes } from '../../analysis/orderByTime.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Interval } from './threadGeometry.ts';
@@ -31,8 +32,8 @@ export function maxAlive(lives: readonly Interval[]): number {
 
 /** The largest number of intervals that overlap; at least 1. Sorts both arrays. */
 export function maxOverlap(starts: Float64Array, ends: Float64Array): number {
-  starts.sort();
-  ends.sort();
+  sortTimes(starts);
+  sortTimes(ends);
   let peak = 1;
   for (let started = 0, ended = 0; started < starts.length; started++) {
     while (ends[ended] <= starts[started]) ended++;

@@ -1,7 +1,8 @@
 // Collects the marks of a tile, one per pixel. Alarms are separate, so that other marks don't hide them.
 
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
 import type { MarkList } from '../threads/threadMarks.ts';

@@ -1,9 +1,10 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
 import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { hasFailed } from '../activityRows.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import { fairLimit } from '../fairLimit.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfLane, rowOfThread, trackOfActivity } from '../rows.ts';

@@ -1,8 +1,10 @@
 // The times to highlight on each row, merged to the resolution of a tile.
 
+import { sortTimes } from '../../analysis/orderByTime.ts';
 import { countBefore } from '../../model/binarySearch.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { FloatColumn, IntegerColumn } from '../columns.ts';
+import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';
 
@@ -56,7 +58,7 @@ export class Highlights {
 
   #timesOf(row: number): SortedTimes {
     const { starts = [], ends = [] } = this.#added.get(row) ?? {};
-    const sorted = this.#sorted.get(row) ?? { starts: new Float64Array(starts).sort(), ends: new Float64Array(ends).sort() };
+    const sorted = this.#sorted.get(row) ?? { starts: sortTimes(new Float64Array(starts)), ends: sortTimes(new Float64Array(ends)) };
     this.#added.delete(row);
     this.#sorted.set(row, sorted);
     return sorted;

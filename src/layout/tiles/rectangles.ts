@@ -1,8 +1,9 @@
 // Growable tables of a tile's rectangles, returned in the order of hue, then row, so that the drawing color changes rarely.
 
 import type { SliceIndex, WaitIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { FloatColumn, IntegerColumn, orderByKey } from '../columns.ts';
+import { FloatColumn, orderByKey } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { hueCount } from '../hue.ts';
 import { offsetIn, type TileWindow } from './tileWindow.ts';

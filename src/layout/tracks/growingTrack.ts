@@ -1,6 +1,7 @@
 // A track to which intervals are added in any order, and whose last intervals may not have ended yet.
 
 import { orderByTime } from '../../analysis/orderByTime.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Intervals, Track } from './track.ts';
 import { endOf } from './track.ts';
 import { TrackBuilder } from './trackBuilder.ts';
@@ -9,7 +10,7 @@ export class GrowingTrack {
   #builder: TrackBuilder | null = null;
   #track: Track | null = null;
   /** New intervals, and those whose ends may have changed since the last build. */
-  #pending: number[] = [];
+  #pending = new IntegerColumn();
   /** The first interval without an end; −1 if there is none. The later ones without an end don't matter until it has one. */
   #firstOpen = -1;
   readonly #covered: number[] = [];
@@ -24,12 +25,12 @@ export class GrowingTrack {
     this.#builder ??= new TrackBuilder(this.#pending.length);
     const builder = this.#builder;
     if (this.#firstOpen >= 0 && !Number.isNaN(intervals.end.at(this.#firstOpen)))
-      this.#pending = this.#pending.concat(this.#covered.splice(0));
+      for (const item of this.#covered.splice(0)) this.#pending.push(item);
     if (builder.count > 0) this.#requeueTail(builder, intervals);
-    const items = inOrder(intervals, this.#pending);
+    const items = inOrder(intervals, this.#pending.take());
     // An open interval lasts at least until the last one starts.
     const lastStartNs = items.length === 0 ? 0 : intervals.start.at(items[items.length - 1]);
-    this.#pending = [];
+    this.#pending = new IntegerColumn();
     this.#firstOpen = -1;
     for (let at = 0; at < items.length; at++) {
       if (at > 0 && items[at] === items[at - 1]) continue;
@@ -51,18 +52,19 @@ export class GrowingTrack {
   /** Makes the intervals pending again that don't start before all pending ones. */
   #requeueTail(builder: TrackBuilder, intervals: Intervals): void {
     let fromNs = Infinity;
-    for (const item of this.#pending) fromNs = Math.min(fromNs, intervals.start.at(item));
-    const later: number[] = [];
+    const added = this.#pending.take();
+    for (const item of added) fromNs = Math.min(fromNs, intervals.start.at(item));
     let kept = builder.count;
-    while (kept > 0 && intervals.start.at(builder.itemAt(kept - 1)) >= fromNs) later.push(builder.itemAt(--kept));
-    this.#pending = later.reverse().concat(this.#pending);
+    while (kept > 0 && intervals.start.at(builder.itemAt(kept - 1)) >= fromNs) kept--;
+    this.#pending = new IntegerColumn();
+    for (let at = kept; at < builder.count; at++) this.#pending.push(builder.itemAt(at));
+    for (const item of added) this.#pending.push(item);
     builder.truncate(intervals, kept);
   }
 }
 
 /** By start, then index. Most lists already are. */
-function inOrder({ start }: Intervals, items: readonly number[]): Uint32Array {
-  const byIndex = new Uint32Array(items);
+function inOrder({ start }: Intervals, byIndex: Uint32Array): Uint32Array {
   let at = 1;
   while (at < byIndex.length && byIndex[at - 1] <= byIndex[at]) at++;
   return orderByTime(start, at < byIndex.length ? byIndex.sort() : byIndex);

@@ -53,12 +53,11 @@ function groupName(endpoint: ThreadEndpoint): string {
 }
 
 function postsOf(group: readonly ThreadEndpoint[]): readonly Post[] {
-  const posts = group.flatMap((sender) =>
-    Array.from(sender.out, (row): Post => {
-      const startNs = sender.of.operations.timeNs[row];
-      return { sender, row, startNs, endNs: startNs + sender.of.operations.bytes[row], delivered: false };
-    }),
-  );
+  const posts: Post[] = [];
+  for (const sender of group) {
+    const { timeNs, bytes } = sender.of.operations;
+    for (const row of sender.out) posts.push({ sender, row, startNs: timeNs[row], endNs: timeNs[row] + bytes[row], delivered: false });
+  }
   return posts.sort((a, b) => a.startNs - b.startNs);
 }
 

@@ -1,5 +1,6 @@
 // The events of a run during replay.
 
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { EventRange } from '../../model/trace.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
@@ -23,7 +24,7 @@ export class EventRows extends GrowableColumns {
   cause: Int32Array = empty.int32;
   detail: Uint8Array = empty.uint8;
   /** For each call of {@link link}: the event, and its cause, name and detail before. */
-  readonly #unlinked: number[] = [];
+  #unlinked = new IntegerColumn();
 
   /** Assigns the events that were added since the last call to the thread with these ranges. */
   assignTo(own: GrowingRange[]): void {
@@ -62,7 +63,11 @@ export class EventRows extends GrowableColumns {
 
   /** Adds what other threads have recorded about an event. Keeps its cause for −1, and its name for 0. */
   link(event: number, cause: number, name = 0, detail = 0): void {
-    this.#unlinked.push(event, this.cause[event], this.name[event], this.detail[event]);
+    const saved = this.#unlinked;
+    saved.push(event);
+    saved.push(this.cause[event]);
+    saved.push(this.name[event]);
+    saved.push(this.detail[event]);
     if (cause >= 0) this.cause[event] = cause;
     if (name !== 0) this.name[event] = name;
     this.detail[event] = detail;
@@ -72,11 +77,11 @@ export class EventRows extends GrowableColumns {
   unlinkAll(): void {
     const saved = this.#unlinked;
     for (let at = saved.length - 4; at >= 0; at -= 4) {
-      this.cause[saved[at]] = saved[at + 1];
-      this.name[saved[at]] = saved[at + 2];
-      this.detail[saved[at]] = saved[at + 3];
+      this.cause[saved.at(at)] = saved.at(at + 1);
+      this.name[saved.at(at)] = saved.at(at + 2);
+      this.detail[saved.at(at)] = saved.at(at + 3);
     }
-    saved.length = 0;
+    this.#unlinked = new IntegerColumn();
   }
 
   setKind(event: number, kind: number): void {

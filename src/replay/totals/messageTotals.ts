@@ -4,7 +4,7 @@ import type { RunTotals } from '../../model/runTotals.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { RunMetadata } from '../assembleMetadata.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
-import { visitPaired } from '../pairMessages.ts';
+import { pairMessages } from '../pairMessages.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';
 
@@ -27,10 +27,10 @@ class MessageRows extends GrowableColumns {
   }
 }
 
-/** For the complexity, see {@link visitPaired}. */
+/** For the complexity, see {@link pairMessages}. */
 export function messageTotals(metadata: RunMetadata): RunTotals['messages'] {
   const rows = new MessageRows();
-  const { wakes } = visitPaired(metadata, (message) => rows.add(message));
+  const { wakes } = pairMessages(metadata, (message) => rows.add(message));
   for (const { reason } of wakes) rows.add({ transport: 'atomics', bytes: null, reason });
   const { length } = rows;
   return {

@@ -1,5 +1,6 @@
 // Counts the messages between threads, and groups the threads until a small graph can show them.
 
+import { sortTimes } from '../../analysis/orderByTime.ts';
 import { familyKey, familyName, inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { countBefore } from '../../model/binarySearch.ts';
@@ -62,7 +63,7 @@ function routesOf(trace: Trace): (Route & { readonly times: Float64Array })[] {
     if (!routes.has(key)) routes.set(key, { from, to, times: [] });
     routes.get(key)!.times.push(events.timeNs.at(send < 0 ? receive : send));
   }
-  return Array.from(routes.values(), (route) => ({ ...route, times: Float64Array.from(route.times).sort() }));
+  return Array.from(routes.values(), (route) => ({ ...route, times: sortTimes(new Float64Array(route.times)) }));
 }
 
 /** Combines the threads of each family if there are too many, and then the groups with the fewest messages. */

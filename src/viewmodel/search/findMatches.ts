@@ -1,11 +1,11 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
-import { IntegerColumn } from '../../layout/columns.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, TaskIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import { taskEnd } from '../../model/taskHistory.ts';
 import type { Selection } from '../../protocol/timelineSource.ts';
 import { matchLanes, matchNames, matchSources } from './matchNames.ts';

@@ -1,8 +1,8 @@
 // The statistics of a scope: functions, message latencies, event loop delays and transports.
 
-import { IntegerColumn } from '../../layout/columns.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { MessageIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
@@ -28,9 +28,12 @@ function messagesIn({ trace, messages }: TraceIndex, scope: Scope): readonly Mes
   const threads = threadsOf(trace, scope);
   const startsInside = (message: MessageIndex): boolean =>
     messages.startOf(message) >= scope.fromNs && messages.startOf(message) <= scope.toNs;
-  return messages.pairs
-    .filter(({ from, to }) => threads.has(from) || threads.has(to))
-    .flatMap(({ from, bySend, byReceive }) => Array.from((from < 0 ? byReceive : bySend).filter(startsInside)));
+  const found: MessageIndex[] = [];
+  for (const { from, to, bySend, byReceive } of messages.pairs) {
+    if (!threads.has(from) && !threads.has(to)) continue;
+    for (const message of from < 0 ? byReceive : bySend) if (startsInside(message)) found.push(message);
+  }
+  return found;
 }
 
 function latencies(index: TraceIndex, messages: readonly MessageIndex[]): Distribution {

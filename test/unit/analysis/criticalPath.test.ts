@@ -68,7 +68,7 @@ describe('criticalPath', () => {
     ['follows a timer of Node.js that kept the process open', `${' '.repeat(50_000)} before(u) after(u)`, false],
   ])('%s', (_, end, hasWork) => {
     const trace = traceFromText(`A: init(u,Timeout) init(h,TCPWRAP) ${sleeps} ${wakes} ${end} exit`, normalExit);
-    expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
+    expect([...criticalPath(trace)].some(({ name }) => name === 'f')).toBe(hasWork);
   });
 
   const [interval, tick] = ['call(setInterval) init(i,Timeout)', 'before(i) after(i)'];
@@ -81,19 +81,19 @@ describe('criticalPath', () => {
   ])('%s', (_, last, hasWork) => {
     const start = `${interval} init(u,Timeout) init(h,TCPWRAP) ${sleeps}`;
     const trace = traceFromText(`A: ${start} ${tick} ${wakes} ${idle(30)} ${last} before(h) after(h) exit`, normalExit);
-    expect(criticalPath(trace).some(({ name }) => name === 'f')).toBe(hasWork);
+    expect([...criticalPath(trace)].some(({ name }) => name === 'f')).toBe(hasWork);
   });
 
   it('leads to the code that may have terminated an idle worker', () => {
     const main = `A: spawn(B) init(w,WORKER) ${sleeps} ${wakes} before(w) join(B) after(w) exit`;
     const trace = traceFromText(`${main}\nB:          b1 exit`, normalExit);
-    expect(criticalPath(trace).map(({ name }) => name)).toContain('f');
+    expect([...criticalPath(trace)].map(({ name }) => name)).toContain('f');
   });
 
   it('follows a heartbeat only back to the start of the await that it ended', () => {
     const awaitsTick = 'before(t) enter(f) promise(p) await(f,p) after(t) before(i) settle(p) after(i) resume(f) exit(f)';
     const trace = traceFromText(`A: ${interval} init(t,Timeout) ${tick} ${tick} ${awaitsTick} exit`, normalExit);
-    expect(criticalPath(trace).flatMap(({ what, name }) => (what === 'waited' ? name : []))).toEqual(['timer', 'f']);
+    expect([...criticalPath(trace)].flatMap(({ what, name }) => (what === 'waited' ? name : []))).toEqual(['timer', 'f']);
   });
 
   it.each([
@@ -122,13 +122,13 @@ describe('criticalPath', () => {
       segmentOf({ pid: 11, parentPid: 10, startNs: 1000 }, (records) => records.end(2000, 0, 0)),
       segmentOf({ pid: 12, parentPid: 10, startNs: 3000 }, (records) => (hasExited ? records.end(4000, 0, 0) : records.mark(6000, 0, ''))),
     ]);
-    const threads = criticalPath(trace).map(({ thread }) => thread);
+    const threads = [...criticalPath(trace)].map(({ thread }) => thread);
     expect(threads.filter((thread, at) => thread !== threads[at - 1])).toEqual(expected);
   });
 
   it('of a stopped run leads to the innermost function that still waits', () => {
     const trace = traceFromText('A: enter(f) enter(g) promise(p) await(g,p) await(f,g)', { atNs: 1e5, code: null, signal: 'SIGTERM' });
-    expect(criticalPath(trace).at(-1)).toMatchObject({ what: 'waited', name: 'g', endNs: 1e5, row: { kind: 'wait' } });
+    expect([...criticalPath(trace)].at(-1)).toMatchObject({ what: 'waited', name: 'g', endNs: 1e5, row: { kind: 'wait' } });
   });
 
   it('of a task covers its lifetime, and names a timer after the await that it ends', () => {
@@ -146,7 +146,7 @@ describe('criticalPath', () => {
 
   it('up to a time has the thread of each step', () => {
     const trace = traceFromText('A: spawn(B)          exit\nB:          b1   b2  exit', normalExit);
-    const path = criticalPath(trace, { kind: 'time', thread: 1, atNs: 15_000 });
+    const path = [...criticalPath(trace, { kind: 'time', thread: 1, atNs: 15_000 })];
     expect(path.map(({ what, thread, endNs }) => `${what} on ${thread} until ${endNs}`)).toMatchInlineSnapshot(`
       [
         "started on 0 until 2500",
@@ -162,7 +162,7 @@ describe('criticalPath', () => {
       fc.property(randomRun, ({ threads, sizes }) => {
         const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 }));
         const trace = replay({ ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, segments);
-        const path = criticalPath(trace);
+        const path = [...criticalPath(trace)];
         expect(path.filter(({ startNs, endNs }, at) => startNs >= endNs || startNs < (path[at - 1]?.endNs ?? 0))).toEqual([]);
         expect(path.at(-1)?.endNs ?? 0).toBeLessThanOrEqual(trace.header.durationNs);
         expect(savingIfHalved(trace, [...Array(trace.waits.count).keys()])).toBeLessThanOrEqual(trace.header.durationNs);
@@ -196,7 +196,7 @@ describe('savingIfHalved', () => {
 
 it('the critical path of a block with very many calls starts inside of it, and has no holes', () => {
   const { manifest, threads } = readRun(denseTrace(denseKinds.exitSettle['calls that settle']!, 500_000));
-  const path = criticalPath(replay(manifest, threads), { kind: 'run' }, 10);
+  const path = [...criticalPath(replay(manifest, threads), { kind: 'run' }, 10)];
   expect(path.length).toBeLessThanOrEqual(100_000);
   expect(path.length).toBeGreaterThan(99_000);
   expect(

@@ -21,7 +21,7 @@ it('a pause is omitted from running times and the critical path, except for a fu
   });
   const trace = replay({ ...testManifest, ended: { atNs: 950, code: 0, signal: null } }, [segment]);
   expect([...selfTimes(trace)]).toEqual([30, 40, 5]);
-  expect(criticalPath(trace).reduce((sum, { startNs, endNs }) => sum + endNs - startNs, 0)).toBe(75);
+  expect([...criticalPath(trace)].reduce((sum, { startNs, endNs }) => sum + endNs - startNs, 0)).toBe(75);
 });
 
 it('a pause in a live trace lasts until the last sample of the launcher', () => {

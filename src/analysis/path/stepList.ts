@@ -1,0 +1,78 @@
+// Stores the steps of a critical path as columns, because a path can have millions of them.
+
+import type { SourceIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
+import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { type PathStep, rowKinds, stepKinds, type WaitChain } from './pathSteps.ts';
+
+type NewStep = Omit<PathStep, 'location' | 'isGuess'> & { readonly source: SourceIndex };
+
+/** Is filled from the end of the path, and read from its start. */
+export class StepList implements Iterable<PathStep> {
+  readonly #trace: Trace;
+  readonly #what = new IntegerColumn();
+  readonly #thread = new IntegerColumn();
+  readonly #source = new IntegerColumn();
+  /** −1 without a row. */
+  readonly #rowKind = new IntegerColumn();
+  readonly #rowIndex = new IntegerColumn();
+  readonly #name: string[] = [];
+  readonly #chain: (WaitChain | null)[] = [];
+  readonly #startNs: Nanoseconds[] = [];
+  readonly #endNs: Nanoseconds[] = [];
+  readonly #guesses = new Set<number>();
+  readonly #locations = new Map<SourceIndex, SourceLocation | null>();
+
+  constructor(trace: Trace) {
+    this.#trace = trace;
+  }
+
+  get length(): number {
+    return this.#what.length;
+  }
+
+  prepend({ what, name, source, thread, startNs, endNs, row, chain }: NewStep): void {
+    this.#what.push(stepKinds.indexOf(what));
+    this.#thread.push(thread);
+    this.#source.push(source);
+    this.#rowKind.push(row === null ? -1 : rowKinds.indexOf(row.kind));
+    this.#rowIndex.push(row?.index ?? -1);
+    this.#name.push(name);
+    this.#chain.push(chain);
+    this.#startNs.push(startNs);
+    this.#endNs.push(endNs);
+  }
+
+  /** Sets `isGuess` of the first step. */
+  markGuess(): void {
+    this.#guesses.add(this.length - 1);
+  }
+
+  /** From the start of the first step to the end of the last one. */
+  get durationNs(): Nanoseconds {
+    return this.length === 0 ? 0 : this.#endNs[0] - this.#startNs[this.length - 1];
+  }
+
+  *[Symbol.iterator](): Generator<PathStep> {
+    for (let at = this.length - 1; at >= 0; at--) {
+      const step = {
+        what: stepKinds[this.#what.at(at)],
+        name: this.#name[at],
+        location: this.#locationOf(this.#source.at(at)),
+        thread: this.#thread.at(at),
+        startNs: this.#startNs[at],
+        endNs: this.#endNs[at],
+        row: this.#rowKind.at(at) < 0 ? null : { kind: rowKinds[this.#rowKind.at(at)], index: this.#rowIndex.at(at) },
+        chain: this.#chain[at],
+      };
+      yield this.#guesses.has(at) ? { ...step, isGuess: true } : step;
+    }
+  }
+
+  #locationOf(source: SourceIndex): SourceLocation | null {
+    if (!this.#locations.has(source)) this.#locations.set(source, sourceLocation(this.#trace, source));
+    return this.#locations.get(source)!;
+  }
+}

@@ -1,0 +1,74 @@
+// The pending promises of a run while they are collected.
+
+import type { ThreadIndex } from '../../model/indexes.ts';
+import { IntegerColumn } from '../../model/integerColumn.ts';
+import type { PendingPromiseTable } from '../../model/pendingPromise.ts';
+import { GrowableColumns } from './growableColumns.ts';
+import { empty, growColumn } from './growColumn.ts';
+import type { PromiseRows } from './promiseRows.ts';
+import { viewColumns } from './viewTables.ts';
+
+export class PendingPromiseRows extends GrowableColumns {
+  thread: Uint16Array = empty.uint16;
+  /** The row of the promise in its thread. */
+  id: Int32Array = empty.int32;
+  creator: Int32Array = empty.int32;
+  source: Uint32Array = empty.uint32;
+  createdNs: Float64Array = empty.float64;
+  owner: Int32Array = empty.int32;
+  needsEnd: Uint32Array = empty.uint32;
+  needsAny: Uint8Array = empty.uint8;
+  hasLostRace: Uint8Array = empty.uint8;
+  readonly needs: IntegerColumn = new IntegerColumn();
+  readonly rowsById: Map<ThreadIndex, Int32Array> = new Map();
+  readonly #waiting = new IntegerColumn();
+  readonly #awaited = new IntegerColumn();
+
+  add(thread: ThreadIndex, promises: PromiseRows, id: number): number {
+    const row = this.nextRow();
+    this.thread[row] = thread;
+    this.id[row] = id;
+    this.creator[row] = promises.creator[id];
+    this.source[row] = promises.site[id];
+    this.createdNs[row] = promises.createdNs[id];
+    return row;
+  }
+
+  addAwait(task: number, row: number): void {
+    this.#waiting.push(task);
+    this.#awaited.push(row);
+  }
+
+  toTable(): PendingPromiseTable {
+    return {
+      ...viewColumns(
+        this as PendingPromiseRows,
+        'thread',
+        'creator',
+        'source',
+        'createdNs',
+        'owner',
+        'needsEnd',
+        'needsAny',
+        'hasLostRace',
+      ),
+      needs: this.needs.take(),
+      awaits: { task: this.#waiting.take(), promise: this.#awaited.take() },
+      rowsById: this.rowsById,
+    };
+  }
+
+  protected override resizeColumns(capacity: number): void {
+    this.thread = growColumn(this.thread, new Uint16Array(capacity));
+    this.id = growColumn(this.id, new Int32Array(capacity));
+    this.creator = growColumn(this.creator, new Int32Array(capacity));
+    this.source = growColumn(this.source, new Uint32Array(capacity));
+    this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
+    this.owner = growColumn(this.owner, new Int32Array(capacity));
+    this.needsEnd = growColumn(this.needsEnd, new Uint32Array(capacity));
+    this.needsAny = growColumn(this.needsAny, new Uint8Array(capacity));
+    this.hasLostRace = growColumn(this.hasLostRace, new Uint8Array(capacity));
+  }
+}
+
+export const noPendingPromises: PendingPromiseTable = new PendingPromiseRows().toTable();
