@@ -1,4 +1,6 @@
 // The committed recording of `media/sample`, as tables.
+// To record it again, copy that folder and the Node.js binary to /tmp/sample, so that no path of your machine is in it, and run there:
+// ./node <repository>/dist/cli.cjs run --out <repository>/test/fixtures/sample.ctrace crawler.ts
 
 import { readFileSync } from 'node:fs';
 import { readRun } from '../../src/model/recordedRun.ts';

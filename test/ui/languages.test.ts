@@ -85,7 +85,7 @@ describe('translated timeline', () => {
 
   it.each(['es', 'pt-br'])('fits into narrow and wide windows in %s', async (language) => {
     const page = await openRunPage(fixture, sampleRun, { language, texts: readTexts(language) });
-    expect(await page.locator('.status').innerText()).toContain('2.003');
+    expect(await page.locator('.status').innerText()).toContain('2.063');
     // The buttons for live traces need space too.
     await page.locator('.live-tools').evaluate((tools) => tools.removeAttribute('hidden'));
     for (const width of [1301, 900, 481, 320]) {

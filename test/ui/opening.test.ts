@@ -15,7 +15,7 @@ describe('timeline page', () => {
   it('the header shows the program, how it ended, its duration and its counts', async () => {
     const { page } = await fixture.openSample();
     expect(await page.locator('.run-title').innerText()).toBe('crawler.ts');
-    expect(await page.locator('.status').innerText()).toBe('ended normally · 1.44 s · 2 processes · 4 threads · 2,003 tasks');
+    expect(await page.locator('.status').innerText()).toBe('ended normally · 1.75 s · 2 processes · 4 threads · 2,063 tasks');
   });
 
   it('makes no network requests and does not violate its content security policy', async () => {

@@ -21,13 +21,13 @@ async function middleOfStrip(thread: string): Promise<number> {
   return Math.round(row.y + row.height / 2 - (await page.locator('.timeline').boundingBox())!.y);
 }
 
-/** A place where a worker runs code, after a `fraction` of all such places. */
+/** A place where a worker runs user code, after a `fraction` of all such places. */
 async function runningIn(thread: string, fraction: number): Promise<{ x: number; y: number }> {
   const y = await middleOfStrip(thread);
-  const fills = [await themeColor(page, 'hue-2'), await themeColor(page, 'hue-6')];
+  const fill = await themeColor(page, 'hue-2');
   const width = await page.locator('.timeline').evaluate(({ clientWidth }) => clientWidth);
   const find = async (): Promise<number[]> => {
-    const isFilled = (await pixelRow(page, 0, y, 0, width)).map((color) => fills.some((fill) => isNear(color, fill)));
+    const isFilled = (await pixelRow(page, 0, y, 0, width)).map((color) => isNear(color, fill));
     return [...isFilled.keys()].filter((x) => isFilled[x - 1] && isFilled[x] && isFilled[x + 1]);
   };
   await poll(find).not.toEqual([]);
@@ -36,7 +36,7 @@ async function runningIn(thread: string, fraction: number): Promise<{ x: number;
 }
 
 async function selectHandler(): Promise<void> {
-  await page.locator('.timeline').click({ position: await runningIn('reader 1', 0.7) });
+  await page.locator('.timeline').click({ position: await runningIn('reader 1', 0.8) });
   await page.locator(currentStep).waitFor();
   await waitForPaint(page);
 }

@@ -34,7 +34,7 @@ it('M measures the selected item, and clicks near its ends snap to the same time
   const { page } = await fixture.openSample();
   await selectFirstSlice(page);
   for (const key of ['m', 'm']) await page.keyboard.press(key);
-  await toast(page, 'Measured 101 ms');
+  await toast(page, 'Measured 149 ms');
   const { x, width } = (await page.locator('.ruler').boundingBox())!;
   const row = (await page.locator('.labels .row', { hasText: 'crawler.ts' }).first().boundingBox())!;
   for (const key of ['Escape', 'Escape', 'm']) await page.keyboard.press(key);
@@ -43,7 +43,7 @@ it('M measures the selected item, and clicks near its ends snap to the same time
   await toast(page, 'second point');
   await page.mouse.click(x + width - 6, row.y + row.height * 0.6);
   await toast(page, 'Measured');
-  expect(await page.locator('.ruler').textContent()).toBe('101 ms');
+  expect(await page.locator('.ruler').textContent()).toBe('149 ms');
 });
 
 it('a note can be edited, deleted and restored, and leads to its item after the page was opened again', async () => {
