@@ -61,7 +61,7 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
     'closer look': () => traced('watch'),
     full: () => traced('full'),
     'request times': () => [preload('requestTimes.cjs'), process.env],
-    'empty hooks': () => [preload('emptyHooks.cjs'), process.env],
+    'empty hooks': () => [preload('requestTimesAndHooks.cjs'), process.env],
     '--cpu-prof': () => [['--cpu-prof', `--cpu-prof-dir=${folder}`], process.env],
     OpenTelemetry: () => peer('openTelemetry.cjs'),
     'dd-trace': () => peer('datadog.cjs', { ...datadog, DD_REMOTE_CONFIGURATION_ENABLED: 'false', DD_TRACE_STARTUP_LOGS: 'false' }),

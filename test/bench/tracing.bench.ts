@@ -39,7 +39,7 @@ function ratiosOf(workload: string, folder: string): readonly BenchmarkResult[] 
     const run = [process.execPath, commandLine, 'run', '--quiet', '--out', trace];
     const atWatch = measure([...run, '--level', 'watch', program]);
     const traced = measure([...run, '--level', 'full', program]);
-    const withEmptyHooks = measure([process.execPath, '--require', join(workloads, 'emptyHooks.cjs'), program]);
+    const withEmptyHooks = measure([process.execPath, '--require', join(workloads, 'emptyAsyncHooks.cjs'), program]);
     watch.push(atWatch.cpuSeconds / untraced.cpuSeconds);
     cpu.push(traced.cpuSeconds / untraced.cpuSeconds);
     wall.push(traced.wallSeconds / untraced.wallSeconds);
