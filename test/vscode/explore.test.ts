@@ -2,9 +2,10 @@
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { programs } from '../e2e/support/runs.ts';
-import { configure, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { findProcesses } from '../support/vscode/processes.ts';
+import { configure, resetWindow, resetWorkbench, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -13,6 +14,13 @@ vi.setConfig({ testTimeout: 10 * timeoutMs, hookTimeout: 3 * timeoutMs });
 let workbench: Workbench;
 useSharedWorkbench((shared) => {
   workbench = shared;
+});
+
+beforeEach(async ({ task }) => {
+  if (!task.result?.retryCount) return;
+  // The failed attempt has left its files and views, and may have left a search running.
+  for (const pid of findProcesses(workbench.server, 'cli.cjs', 'explore')) process.kill(pid);
+  await resetWorkbench(workbench);
 });
 
 it('Make This Test Fail explains a race, shows both runs, debugs and replays the failure, and confirms the fix', async () => {

@@ -24,6 +24,8 @@ const resetCommands = [
   'workbench.action.closePanel',
   'workbench.debug.viewlet.action.removeAllBreakpoints',
   'traceConcurrency.clearFindings',
+  'traceConcurrency.closeComparison',
+  'traceConcurrency.closeExploration',
   'traceConcurrency.refreshRuns',
   'notifications.clearAll',
   'workbench.files.action.refreshFilesExplorer',
@@ -61,7 +63,7 @@ export function useSharedWorkbench(prepare: (workbench: Workbench) => void | Pro
       await shared.page.keyboard.press('Escape');
     }),
   );
-  hooks.afterAll(({ workbench }) => reset(workbench));
+  hooks.afterAll(({ workbench }) => resetWorkbench(workbench));
 }
 
 /** Replaces the settings of the workspace, and waits until the title of the window shows that they apply. */
@@ -71,7 +73,8 @@ export async function configure({ page }: Workbench, settings: Readonly<Record<s
   await waitFor(async () => (await page.title()).includes(title), 'the settings to apply');
 }
 
-async function reset(workbench: Workbench): Promise<void> {
+/** Restores the state that {@link useSharedWorkbench} describes. */
+export async function resetWorkbench(workbench: Workbench): Promise<void> {
   await resetWindow(workbench);
   await waitFor(() => findProcesses(workbench.server, 'cli.cjs').length === 0, 'the runs to end');
   restoreFiles();
