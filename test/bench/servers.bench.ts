@@ -35,6 +35,7 @@ interface Server {
 const servers: Readonly<Record<string, Server>> = {
   http: { requests: 4000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
   fastify: { requests: 4000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
+  express: { requests: 1000, connections: 16, targets: {} },
   work: { requests: 12, connections: 1, targets: { watch: 1.15 } },
 };
 
