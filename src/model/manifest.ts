@@ -89,7 +89,8 @@ function asExcerpt(fields: Fields): RunExcerpt {
 
 function asTrigger(fields: Fields): Trigger {
   const kind = triggerKinds.find((known) => known === fields.kind) ?? fail('kind', `one of ${triggerKinds.join(', ')}`, fields.kind);
-  return { kind, atNs: asTime(fields, 'atNs'), durationNs: asTime(fields, 'durationNs'), detail: asText(fields, 'detail') };
+  const trigger = { kind, atNs: asTime(fields, 'atNs'), durationNs: asTime(fields, 'durationNs'), detail: asText(fields, 'detail') };
+  return fields.isOpen === true ? { ...trigger, isOpen: true } : trigger;
 }
 
 function asExpired(fields: Fields): ExpiredThreads {

@@ -39,6 +39,8 @@ export interface Trigger {
   readonly durationNs: number;
   /** The route of the request, or the error; otherwise empty. */
   readonly detail: string;
+  /** Set for a request that has no response yet. */
+  readonly isOpen?: true;
 }
 
 /** A thread creates this file in the run's folder, with the {@link Trigger} as JSON, unless it exists. */

@@ -24,8 +24,9 @@ export class Activities {
   /** Of the activity that ends next, whose start may be in a gap. */
   #traced = { id: -1, traceId: 0 };
 
+  /** Each file repeats the starts of the activities that are open. */
   start(timeNs: number, id: number, kind: number, name: number): void {
-    if (spanTraits[spanKinds[kind]]?.group === undefined) return;
+    if (spanTraits[spanKinds[kind]]?.group === undefined || this.#open.has(id)) return;
     const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
@@ -39,7 +40,7 @@ export class Activities {
 
   /** An activity whose start is in a gap starts at the end of that gap. */
   end(timeNs: number, id: number, kind: number, name: number, result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'source'>): void {
-    if (!this.#open.has(id)) this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name);
+    this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name);
     const span = this.#open.get(id);
     if (span === undefined) return;
     this.#open.delete(id);

@@ -300,9 +300,13 @@ export class ThreadTasks {
     while (this.stack.depth > height) this.#endFrame(this.pop()!);
   }
 
-  /** Empties the stack after a gap. Its tasks wait for an unknown reason. */
+  /** Empties the stack after a gap. Its tasks wait for an unknown reason, except top-level code, whose end usually has no record. */
   suspendAll(): void {
-    while (this.stack.depth > 0) this.block(this.pop()!.task, reasonCode.await, 0, 0);
+    while (this.stack.depth > 0) {
+      const { task } = this.pop()!;
+      if (task === this.root) this.finish(task, outcomeCode.unknown);
+      else this.block(task, reasonCode.await, 0, 0);
+    }
   }
 
   /**

@@ -6,7 +6,7 @@ import { formatDuration } from './format.ts';
 import { t } from './translate.ts';
 
 /** One line, without a period: `Saved because GET /cart took 812 ms`. */
-export function describeTrigger({ kind, durationNs, detail }: Trigger): string {
+export function describeTrigger({ kind, durationNs, detail, isOpen }: Trigger): string {
   const [subject = ''] = detail.split('\n', 1);
   switch (kind) {
     case 'exit':
@@ -14,7 +14,9 @@ export function describeTrigger({ kind, durationNs, detail }: Trigger): string {
     case 'error':
       return t('Saved because of an uncaught error ({0})', subject);
     case 'slow-request':
-      return t('Saved because {0} took {1}', subject, formatDuration(durationNs));
+      return isOpen
+        ? t('Saved because {0} had no response after {1}', subject, formatDuration(durationNs))
+        : t('Saved because {0} took {1}', subject, formatDuration(durationNs));
     case 'stall':
       return t('Saved because the event loop was blocked for {0}', formatDuration(durationNs));
     case 'signal':

@@ -56,7 +56,7 @@ export class Recorder extends TaskRecorder {
     const segments = new SegmentWriter(location, limits, mapping, shared);
     super(clock, segments.writer);
     this.#segments = segments;
-    this.triggers = new Triggers(location.folder, clock, limits.saveOn);
+    this.triggers = new Triggers(location.folder, clock, limits);
     this.#flushedAt = clock.time;
   }
 

@@ -84,6 +84,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
+      requests?.checkOpen();
       levels?.update();
       counters?.sample();
     },

@@ -2,8 +2,8 @@
 
 import { closeSync, openSync, symlinkSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { textLimit } from '../model/launch.ts';
-import { type SaveTriggers, type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
+import { type RecordingLimits, textLimit } from '../model/launch.ts';
+import { type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
 import type { Clock } from './clock.ts';
 
 // Captured at startup, because the program may replace them.
@@ -13,19 +13,24 @@ const { stringify } = JSON;
 /** Minimum interval between two reports of one kind, which keeps them cheap if every request is slow. */
 const minIntervalNs = 1e9;
 
+/** A request that may never end is reported at this part of the time to keep, while the recording still has its start. */
+const openShareOfKept = 1 / 3;
+
 /** No method throws. */
 export class Triggers {
   readonly #folder: string;
   readonly #clock: Clock;
   readonly #requestNs: number;
+  readonly #openRequestNs: number;
   readonly #stallNs: number;
   readonly #savesErrors: boolean;
   readonly #nextNs = new Map<TriggerKind, number>();
 
-  constructor(folder: string, clock: Clock, enabled: SaveTriggers = {}) {
+  constructor(folder: string, clock: Clock, { saveOn: enabled = {}, keepNs }: RecordingLimits) {
     this.#folder = folder;
     this.#clock = clock;
     this.#requestNs = enabled['slow-request'] ?? Infinity;
+    this.#openRequestNs = Math.max(this.#requestNs, (keepNs ?? Infinity) * openShareOfKept);
     this.#stallNs = enabled.stall ?? Infinity;
     this.#savesErrors = enabled.error !== undefined;
   }
@@ -37,6 +42,15 @@ export class Triggers {
 
   onSlowRequest(durationNs: number, name: string): void {
     this.#report({ kind: 'slow-request', atNs: this.#clock.time, durationNs, detail: name });
+  }
+
+  /** Whether a request that has no response yet must be passed to {@link onOpenRequest}. */
+  isOverdueRequest(durationNs: number): boolean {
+    return durationNs > this.#openRequestNs;
+  }
+
+  onOpenRequest(durationNs: number, name: string): void {
+    this.#report({ kind: 'slow-request', atNs: this.#clock.time, durationNs, detail: name, isOpen: true });
   }
 
   onStall(startNs: number, durationNs: number): void {

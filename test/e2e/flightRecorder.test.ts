@@ -9,6 +9,7 @@ import { loadTrace } from '../../src/host/loadTrace.ts';
 import { listProcesses } from '../../src/host/processes.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace.ts';
+import { codeOf, type SpanKind, spanKinds } from '../../src/model/vocabulary.ts';
 import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
@@ -54,6 +55,15 @@ async function request(server: Running, path: string, headers = {}): Promise<unk
   return fetch(`http://127.0.0.1:${port}${path}`, { headers }).catch(() => null);
 }
 
+/** Keeps the server active until the files that its thread has now have been deleted. */
+async function expireStart(cwd: string, server: Running): Promise<void> {
+  await request(server, '/');
+  const ring = join(cwd, '.trace-concurrency', traces(cwd).find((name) => !name.endsWith('.ctrace'))!);
+  await request(server, '/');
+  const early = readdirSync(ring).filter((name) => /^[1-9].*\.segment$/.test(name));
+  await waitUntil(async () => (await request(server, '/')) && !early.some((name) => existsSync(join(ring, name))));
+}
+
 const waitUntil = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitUntil(check, { timeout: 60_000, interval: 100 });
 
 async function savedOn(cwd: string, kind: string): Promise<Trace> {
@@ -78,7 +88,9 @@ describe('a program under register', () => {
     expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    const findings = collectFindings(stall).filter(({ rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await');
+    const findings = collectFindings(stall).filter(
+      ({ rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await' && rule !== 'never-settled',
+    );
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');
@@ -92,12 +104,36 @@ describe('a program under register', () => {
   ])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line) => {
     const cwd = makeFolder(files);
     const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
-    await request(server, '/');
-    const ring = join(cwd, '.trace-concurrency', traces(cwd)[0]);
-    await waitUntil(async () => (await request(server, '/')) && !readdirSync(ring).some((name) => /^[1-9]\d*-\d+-0\.segment$/.test(name)));
+    await expireStart(cwd, server);
     void request(server, path);
     const findings = collectFindings(await savedOn(cwd, 'stall'));
     expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
+  });
+
+  it('reports a request that is older than the ring with its whole duration, and no wait of top-level code', async () => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '--keep 1s');
+    void request(server, '/hang');
+    await expireStart(cwd, server);
+    server.child.kill('SIGTERM');
+    const trace = await savedOn(cwd, 'exit');
+    const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
+    expect(findings).toMatchObject([{ id: 'openRequest GET /hang', location: null }]);
+    const timeOf = (kind: SpanKind, time: 'startNs' | 'endNs'): number =>
+      trace.spans[time].at(Array.from(trace.spans.kind).indexOf(codeOf(spanKinds, kind)));
+    expect(timeOf('request', 'startNs')).toBeLessThan(timeOf('gap', 'endNs'));
+  });
+
+  it.each(['full', 'watch'])('saves a trace with the line of a request that gets no response, at level %s', async (level) => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, `--level ${level} --keep 9s --save-on slow-request=2s`);
+    await request(server, '/');
+    void request(server, '/hang');
+    await waitUntil(async () => (await request(server, '/')) && traces(cwd).some((name) => name.endsWith('.ctrace')));
+    const trace = await savedOn(cwd, 'slow-request');
+    expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
+    const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
+    expect(findings).toMatchObject([{ id: 'openRequest GET /hang', location: { line: 10 } }]);
   });
 
   it.each(allNodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {

@@ -116,6 +116,13 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
+  it('records a request that does not end, although it came when the budget was used up', async () => {
+    const { trace } = await runTraced([...watch, join(programs, 'levels/flood.mjs')], { node: path });
+    expect(exportLines(trace).filter(({ type, name }) => type === 'span' && name === 'GET /hang')).toMatchObject([
+      { outcome: 'unfinished' },
+    ]);
+  });
+
   it.runIf(process.platform !== 'win32')('marks a signal that the program handles', async () => {
     const file = join(makeFolder(), 'signal.cjs');
     writeFileSync(

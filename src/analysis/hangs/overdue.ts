@@ -52,13 +52,26 @@ export const withActiveChild: (trace: Trace) => ReadonlySet<ThreadIndex> = onceP
 
 /** Whether the task is the function of a test that timed out, or of a test or request that never ended. */
 export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unfinished' | null {
+  const span = activityAtCreation(trace, task);
+  if (span < 0) return null;
+  if (hasTimedOut(trace, span)) return 'timedOut';
+  return activityOutcomes[trace.spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
+}
+
+/** The last test or request that started before the task, if it was still open and no async function has called the task; else −1. */
+export function activityAtCreation(trace: Trace, task: TaskIndex): SpanIndex {
   const { tasks, spans } = trace;
   const { activities } = spansByThread(trace)[tasks.thread[task]];
   const createdNs = tasks.createdNs.at(task);
   const span = activities[countBefore(activities.length, (at) => spans.startNs.at(activities[at]) <= createdNs) - 1];
-  if (span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function') return null;
-  if (hasTimedOut(trace, span)) return 'timedOut';
-  return activityOutcomes[spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
+  return span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function'
+    ? -1
+    : span;
+}
+
+/** The end of the thread's last gap or pause in a debugger; 0 if it has none. */
+export function resumedAt(trace: Trace, thread: ThreadIndex): Nanoseconds {
+  return spansByThread(trace)[thread].resumedNs;
 }
 
 /** The start of the first test or request of a thread that never ended; infinite if all did. */

@@ -5,6 +5,7 @@ import { type TranslatableText, translatableText } from '../../model/translatabl
 import type { Nanoseconds } from '../../model/units.ts';
 import { withCause } from '../hangs/describeCause.ts';
 import { describeObstacles } from '../hangs/describeObstacles.ts';
+import { describeOpenRequests } from '../hangs/describeOpenRequests.ts';
 import { describeAwaited, describeUnsettled } from '../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../hangs/findUnsettled.ts';
@@ -18,6 +19,7 @@ export const neverSettled: Rule = {
     'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
     'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler with the parameters `req` and `res` that does not respond.',
     'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
+    'In a trace that was saved while the program ran, the rule reports the requests that had been open for at least a second. A stream of events or a long poll may be meant to stay open.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
@@ -25,7 +27,7 @@ export const neverSettled: Rule = {
     const waits = findUnsettled(trace).flatMap((each) =>
       each.ending === 'exitedEarly' ? [] : [withCause(trace, each, describe(trace, each))],
     );
-    return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits));
+    return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits)).concat(describeOpenRequests(trace));
   },
 };
 

@@ -11,6 +11,7 @@ import { findSeries, integralOf } from '../counterTimes.ts';
 import { findingId } from '../finding.ts';
 import { isProvokedByTest } from '../provoked.ts';
 import type { Found } from '../rule.ts';
+import { isSavedEnd } from '../savedEnd.ts';
 
 const minDurationNs = 500e6;
 /** On a busy machine, shorter work may only seem endless. */
@@ -19,7 +20,7 @@ const minSuspiciousNs = 1e9;
 /** O(threads + stalls × counters). */
 export function findEndlessStalls(trace: Trace): readonly Found[] {
   const { header, threads } = trace;
-  const isSaved = header.ended === null && header.trigger !== undefined && header.excerpt?.toNs === header.excerpt?.runNs;
+  const isSaved = isSavedEnd(header);
   if ((header.ended === null && !isSaved) || header.endlessStalls === undefined) return [];
   const byPid = new Map(header.endlessStalls.map((stall) => [stall.pid, stall]));
   const found = threads.flatMap((own, index) => {

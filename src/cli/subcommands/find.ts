@@ -28,7 +28,7 @@ function find({ positionals: [given, ...places] }: ParsedOptions): void {
   const lines = paths.flatMap((path) => tryFind(path, id).map((text) => `${showPath(path)}: ${printable(text)}\n`));
   process.stdout.write(lines.join(''));
   if (lines.length > 0) return;
-  process.stderr.write(`No request has this trace id. Traces searched: ${paths.length}\n`);
+  process.stderr.write(`No request that has ended has this trace id. Traces searched: ${paths.length}\n`);
   process.exitCode = exitCodes.notFound;
 }
 
@@ -66,7 +66,7 @@ function findSections({ threads }: RecordedRun, id: string): readonly TimeRange[
       if (Buffer.from(payload.buffer, payload.byteOffset, payload.length).includes(id)) starts.add(sectionNs);
     }
   }
-  // The section before has the start of a request that has ended in this one.
+  // The section before tells when a request has started that is not among those which this one repeats.
   return [...starts].map((startNs) => ({ fromNs: Math.max(0, startNs - 1), toNs: startNs + 1 }));
 }
 

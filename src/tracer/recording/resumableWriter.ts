@@ -1,4 +1,4 @@
-// A record writer that keeps all definitions (strings, source files, endpoints), so that recording can resume after a gap or in a new file.
+// A record writer that keeps all definitions and what is open (endpoints, activities), so that it can resume after a gap or in a new file.
 
 import type { Checkpoint, Site } from '../../model/wire/records.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
@@ -12,6 +12,15 @@ interface OpenEndpoint {
   /** Whether it changed since the last gap started. */
   isChanged: boolean;
 }
+
+interface OpenActivity {
+  readonly kind: number;
+  readonly name: string;
+  readonly startNs: number;
+}
+
+/** A new file repeats this many open activities, the oldest. */
+const maxRepeatedActivities = 1000;
 
 interface SeriesDefinition {
   readonly kind: number;
@@ -48,6 +57,7 @@ export class ResumableWriter extends RecordWriter {
   #level: number | 'watch' | undefined;
   /** Open endpoints by id. */
   readonly #openEndpoints = new Map<number, OpenEndpoint>();
+  readonly #openActivities = new Map<number, OpenActivity>();
 
   /** Starts a gap: readers get all records written so far, but none of those that follow until {@link writeCheckpoint}. */
   startGap(): void {
@@ -92,9 +102,34 @@ export class ResumableWriter extends RecordWriter {
       makeRoom(key.length * 3);
       this.endpointSnapshot(id, transport, key, sent, received);
     });
+    if (all) this.#repeatActivities(time, makeRoom);
     makeRoom(0);
     if (this.#level === 'watch') super.watchStart(time);
     else if (this.#level !== undefined) super.lookStart(time, this.#level);
+  }
+
+  #repeatActivities(time: number, makeRoom: MakeRoom): void {
+    let rest = maxRepeatedActivities;
+    this.#openActivities.forEach(({ kind, name, startNs }, id) => {
+      if (rest-- <= 0) return;
+      makeRoom(name.length * 3);
+      super.lateActivityStart(time, id, kind, name, time - startNs);
+    });
+  }
+
+  override activityStart(time: number, id: number, kind: number, name: string): void {
+    super.activityStart(time, id, kind, name);
+    this.#openActivities.set(id, { kind, name, startNs: time });
+  }
+
+  override lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
+    super.lateActivityStart(time, id, kind, name, startedAgo);
+    this.#openActivities.set(id, { kind, name, startNs: time - startedAgo });
+  }
+
+  override activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
+    this.#openActivities.delete(id);
+    super.activityEnd(time, id, kind, name, site, outcome, detail);
   }
 
   override watchStart(time: number): void {

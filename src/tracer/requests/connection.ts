@@ -17,8 +17,10 @@ export interface OpenRequest {
   /** As received: routers change `url`. */
   readonly url: string;
   readonly startNs: number;
-  /** Undefined if the request was over the budget. */
-  readonly end: ((result: ActivityResult) => void) | undefined;
+  /** Undefined while the request has no record, because it was over the budget. */
+  end: ((result: ActivityResult) => void) | undefined;
+  /** Whether it was reported as a trigger before its end. */
+  isReported: boolean;
   /** The request behind it on the same connection. */
   next: OpenRequest | undefined;
 }
@@ -27,21 +29,50 @@ export interface OpenRequest {
 export class Connection extends ReturnsItsArgument {
   #first: OpenRequest | undefined;
   #last: OpenRequest | undefined;
+  #isListed = false;
+
+  /** The connections that had an open request since the last call of {@link forEachOldest}. */
+  static readonly #listed = new Set<Connection>();
 
   static append(handle: object, open: OpenRequest): void {
     const connection = #first in handle ? handle : new Connection(handle);
     if (connection.#last === undefined) connection.#first = open;
     else connection.#last.next = open;
     connection.#last = open;
+    if (connection.#isListed) return;
+    connection.#isListed = true;
+    Connection.#listed.add(connection);
   }
 
-  /** Removes the oldest request. If `request` is given, only if it is that one. */
-  static take(handle: object, request?: IncomingMessage): OpenRequest | undefined {
+  /** Removes the oldest request, if it is `request`. */
+  static take(handle: object, request: IncomingMessage): OpenRequest | undefined {
     if (!(#first in handle)) return undefined;
     const first = handle.#first;
-    if (first === undefined || (request !== undefined && first.exchange.request !== request)) return undefined;
+    if (first?.exchange.request !== request) return undefined;
     handle.#first = first.next;
     if (first.next === undefined) handle.#last = undefined;
     return first;
+  }
+
+  /** Removes all requests. @returns the oldest one */
+  static close(handle: object): OpenRequest | undefined {
+    if (!(#first in handle)) return undefined;
+    const first = handle.#first;
+    handle.#first = handle.#last = undefined;
+    Connection.#unlist(handle);
+    return first;
+  }
+
+  /** Calls `visit` with the oldest request of each connection of the thread. O(listed connections). */
+  static forEachOldest(visit: (open: OpenRequest) => void): void {
+    Connection.#listed.forEach((connection) => {
+      if (connection.#first === undefined) Connection.#unlist(connection);
+      else visit(connection.#first);
+    });
+  }
+
+  static #unlist(connection: Connection): void {
+    connection.#isListed = false;
+    Connection.#listed.delete(connection);
   }
 }

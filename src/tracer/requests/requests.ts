@@ -1,6 +1,7 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
 import { subscribe } from '../messages/httpNames.ts';
+import { dataProperty } from '../messages/transferList.ts';
 import type { Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
@@ -8,10 +9,12 @@ import { createRequestBudget } from './requestBudget.ts';
 import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
 import { traceIdOf } from './traceContext.ts';
 
-/** A request over the budget is recorded at its end if it took longer than this, or has failed. */
+/** A request over the budget is recorded after all if it takes longer than this, or fails. */
 const slowNs = 100e6;
 /** A request that took longer than this causes a closer look. */
 const verySlowNs = 500e6;
+/** Minimum interval between two checks of all open requests. */
+const checkIntervalNs = 250e6;
 
 export class Requests {
   readonly #recorder: Recorder;
@@ -26,6 +29,7 @@ export class Requests {
   readonly #routeName = createNameLimit();
 
   readonly #onStart: (handle: object) => void;
+  #nextCheckNs = 0;
 
   /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
   constructor(recorder: Recorder, onStart: (handle: object) => void) {
@@ -37,7 +41,28 @@ export class Requests {
 
   /** To be called when the handle of a socket is closed. */
   closing(handle: object): void {
-    for (let open = Connection.take(handle); open !== undefined; open = Connection.take(handle)) this.#end(open, false);
+    for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, false);
+  }
+
+  /** To be called shortly after the program has run. Records and reports the requests that take long, because they may never end. */
+  checkOpen(): void {
+    const { clock } = this.#recorder;
+    const { time, ran } = clock;
+    if (time < this.#nextCheckNs) return;
+    this.#nextCheckNs = time + checkIntervalNs;
+    Connection.forEachOldest((open) => this.#checkAge(open, time - open.startNs));
+    // The program did not run.
+    Object.assign(clock, { time, ran });
+  }
+
+  #checkAge(open: OpenRequest, ageNs: number): void {
+    const recorder = this.#recorder;
+    const isTrigger = !open.isReported && recorder.triggers.isOverdueRequest(ageNs) && !dataProperty(open.exchange.response, '_header');
+    if (!isTrigger && !(open.end === undefined && ageNs > slowNs && this.#mayRecordLate(recorder.clock.time))) return;
+    const name = this.#nameOf(open.exchange, pathOf(open.url));
+    open.end ??= recorder.startActivity('request', name, open.startNs);
+    open.isReported ||= isTrigger;
+    if (isTrigger) recorder.triggers.onOpenRequest(ageNs, name);
   }
 
   #start(exchange: Exchange): void {
@@ -50,7 +75,7 @@ export class Requests {
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;
-    Connection.append(handle, { exchange, url, startNs, end, next: undefined });
+    Connection.append(handle, { exchange, url, startNs, end, isReported: false, next: undefined });
   }
 
   #finish({ request, socket }: Exchange): void {
