@@ -11,13 +11,17 @@ const severities: readonly Severity[] = ['error', 'warning', 'information'];
 
 const ruleOrder: ReadonlyMap<string, number> = new Map(rules.map(({ name }, index) => [name, index]));
 
-/** The most important first. O(size of the trace) for each rule. */
+/** A comparison needs the findings that a view already has. */
+const known = new WeakMap<Trace, readonly Finding[]>();
+
+/** The most important first. O(size of the trace) for each rule, once per trace. */
 export function collectFindings(trace: Trace): readonly Finding[] {
   return withoutPauses(applyRules(trace));
 }
 
 /** Like {@link collectFindings}, with a pause after each rule. */
 export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
+  if (known.has(trace)) return known.get(trace)!;
   const found: Finding[] = [];
   for (const rule of rules) {
     if (rule.needsFullDetail && trace.header.level !== 'full') continue;
@@ -28,7 +32,8 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
     }
     yield;
   }
-  return withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)));
+  known.set(trace, withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank))));
+  return known.get(trace)!;
 }
 
 type Ranked = Pick<Finding, 'severity' | 'rule'>;

@@ -46,6 +46,7 @@ export class RunReplay {
 
   /** Replays the rest. The rows of the first part keep their indexes. */
   finish(): Trace {
+    this.reserve();
     this.replayTo(1);
     return compactTrace(this.#builder.snapshot('ended'));
   }

@@ -1,5 +1,6 @@
 // Converts selections and row options to bookmarks and back.
 
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
@@ -77,9 +78,10 @@ export function bookmarkRows(trace: Trace, options: RowOptions): RowsBookmark {
   return { options: mapLanes(options, (lane) => (lane in trace.lanes ? lanes.push(laneSignature(trace, lane)) - 1 : undefined)), lanes };
 }
 
+const lanesBySignature = oncePerTrace((trace) => new Map(trace.lanes.map((_, lane) => [laneSignature(trace, lane), lane])));
+
 export function findRows(trace: Trace, { options, lanes }: RowsBookmark): RowOptions {
-  const indexOf = new Map(trace.lanes.map((_, lane) => [laneSignature(trace, lane), lane]));
-  return mapLanes(options, (at) => indexOf.get(lanes[at]));
+  return mapLanes(options, (at) => lanesBySignature(trace).get(lanes[at]));
 }
 
 /** @param map - returns undefined for a lane to omit */

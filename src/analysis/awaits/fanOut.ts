@@ -13,11 +13,10 @@ export interface FanOut {
   readonly started: readonly TaskIndex[];
 }
 
-/** Null unless one function of the user has started most of them. A server's clients, for example, are not its choice. O(ancestors). */
+/** Null unless one function of the user has started most of them. A server's clients, for example, are not its choice. O(tasks). */
 export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
   const { tasks } = trace;
-  const tree = new Set(operations);
-  for (const task of tree) if (tasks.parent[task] >= 0) tree.add(tasks.parent[task]);
+  const tree = withAncestors(trace, operations);
   const forks = [...Map.groupBy(tree, (task) => tasks.parent[task])].filter(([parent, children]) => parent >= 0 && children.length > 1);
   // A recursive function, such as a crawler, branches a little in each of its calls.
   const widest = [...Map.groupBy(forks, ([parent]) => tasks.lane[parent]).values()].find(
@@ -26,7 +25,20 @@ export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanO
   if (widest === undefined) return null;
   const [starter, children] = widest.reduce((a, b) => (b[1].length > a[1].length ? b : a));
   const source = startingSource(trace, starter, children[children.length >> 1]);
-  return source === 0 ? null : { starter, source, started: [...tree].filter((task) => task > starter) };
+  return source === 0 ? null : { starter, source, started: tree.filter((task) => task > starter) };
+}
+
+function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly TaskIndex[] {
+  const tree = leaves.slice();
+  const isListed = new Uint8Array(tasks.count);
+  for (const task of leaves) isListed[task] = 1;
+  for (const task of tree) {
+    const parent = tasks.parent[task];
+    if (parent < 0 || isListed[parent] === 1) continue;
+    isListed[parent] = 1;
+    tree.push(parent);
+  }
+  return tree;
 }
 
 function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {

@@ -6,6 +6,7 @@ import { slicesOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { sortTimes } from '../orderByTime.ts';
 
 /** `calls`: those of one async function, of which many have failed. */
 export type Resource = 'pool' | 'connections' | 'processes' | 'calls';
@@ -52,9 +53,9 @@ function resourceOf(name: string): Resource | null {
 function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Peak {
   const starts = new Float64Array(all.map((task) => trace.tasks.createdNs.at(task)));
   const ends = new Float64Array(all.map((task) => endOf(trace, task)));
-  const sortedEnds = ends.toSorted();
+  const sortedEnds = sortTimes(ends.slice());
   let [ended, most, atNs] = [0, 0, 0];
-  starts.toSorted().forEach((startNs, started) => {
+  sortTimes(starts.slice()).forEach((startNs, started) => {
     while (sortedEnds[ended] <= startNs) ended++;
     if (started + 1 - ended > most) [most, atNs] = [started + 1 - ended, startNs];
   });

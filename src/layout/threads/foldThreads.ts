@@ -1,5 +1,6 @@
 // Folds similar threads into bands if there are too many for a strip each.
 
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -13,7 +14,7 @@ const minBandSize = 3;
  * Returns every thread once, alone or in a band. Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */
-export function foldThreads(trace: Trace): readonly Band[] {
+export const foldThreads: (trace: Trace) => readonly Band[] = oncePerTrace((trace) => {
   const { threads } = trace;
   const byFamily = (thread: ThreadIndex): string => (threads[thread] === undefined ? '' : familyKey(trace, thread));
   const byKind = (thread: ThreadIndex): string => (thread === 0 ? '' : String(threads[thread].threadId === 0));
@@ -29,4 +30,4 @@ export function foldThreads(trace: Trace): readonly Band[] {
     });
   }
   return bands;
-}
+});
