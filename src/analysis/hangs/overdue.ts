@@ -62,7 +62,7 @@ export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unf
 export function activityAtCreation(trace: Trace, task: TaskIndex): SpanIndex {
   const { tasks, spans } = trace;
   const { activities } = spansByThread(trace)[tasks.thread[task]];
-  if (activities.length === 0) return null;
+  if (activities.length === 0) return -1;
   const createdNs = tasks.createdNs.at(task);
   const span = activities[countBefore(activities.length, (at) => spans.startNs.at(activities[at]) <= createdNs) - 1];
   return span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function'
