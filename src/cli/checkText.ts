@@ -19,9 +19,11 @@ const stepColumns: readonly Column[] = [
 
 export function checkLines(report: CheckReport, style: TextStyle): readonly string[] {
   const { outcome, findings, criticalPath, missing } = report;
+  const outcomeLines = wrap(printable(outcome), style.width);
   return [
-    ...(findings.length === 0 ? [withoutFindings(report), ''] : findingLines(findings, style).flatMap((lines) => [...lines, ''])),
-    ...wrap(printable(outcome), style.width),
+    ...(findings.length === 0
+      ? [...outcomeLines, '', withoutFindings(report)]
+      : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
     ...pathSection(criticalPath, style),
     ...whatIfSection(report, style),
     ...missingSection(missing, style),

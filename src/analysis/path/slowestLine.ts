@@ -12,9 +12,10 @@ import type { PathStep, WaitChain } from './pathSteps.ts';
 export interface SlowLine {
   /** Starts with the longest wait at the line. */
   readonly chain: WaitChain;
-  /** The wait of the timer or I/O callback that took this time. */
+  /** The wait of the timer or I/O callback that took this time; at level `watch`, the innermost wait. */
   readonly cause: WaitIndex;
-  /** The end of its step. */
+  /** Of the longest wait. */
+  readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
   /** Of all waits at the line. */
   readonly ns: Nanoseconds;
@@ -27,9 +28,15 @@ const ignoredHandles = /^(?:signal|terminal|message|worker|(?:tcp|pipe) server|h
 const minLongestPart = 1 / 4;
 const maxWrappers = 8;
 
-/** Null unless it took at least `minNs`, and twice as long as any other line. O(steps). */
+/** The {@link dominantLine} of a path, if its thread was idle meanwhile. O(steps). */
 export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
   const waited = Array.from(path, (step) => outsideWaitOf(trace, step)).filter((line) => line !== null);
+  const line = dominantLine(trace, waited, minNs);
+  return line !== null && wasIdle(trace, trace.tasks.thread[trace.waits.task[line.cause]], line.startNs, line.endNs) ? line : null;
+}
+
+/** Adds up the waits at each line. Null unless one line took at least `minNs`, and twice as long as any other. */
+export function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: Nanoseconds): SlowLine | null {
   const lines = Array.from(Map.groupBy(waited, ({ chain }) => trace.waits.source[chain.wait]).values(), (own) => ({
     longest: own.reduce((a, b) => (b.ns > a.ns ? b : a)),
     ns: own.reduce((sum, { ns }) => sum + ns, 0),
@@ -37,8 +44,7 @@ export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanos
   if (lines.length === 0) return null;
   const { longest, ns } = lines[0];
   if (ns < minNs || longest.ns < ns * minLongestPart || ns < 2 * (lines.at(1)?.ns ?? 0)) return null;
-  const { endNs } = longest;
-  return wasIdle(trace, trace.tasks.thread[trace.waits.task[longest.cause]], endNs - longest.ns, endNs) ? { ...longest, ns } : null;
+  return { ...longest, ns };
 }
 
 function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): SlowLine | null {
@@ -47,11 +53,12 @@ function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathS
   const callback = waits.task[row.index];
   if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.test(strings[tasks.name[callback]])) return null;
   const blamed = withoutWrappers(trace, chain);
-  return { chain: blamed, cause: row.index, endNs, ns: Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait))) };
+  const ns = Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait)));
+  return { chain: blamed, cause: row.index, startNs: endNs - ns, endNs, ns };
 }
 
 /** A function with one `await` that is quick for other callers, such as `query`, is as slow as its caller makes it. */
-function withoutWrappers(trace: Trace, chain: WaitChain): WaitChain {
+export function withoutWrappers(trace: Trace, chain: WaitChain): WaitChain {
   const { waits, tasks } = trace;
   let inner = chain;
   for (let depth = 0; depth < maxWrappers && inner.outer !== null; depth++) {

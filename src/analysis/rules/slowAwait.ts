@@ -10,8 +10,10 @@ import { criticalPath } from '../path/criticalPath.ts';
 import { type SlowLine, slowestLine } from '../path/slowestLine.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../path/whatIf.ts';
 import { findLockQueues } from '../pools/lockQueues.ts';
+import { slowestWatchedLine } from '../requests/watchedLine.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 import { testsOf } from '../tests.ts';
+import { isWatched } from '../watchedTime.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -20,16 +22,16 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. It needs level \`full\`.`,
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. There, it ignores waits that stalls explain, but not those on a thread that was busy with many short callbacks.`,
   severity: 'information',
-  needsFullDetail: true,
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
     if (!hasLongWait(trace)) return [];
+    const isFull = trace.header.level === 'full';
     const found = [
-      ...findLockQueues(trace),
+      ...(isFull ? findLockQueues(trace) : []),
       ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
-      ...findInRun(trace),
+      ...(isFull ? findInRun(trace) : []),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
   },
@@ -67,6 +69,10 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const { spans, strings } = trace;
   const isTest = spanKinds[spans.kind[span]] === 'test';
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
+  if (isWatched(trace, span)) {
+    const watched = isTest ? null : slowestWatchedLine(trace, span, Math.max(ns / 2, minNs.request));
+    return watched && findingOf(trace, watched, strings[spans.name[span]], ns);
+  }
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? minNs.test : minNs.request));
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;

@@ -27,6 +27,7 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   const failure = describeFailure(trace, findings);
   if (failure !== null) return failure;
   if (trigger !== undefined && trigger.kind !== 'exit') return describeTrigger(trigger);
+  if (trigger !== undefined && findings.length === 0) return `${describeTrigger(trigger)}: ${describeEnd(trace)}`;
   if (ended === null && excerpt === null) return describeProgress(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   const duration = formatDuration(durationNs);

@@ -19,6 +19,7 @@ import { segmentsFromText, traceFromText } from '../../../support/traceFromText.
 const storyOf = (trace: Trace): Story => withoutPauses(createStory(new TraceIndex(trace), collectFindings(trace)));
 const exit = (code: number) => ({ ended: { atNs: 2e9, code, signal: null } });
 const signal = (name: string) => ({ ended: { atNs: 2e9, code: null, signal: name } });
+const onExit = { kind: 'exit', atNs: 2e9, durationNs: 0, detail: '' } as const;
 
 describe('the headline', () => {
   it.each<[string, SpanKind, ActivityOutcome[], Partial<RunManifest>]>([
@@ -27,6 +28,7 @@ describe('the headline', () => {
     ['Failed after 2.00 s: exit code 3', 'test', ['succeeded'], exit(3)],
     ['Failed after 2.00 s: killed by SIGKILL', 'request', ['succeeded'], signal('SIGKILL')],
     ['Handled 2 requests in 2.00 s', 'request', ['succeeded', 'succeeded'], signal('SIGINT')],
+    ['Saved because of how the program ended: killed by SIGTERM', 'request', ['succeeded'], { ...signal('SIGTERM'), trigger: onExit }],
     ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], signal('SIGINT')],
     ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], exit(0)],
     ['1 request so far', 'request', ['succeeded'], {}],

@@ -1,0 +1,97 @@
+// Finds the calls that handled a request at level `watch`, where no record connects them. See docs/decisions/0034-level-watch.md.
+
+import type { EventIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
+import { adjacentEvent, countEventsBefore, eventAt } from '../../model/threadEvents.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { eventKinds, spanKinds, taskCodesOf } from '../../model/vocabulary.ts';
+
+/** The part of a call that came before the response. */
+export interface HandlerCall {
+  readonly task: TaskIndex;
+  readonly untilNs: Nanoseconds;
+}
+
+const functionCodes = taskCodesOf('function');
+/** Code without records, such as a framework, may take this long between two steps: a time, or a part of the request. */
+const maxBreak = { ns: 10e6, part: 1 / 10 };
+const maxSearchedEvents = 200;
+const maxCalls = 32;
+
+/**
+ * The last call first, then its callers and the hooks that ran before them. Empty unless the last one has sent the response, or the first
+ * one began with the request. O(spans).
+ */
+export function handlerCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
+  const { tasks, events, spans } = trace;
+  const last = lastEventOfRequest(trace, request);
+  if (last < 0) return [];
+  const startNs = spans.startNs.at(request);
+  const isOwn = (task: TaskIndex): boolean => task >= 0 && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= startNs;
+  const calls: HandlerCall[] = [];
+  for (let call = { task: events.task[last], untilNs: events.timeNs.at(last) }; isOwn(call.task) && calls.length < maxCalls; ) {
+    calls.push(call);
+    const untilNs = tasks.createdNs.at(call.task);
+    if (isOwn(tasks.parent[call.task])) {
+      call = { task: tasks.parent[call.task], untilNs };
+      continue;
+    }
+    const create = tasks.createEvent[call.task];
+    const before = create < 0 ? -1 : findWorkUpTo(trace, adjacentEvent(trace, create, -1), startNs);
+    if (before < 0) break;
+    const beforeNs = Math.max(startNs, events.timeNs.at(before));
+    if (!followsDirectly(trace, request, beforeNs, untilNs)) break;
+    if (events.timeNs.at(before) <= startNs) return calls;
+    if (eventKinds[events.kind[before]] !== 'settle') break;
+    call = { task: events.task[before], untilNs: beforeNs };
+  }
+  return hasSentResponse(trace, request, last) ? calls.slice(0, countCallers(trace, calls)) : [];
+}
+
+/** The last event of an async function, if the end of the request followed it directly; otherwise −1. O(spans). */
+export function lastEventOfRequest(trace: Trace, request: SpanIndex): EventIndex {
+  const { events, spans, threads } = trace;
+  const [thread, startNs, endNs] = [threads[spans.thread[request]], spans.startNs.at(request), spans.endNs.at(request)];
+  const last = findWorkUpTo(trace, eventAt(thread, Math.max(1, countEventsBefore(trace, thread, endNs + 1))), startNs);
+  if (last < 0 || events.timeNs.at(last) <= startNs || eventKinds[events.kind[last]] === 'receive') return -1;
+  return followsDirectly(trace, request, events.timeNs.at(last), endNs) ? last : -1;
+}
+
+/** Searches backwards for a receive, an event of an async function, or any event up to `sinceNs`. −1 if there is none nearby. */
+function findWorkUpTo(trace: Trace, last: EventIndex, sinceNs: Nanoseconds): EventIndex {
+  const { events, tasks } = trace;
+  for (let event = last, searched = 0; event >= 0 && searched < maxSearchedEvents; event = adjacentEvent(trace, event, -1), searched++) {
+    const isWork = eventKinds[events.kind[event]] === 'receive' || functionCodes.has(tasks.kind[events.task[event]]);
+    if (isWork || events.timeNs.at(event) <= sinceNs) return event;
+  }
+  return -1;
+}
+
+/** Whether the interval is short, and no other request starts or ends in it. */
+function followsDirectly({ spans }: Trace, request: SpanIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  if (toNs - fromNs > Math.max(maxBreak.ns, (spans.endNs.at(request) - spans.startNs.at(request)) * maxBreak.part)) return false;
+  const isBetween = (atNs: Nanoseconds): boolean => atNs >= fromNs && atNs <= toNs;
+  for (let span = 0; span < spans.count; span++) {
+    const isOther = span !== request && spans.thread[span] === spans.thread[request] && spanKinds[spans.kind[span]] === 'request';
+    if (isOther && (isBetween(spans.startNs.at(span)) || isBetween(spans.endNs.at(span)))) return false;
+  }
+  return true;
+}
+
+/** Whether the task of `last` has sent a response with the request's status since it last resumed. */
+function hasSentResponse(trace: Trace, request: SpanIndex, last: EventIndex): boolean {
+  const { events, spans, strings } = trace;
+  const start = `${strings[spans.detail[request]].replace('HTTP ', '')} for `;
+  for (let event = last, searched = 0; event >= 0 && searched < maxSearchedEvents; event = adjacentEvent(trace, event, -1), searched++) {
+    const kind = eventKinds[events.kind[event]];
+    if (kind === 'wake' || events.task[event] !== events.task[last]) break;
+    if (kind === 'send' && strings[events.name[event]].startsWith(start))
+      return followsDirectly(trace, request, events.timeNs.at(event), spans.endNs.at(request));
+  }
+  return false;
+}
+
+/** How many of the first calls are connected by records. */
+function countCallers({ tasks }: Trace, calls: readonly HandlerCall[]): number {
+  return calls.findIndex(({ task }, at) => tasks.parent[task] !== calls[at + 1]?.task) + 1;
+}

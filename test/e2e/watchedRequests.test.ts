@@ -1,0 +1,36 @@
+// What the analysis says about concurrent requests at level `watch`.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/findings.ts';
+import { handlerCalls } from '../../src/analysis/requests/handlerCalls.ts';
+import { slowAwait } from '../../src/analysis/rules/slowAwait.ts';
+import { loadTrace } from '../../src/host/loadTrace.ts';
+import type { Trace } from '../../src/model/trace.ts';
+import { translateText } from '../../src/text/translate.ts';
+import { record } from './support/record.ts';
+import { programs } from './support/runs.ts';
+
+const file = join(programs, 'levels/concurrentRequests.mjs');
+const lines = readFileSync(file, 'utf8').split('\n');
+
+describe('concurrent requests at level watch', () => {
+  let trace: Trace;
+  const request = (path: string): number => [...trace.spans.name].indexOf(trace.strings.indexOf(`GET ${path}`));
+  beforeAll(async () => {
+    trace = loadTrace((await record(['--level', 'watch', file], { node: process.execPath })).trace).trace;
+  });
+
+  it('have findings at the lines where they waited', () => {
+    const found = collectFindings(trace)
+      .filter(({ rule }) => rule === slowAwait.name)
+      .map(({ message, location }) => `${translateText(message).split(' ')[1]} at ${lines[location!.line - 1].split('// ')[1]}`);
+    expect(found.sort()).toEqual(['/filling at /filling', '/hook at /hook', '/nested at /nested', '/returned at /returned']);
+  });
+
+  it.each(['/shared', '/callback'])('are not connected to the calls of others: %s', (path) => {
+    expect(request(path)).toBeGreaterThanOrEqual(0);
+    expect(handlerCalls(trace, request(path))).toEqual([]);
+  });
+});

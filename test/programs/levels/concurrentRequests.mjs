@@ -1,0 +1,59 @@
+// Slow requests overlap. Each waits at the line with its route in a comment; /callback and /shared wait in no async function of their own.
+
+import { once } from 'node:events';
+import { Agent, createServer, get } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+async function loadPrice() {
+  await sleep(900); // /returned
+}
+async function loadStock() {
+  await sleep(5);
+  await sleep(700); // /nested
+}
+async function authorize() {
+  await sleep(500); // /hook
+}
+async function fillCache() {
+  await sleep(1100); // /filling
+}
+
+let cache;
+const routes = {
+  '/returned': (response) => (async () => loadPrice())().then(() => response.end()),
+  '/nested': async (response) => {
+    await loadStock();
+    response.end();
+  },
+  '/hook': (response) =>
+    authorize().then(async () => {
+      await sleep(5);
+      response.end();
+    }),
+  '/filling': (response) => {
+    cache = fillCache();
+    cache.then(() => response.end());
+  },
+  '/shared': (response) => cache.then(() => response.end()),
+  '/callback': (response) => setTimeout(() => response.end(), 1300),
+};
+
+let arrived;
+const server = createServer((request, response) => {
+  routes[request.url](response);
+  arrived();
+}).listen(0, '127.0.0.1');
+await once(server, 'listening');
+const agent = new Agent();
+const paths = Object.keys(routes);
+let open = paths.length;
+function sendNext() {
+  const path = paths.shift();
+  if (path === undefined) return;
+  get({ host: '127.0.0.1', port: server.address().port, path, agent }, (response) => {
+    response.resume();
+    if (--open === 0) server.close();
+  });
+}
+arrived = () => setTimeout(sendNext, 20);
+sendNext();
