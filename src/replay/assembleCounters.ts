@@ -14,6 +14,7 @@ import type { Lane } from '../model/trace.ts';
 import { type CounterKind, codeOf, counterKinds } from '../model/vocabulary.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { type Activity, delaySeries, poolSeries } from './derivedCounters.ts';
+import { fullDetailOf, splitSeries } from './fullDetail.ts';
 import type { LaneList } from './laneList.ts';
 import { type AssignedSeries, assignCounters, type ProcessCounters, type ThreadCounters } from './processCounters.ts';
 
@@ -45,13 +46,15 @@ export function assembleCounters(
     thread += threads.length;
     const counters = assigned.processes[index];
     if (!isSampled(counters)) return;
+    const delayOf = (position: number): readonly AssignedSeries[] =>
+      asList(delays[first + position]).flatMap((series) => splitSeries(series, fullDetailOf([threads[position]])));
     table.addProcess({
       parent: lanes[threadLane[first]].parent,
       pid,
       threadLanes: threads.map((_, position) => lanes[threadLane[first + position]]),
       firstThread: first,
-      counters: { ...counters, threads: counters.threads.map((series, position) => [...series, ...asList(delays[first + position])]) },
-      pool: pools[index],
+      counters: { ...counters, threads: counters.threads.map((series, position) => [...series, ...delayOf(position)]) },
+      pool: pools[index].flatMap((series) => splitSeries(series, fullDetailOf(threads))),
     });
   });
   if (assigned.machine.length > 0) table.add({ ...system, parent: 0, name: 'CPU of the machine' }, assigned.machine);

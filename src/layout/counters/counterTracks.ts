@@ -1,7 +1,10 @@
 // The counters of each lane as stacked layers, with the scale of the row.
 
+import { countBefore } from '../../model/binarySearch.ts';
+import type { TimeRange } from '../../model/excerpt.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent } from '../../text/format.ts';
 import { fixed } from '../../text/numberFormat.ts';
@@ -25,6 +28,15 @@ export interface CounterTrack {
   readonly top: number;
   /** Text next to the row's label. */
   readonly facts: string;
+  /** Whether values may be missing, because they come from callbacks, which level `watch` does not record. */
+  readonly isPartial: boolean;
+  /** The times without values between the first and the last one, in order. */
+  readonly holes: readonly TimeRange[];
+}
+
+/** Whether a time range lies in one of the track's holes. O(log holes). */
+export function isInHole({ holes }: CounterTrack, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  return holes[countBefore(holes.length, (at) => holes[at].fromNs <= fromNs) - 1]?.toNs >= toNs;
 }
 
 export class CounterTracks {
@@ -78,8 +90,15 @@ export class CounterTracks {
     const unit = unitOf(layers[0].kind, above === 'system');
     const isMachine = above === 'machine' && unit === 'cpus';
     const max = maxOf(layers);
-    return { layers, unit, top: isMachine ? header.machine.cpus : topOf(unit, max), facts: factsOf(layers, unit, max) };
+    const isPartial = header.level !== 'full' && (unit === 'time' || unit === 'requests');
+    const holes = isPartial ? holesBetween(byKind.get(layers[0].kind)!) : [];
+    const top = isMachine ? header.machine.cpus : topOf(unit, max);
+    return { layers, unit, top, facts: factsOf(layers, unit, max, isPartial), isPartial, holes };
   }
+}
+
+function holesBetween(parts: readonly CounterLayer[]): readonly TimeRange[] {
+  return parts.slice(1).map(({ steps }, at) => ({ fromNs: parts[at].steps.endNs, toNs: steps.startNs }));
 }
 
 function unitOf(kind: CounterKind, isThread: boolean): CounterUnit {
@@ -142,11 +161,12 @@ export function formatCounter(unit: CounterUnit, value: number): string {
 }
 
 /** The mean for fractions of time; otherwise the maximum, for CPUs that of the lowest layer alone. */
-function factsOf(layers: readonly CounterLayer[], unit: CounterUnit, max: number): string {
+function factsOf(layers: readonly CounterLayer[], unit: CounterUnit, max: number, isPartial: boolean): string {
   const { steps } = layers[0];
   const all = steps.range(steps.startNs, steps.endNs);
   if (all === null) return '';
   if (unit === 'part') return formatCounter(unit, all.mean);
   if (unit === 'cpus') return t('max {0} CPUs', formatCounter(unit, all.high));
-  return t('max {0}', unit === 'requests' ? translateCount(max, 'request', 'requests') : formatCounter(unit, max));
+  const value = unit === 'requests' ? translateCount(max, 'request', 'requests') : formatCounter(unit, max);
+  return t('max {0}', isPartial ? `≥ ${value}` : value);
 }

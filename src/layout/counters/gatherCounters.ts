@@ -7,7 +7,7 @@ import type { Tile } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
 import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { CounterLayer, CounterTrack } from './counterTracks.ts';
+import { type CounterLayer, type CounterTrack, isInHole } from './counterTracks.ts';
 
 interface CounterColumns {
   readonly from: FloatColumn;
@@ -49,9 +49,11 @@ export function gatherCounters(index: TraceIndex, layout: RowLayout, window: Til
   };
 }
 
-function gatherTrack({ layers, top }: CounterTrack, window: TileWindow, row: number, lane: LaneIndex, columns: CounterColumns): void {
+function gatherTrack(track: CounterTrack, window: TileWindow, row: number, lane: LaneIndex, columns: CounterColumns): void {
+  const { layers, top } = track;
   const edges = edgesOf(layers, window);
   for (let cell = 0; cell + 1 < edges.length; cell++) {
+    if (isInHole(track, edges[cell], edges[cell + 1])) continue;
     let base = 0;
     for (const [layer, { steps }] of layers.entries()) {
       const range = steps.range(edges[cell], edges[cell + 1]);

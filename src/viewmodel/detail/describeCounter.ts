@@ -1,6 +1,6 @@
 // Describes a counter at a point in time: its values, and their mean and maximum over the whole run.
 
-import { type CounterLayer, type CounterTrack, formatCounter } from '../../layout/counters/counterTracks.ts';
+import { type CounterLayer, type CounterTrack, formatCounter, isInHole } from '../../layout/counters/counterTracks.ts';
 import type { Range } from '../../layout/counters/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
@@ -50,7 +50,7 @@ function factsOf(index: TraceIndex, lane: LaneIndex, track: CounterTrack, atNs: 
   const { layers, unit } = track;
   const { steps } = layers[0];
   const step = steps.stepAt(atNs);
-  if (step < 0 || atNs >= steps.endNs) return [fact(t('time'), t('{0}: no data', formatInstant(atNs)))];
+  if (step < 0 || atNs >= steps.endNs || isInHole(track, atNs, atNs + 1)) return [fact(t('time'), t('{0}: no data', formatInstant(atNs)))];
   const from = steps.fromNs[step];
   const to = steps.fromNs[step + 1] ?? steps.endNs;
   return [
@@ -58,14 +58,15 @@ function factsOf(index: TraceIndex, lane: LaneIndex, track: CounterTrack, atNs: 
     ...(unit === 'part' && layers[0].kind === 'running' ? [fact(t('idle'), formatPercent(1 - sumAt(layers, atNs)))] : []),
     ...(layers[0].kind === 'poolBusy' ? requestFacts(index, lane, atNs).map(([name, text]) => fact(name, text)) : []),
     fact(t('duration'), t('{0}, starting at {1}', formatDuration(to - from), formatInstant(from))),
-    fact(
-      t('average'),
-      wholeRun(track, ({ mean }) => mean),
-    ),
-    fact(
-      t('maximum'),
-      wholeRun(track, ({ high }) => high),
-    ),
+    ...(track.isPartial
+      ? []
+      : [
+          fact(
+            t('average'),
+            wholeRun(track, ({ mean }) => mean),
+          ),
+        ]),
+    fact(t('maximum'), `${track.isPartial ? '≥ ' : ''}${wholeRun(track, ({ high }) => high)}`),
   ];
 }
 

@@ -61,6 +61,32 @@ describe('counter rows', () => {
     ]);
   });
 
+  it('show the event-loop delay only where callbacks were recorded, and its maximum as a lower bound', () => {
+    const thread = segmentOf({ osThread: 1 }, (records) => {
+      const delayImmediate = (id: number, atMs: number): void => {
+        records.asyncInit(atMs * ms, id, 1, 1);
+        records.asyncBefore((atMs + 2) * ms, id);
+        records.asyncAfter((atMs + 3) * ms, id);
+      };
+      records.string('Immediate');
+      delayImmediate(2, 11);
+      records.watchStart(30 * ms);
+      records.lookStart(70 * ms, 0);
+      delayImmediate(3, 91);
+      records.end(100 * ms, 0, 0);
+    });
+    const index = new TraceIndex(replay(testManifest, [thread, samplerSegment([{ kind: 'running', pid: 1, osThread: 0, values: [0] }])]));
+    const { lanes, laneOrder } = index.trace;
+    const layout = layoutRows(index, {
+      ...defaultRowOptions,
+      toggled: laneOrder.filter((lane) => ['machine', 'system'].includes(lanes[lane].kind)),
+    });
+    const row = layout.rows.findIndex(({ label }) => label.includes('delay'));
+    const { counters } = layoutTile(index, layout, { fromNs: 0, toNs: 100 * ms, firstRow: row, endRow: row + 1, nsPerPixel: ms });
+    const drawn = Array.from(counters.from, (from, at) => `${from / ms}–${counters.to[at] / ms}`);
+    expect([layout.rows[row].facts, drawn.join(' ')]).toEqual(['max ≥ 2.00 ms', '0–10 10–20 20–30 70–90 90–100']);
+  });
+
   it('property: the area of a counter equals the sum of its samples at every zoom level', () => {
     fc.assert(
       fc.property(parts, parts, fc.integer({ min: 1, max: 900 }), (running, runnable, pixels) => {
