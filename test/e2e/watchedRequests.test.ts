@@ -7,8 +7,10 @@ import { collectFindings } from '../../src/analysis/findings.ts';
 import { handlerCalls } from '../../src/analysis/requests/handlerCalls.ts';
 import { slowAwait } from '../../src/analysis/rules/slowAwait.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
+import { anchorOf } from '../../src/viewmodel/causes/anchor.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 
@@ -27,6 +29,10 @@ describe('concurrent requests at level watch', () => {
       .filter(({ rule }) => rule === slowAwait.name)
       .map(({ message, location }) => `${translateText(message).split(' ')[1]} at ${lines[location!.line - 1].split('// ')[1]}`);
     expect(found.sort()).toEqual(['/filling at /filling', '/hook at /hook', '/nested at /nested', '/returned at /returned']);
+  });
+
+  it('have no causes if a callback without records has answered them', () => {
+    expect(anchorOf(new TraceIndex(trace), { kind: 'span', index: request('/soon') })).toMatchObject({ point: null });
   });
 
   it.each(['/shared', '/callback'])('are not connected to the calls of others: %s', (path) => {

@@ -6,7 +6,7 @@ import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
-import { type EventKind, eventKinds } from '../../model/vocabulary.ts';
+import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
 import { actorOf } from '../waits.ts';
 import { hopsInto } from './hops.ts';
@@ -28,6 +28,12 @@ export interface Code {
 /** In order of time. Looks through the code of Node.js and libraries. */
 export function findEffects(trace: Trace, code: Code): readonly Step[] {
   return new EffectSearch(trace).search(code).sort((a, b) => a.to.atNs - b.to.atNs);
+}
+
+/** The code before the callback of a handle that was opened without records, as at level `watch`, need not be related to it. */
+function isUnknownHandle({ tasks, slices }: Trace, block: SliceIndex): boolean {
+  const task = slices.task[block];
+  return taskKinds[tasks.kind[task]] === 'io' && tasks.parent[task] < 0;
 }
 
 class EffectSearch {
@@ -63,7 +69,8 @@ class EffectSearch {
     const known = this.#causes.get(block);
     if (known !== undefined) return known;
     const hops = hopsInto(this.#trace, { block, atNs: this.#trace.slices.startNs.at(block) });
-    const causes = hops.some(({ what }) => what === 'message') ? [] : hops.filter(({ isPresumed }) => !isPresumed);
+    const isFromOutside = hops.some(({ what }) => what === 'message') || isUnknownHandle(this.#trace, block);
+    const causes = isFromOutside ? [] : hops.filter(({ isPresumed }) => !isPresumed);
     this.#causes.set(block, causes);
     this.#work += hops.length;
     return causes;

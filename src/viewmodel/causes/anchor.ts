@@ -3,12 +3,15 @@
 import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, eventStep, momentOfPoint, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
+import { lastEventOfRequest } from '../../analysis/requests/handlerCalls.ts';
+import { isWatched } from '../../analysis/watchedTime.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex, SpanIndex, WaitIndex } from '../../model/indexes.ts';
 import { firstSliceAfter, lastSliceBy } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { eventOfItem } from './eventOfItem.ts';
 
@@ -77,9 +80,16 @@ function anchorOfWait(trace: Trace, wait: WaitIndex): Anchor {
 
 function anchorOfSpan(index: TraceIndex, span: SpanIndex, event: EventIndex): Anchor {
   const { trace } = index;
-  const point = pointOfThread(trace, trace.spans.thread[span], endOfSpan(index, span));
+  const point = hasUnknownEnd(trace, span) ? null : pointOfThread(trace, trace.spans.thread[span], endOfSpan(index, span));
   const at = point === null ? {} : { from: momentOfPoint(trace, point), to: momentOfPoint(trace, point) };
   return { step: { ...eventStep(trace, event), ...at }, point, code: restOfBlock(trace, point) };
+}
+
+/** At level `watch`, a callback without records may have answered a request. The last recorded code then belongs to another one. */
+function hasUnknownEnd(trace: Trace, span: SpanIndex): boolean {
+  const { kind, outcome } = trace.spans;
+  const isAnswered = spanKinds[kind[span]] === 'request' && activityOutcomes[outcome[span]] !== 'unfinished';
+  return isAnswered && isWatched(trace, span) && lastEventOfRequest(trace, span) < 0;
 }
 
 function restOfBlock({ slices }: Trace, start: Point | null): Anchor['code'] {

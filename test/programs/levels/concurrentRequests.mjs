@@ -1,4 +1,4 @@
-// Slow requests overlap. Each waits at the line with its route in a comment; /callback and /shared wait in no async function of their own.
+// Slow requests overlap. Each waits at the line with its route in a comment; /shared, /soon and /callback wait in no async function of their own.
 
 import { once } from 'node:events';
 import { Agent, createServer, get } from 'node:http';
@@ -35,6 +35,7 @@ const routes = {
     cache.then(() => response.end());
   },
   '/shared': (response) => cache.then(() => response.end()),
+  '/soon': (response) => setTimeout(() => response.end(), 50),
   '/callback': (response) => setTimeout(() => response.end(), 1300),
 };
 
