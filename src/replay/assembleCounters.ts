@@ -3,7 +3,7 @@
 //   machine ▸ CPU of the machine
 //   process ▸ CPU ▸ memory
 //                 ▸ libuv pool ▸ one lane for each of its threads
-//                 ▸ for each JavaScript thread: CPU, event loop, event-loop delay, heap
+//                 ▸ for each JavaScript thread: CPU, event loop, loop delay, heap
 //                 ▸ runtime threads ▸ one lane for each other OS thread
 
 import { type CounterSeries, type CounterTable, counterScale, noCounters, poolLaneName } from '../model/counters.ts';
@@ -103,7 +103,7 @@ class CounterLanes {
       for (const [label, ...kinds] of threadRows) {
         const own = ofKinds(series, ...kinds);
         if (own.length > 0)
-          this.add({ ...lane, threadId, parent: cpuLane, name: `${name} · ${label}` }, own, firstThread + position, `${threadId} ${label}`);
+          this.add({ ...lane, threadId, parent: cpuLane, name: `${label} · ${name}` }, own, firstThread + position, `${threadId} ${label}`);
       }
     });
     this.#addGroup(
@@ -153,10 +153,11 @@ class CounterLanes {
   }
 }
 
+/** The label comes before the name of the thread, because the end of a long name is cut. */
 const threadRows = [
   ['CPU', 'running', 'runnable'],
   ['event loop', 'eventLoop'],
-  ['event-loop delay', 'eventLoopDelay'],
+  ['loop delay', 'eventLoopDelay'],
   ['heap', 'heap'],
 ] as const satisfies readonly (readonly [string, ...CounterKind[]])[];
 

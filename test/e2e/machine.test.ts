@@ -48,10 +48,10 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
     const lines = exportLines((await runTraced(['machine/threads.mjs'], { node: path })).trace);
     // On a busy machine, a computing thread is runnable while it waits for a CPU.
     const cpuDemand = (thread: string, within = always): number => {
-      return meanOf(lines, `${thread} · CPU`, 'running', within) + meanOf(lines, `${thread} · CPU`, 'runnable', within);
+      return meanOf(lines, `CPU · ${thread}`, 'running', within) + meanOf(lines, `CPU · ${thread}`, 'runnable', within);
     };
     expect(cpuDemand('computing', findBusyPeriod(lines, 'computing'))).toBeGreaterThan(0.9);
-    expect(meanOf(lines, 'computing · CPU', 'running')).toBeGreaterThan(0);
+    expect(meanOf(lines, 'CPU · computing', 'running')).toBeGreaterThan(0);
     expect(cpuDemand('sleeping')).toBeLessThan(0.5);
     expect(maxOf(lines, 'memory', 'memory')).toBeGreaterThan(10e6);
   });

@@ -31,7 +31,7 @@ describe('counters', () => {
     await page.locator('[data-kind=system] .twist').first().click();
     await item(page, 'memory').waitFor();
     expect(await item(page, 'memory').locator('.facts').textContent()).toMatch(/^max [\d.]+ MB$/);
-    expect(await item(page, 'main thread · CPU').count()).toBe(1);
+    expect(await item(page, 'CPU · main thread').count()).toBe(1);
     expect(pageErrors).toEqual([]);
   });
 

@@ -124,7 +124,7 @@ describe('exportNdjson', () => {
     expect(ofType(all, 'span')).toEqual([
       { type: 'span', id: 's0', kind: 'gc', thread, task: expect.any(String), name: 'minor', startNs: 5e6, endNs: 7e6 },
     ]);
-    const counter = { type: 'counter', kind: 'running', lane: laneNamed('main thread · CPU'), thread };
+    const counter = { type: 'counter', kind: 'running', lane: laneNamed('CPU · main thread'), thread };
     expect(ofType(all, 'counter')).toEqual([
       { ...counter, startNs: 0, endNs: 2e6, value: 1 },
       { ...counter, startNs: 2e6, endNs: 3e6, value: 0.2345 },

@@ -57,7 +57,7 @@ describe('counter rows', () => {
     expect(labels(layout).slice(-3)).toEqual([
       'CPU | max 0.75 CPUs | 0–1 CPU',
       'memory | max 150 MB | 150 MB',
-      'main thread · CPU | 63% | 100%',
+      'CPU · main thread | 63% | 100%',
     ]);
   });
 
@@ -91,7 +91,7 @@ describe('counter rows', () => {
     fc.assert(
       fc.property(parts, parts, fc.integer({ min: 1, max: 900 }), (running, runnable, pixels) => {
         const { index, layout, rowOf } = sampled(running, runnable);
-        const row = rowOf('main thread · CPU');
+        const row = rowOf('CPU · main thread');
         const span = Math.max(running.length, runnable.length) * ms;
         const tile = layoutTile(index, layout, {
           fromNs: 0,
@@ -135,14 +135,14 @@ describe('counter rows', () => {
     const running = Array.from({ length: 3000 }, (_, at) => (at === 1234 ? 10_000 : 10));
     const { index, layout, rowOf } = sampled(running, []);
     const tile = layoutTile(index, layout, { fromNs: 0, toNs: 3000 * ms, firstRow: 0, endRow: 99, nsPerPixel: 100 * ms });
-    const row = rowOf('main thread · CPU');
+    const row = rowOf('CPU · main thread');
     expect(tile.counters.high.filter((high, i) => tile.counters.row[i] === row && high === 1)).toHaveLength(1);
   });
 
   it('are found by hitTest, with their lane', () => {
     const { index, layout, rowOf } = sampled([5000, 7500, 100], [2500, 0]);
     const tile = layoutTile(index, layout, { fromNs: 0, toNs: 3 * ms, firstRow: 0, endRow: 99, nsPerPixel: ms / 100 });
-    const row = rowOf('main thread · CPU');
+    const row = rowOf('CPU · main thread');
     const hit = hitTest(tile, { atNs: 1.5 * ms, row, reachNs: 0 });
     expect([hit?.kind, hit?.index]).toEqual(['counter', layout.rows[row].lane]);
   });

@@ -56,8 +56,8 @@ describe('replay, for counters', () => {
       'app.ts ▸ CPU ▸ memory: memory 1ms 5, 2ms 7 until 9ms',
       'app.ts ▸ CPU ▸ libuv pool ▸ libuv-worker 1: running 0ms 0.0001 until 1ms',
       'app.ts ▸ CPU ▸ libuv pool ▸ libuv-worker 2: running 0ms 0.0002 until 1ms',
-      'app.ts ▸ CPU ▸ main thread · CPU: running 0ms 1 until 1ms',
-      'app.ts ▸ CPU ▸ worker · CPU: runnable 0ms 0.5 until 1ms',
+      'app.ts ▸ CPU ▸ CPU · main thread: running 0ms 1 until 1ms',
+      'app.ts ▸ CPU ▸ CPU · worker: runnable 0ms 0.5 until 1ms',
       'app.ts ▸ CPU ▸ runtime threads ▸ V8Worker: running 0ms 0.00030000000000000003 until 1ms',
       'machine ▸ CPU of the machine: running 0ms 1.5 until 1ms',
     ]);
@@ -87,7 +87,7 @@ describe('replay, for counters', () => {
     };
     expect(textOf(traceOf(segmentOf({}, recordOwnCounters)))).toEqual([
       'app.ts ▸ CPU ▸ memory: memory 3ms 1234 until 9ms',
-      'app.ts ▸ CPU ▸ main thread · event loop: eventLoop 1ms 0.5 until 3ms',
+      'app.ts ▸ CPU ▸ event loop · main thread: eventLoop 1ms 0.5 until 3ms',
     ]);
   });
 

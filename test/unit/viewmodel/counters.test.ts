@@ -50,7 +50,7 @@ const machine = trace.lanes.findIndex(({ kind }) => kind === 'machine');
 
 describe('createTimelineSource, for a counter', () => {
   it('shows its values at a time and over the whole run', async () => {
-    expect(await factsAt('main thread · CPU', 0.5 * ms)).toEqual([
+    expect(await factsAt('CPU · main thread', 0.5 * ms)).toEqual([
       'on CPU: 25%',
       'waiting for CPU: 50%',
       'idle: 25%',
@@ -59,7 +59,7 @@ describe('createTimelineSource, for a counter', () => {
       'maximum: 75% on CPU, 50% waiting for CPU',
     ]);
     expect(await factsAt('CPU of the machine', 0.5 * ms)).toContain('on CPU: 1.50 CPUs');
-    expect(await factsAt('main thread · heap', 5 * ms)).toEqual(expect.arrayContaining(['heap in use: 7.00 MB', 'maximum: 7.00 MB']));
+    expect(await factsAt('heap · main thread', 5 * ms)).toEqual(expect.arrayContaining(['heap in use: 7.00 MB', 'maximum: 7.00 MB']));
   });
 
   it('shows the number and the kinds of requests of the thread pool', async () => {
@@ -67,11 +67,11 @@ describe('createTimelineSource, for a counter', () => {
   });
 
   it('shows “no data” when there are no samples', async () => {
-    expect(await factsAt('main thread · CPU', 9 * ms)).toEqual(['time: 9.00 ms: no data']);
+    expect(await factsAt('CPU · main thread', 9 * ms)).toEqual(['time: 9.00 ms: no data']);
   });
 
   it('returns its position, the steps before and after it, and its lane as the cause', async () => {
-    const lane = laneNamed('main thread · CPU');
+    const lane = laneNamed('CPU · main thread');
     const at = { kind: 'counter' as const, index: lane, atNs: 1.7 * ms };
     await source.rows({ ...defaultRowOptions, toggled: [machine, laneNamed('CPU')] });
     const place = await source.locate(at);
@@ -83,13 +83,13 @@ describe('createTimelineSource, for a counter', () => {
 
   it('returns the lanes to expand when it is hidden', async () => {
     await source.rows(defaultRowOptions);
-    const place = await source.locate({ kind: 'counter', index: laneNamed('main thread · CPU'), atNs: 0 });
+    const place = await source.locate({ kind: 'counter', index: laneNamed('CPU · main thread'), atNs: 0 });
     expect([place.row, place.lanes]).toEqual([-1, [machine, laneNamed('CPU')]]);
   });
 
   it('finds it by name', async () => {
     const { matches } = await source.search('heap', 10);
-    expect(matches.map(({ title, facts }) => [title, facts])).toEqual([['main thread · heap', 'counter']]);
+    expect(matches.map(({ title, facts }) => [title, facts])).toEqual([['heap · main thread', 'counter']]);
   });
 
   it('rejects a counter that is not in the trace', async () => {
