@@ -12,6 +12,7 @@ import { keepsProcessOpen } from './rules/keepsProcessOpen.ts';
 import { messageRace } from './rules/messageRace.ts';
 import { neverSettled } from './rules/neverSettled.ts';
 import { notAwaited } from './rules/notAwaited.ts';
+import { outOfMemory } from './rules/outOfMemory.ts';
 import { pendingPromisesGrow } from './rules/pendingPromisesGrow.ts';
 import { poolSize } from './rules/poolSize.ts';
 import { possibleDeadlock } from './rules/possibleDeadlock.ts';
@@ -27,6 +28,7 @@ import { unhandledRejection } from './rules/unhandledRejection.ts';
 /** The most important first. */
 export const rules: readonly Rule[] = [
   // The run failed.
+  outOfMemory,
   deadlock,
   resourceExhausted,
   testFailed,

@@ -190,6 +190,8 @@ export interface ThreadHeader {
   readonly osThread?: number;
   /** `UV_THREADPOOL_SIZE` at the start of the process; absent if it was not set. */
   readonly threadPoolSize?: string;
+  /** See `ProcessDescription`. Absent in a worker. */
+  readonly heapLimitBytes?: number;
   readonly startNs: number;
   /** Maximum difference between a record's time and a clock reading at the same moment. */
   readonly clockErrorNs: number;

@@ -44,6 +44,8 @@ export interface ProcessDescription {
   readonly uv: string;
   /** Number of threads in the libuv thread pool. */
   readonly threadPoolSize: number;
+  /** The main thread's `--max-old-space-size`, or else V8's limit for its whole heap. Absent if unknown. */
+  readonly heapLimitBytes?: number;
 }
 
 /** First record of the sampler's segment. */

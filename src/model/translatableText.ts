@@ -8,8 +8,8 @@ export interface TranslatableText {
   readonly values: readonly TextValue[];
 }
 
-/** A name, a duration, a count or a text. */
-export type TextValue = string | { readonly ns: Nanoseconds } | { readonly count: number } | TranslatableText;
+/** A name, a duration, a count, a size or a text. */
+export type TextValue = string | { readonly ns: Nanoseconds } | { readonly count: number } | { readonly bytes: number } | TranslatableText;
 
 export function translatableText(english: string, ...values: readonly TextValue[]): TranslatableText {
   return { english, values };

@@ -6,6 +6,7 @@ import type { Thread, TraceHeader } from '../model/trace.ts';
 import type { SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { withoutIdleStalls, withoutUnsampledStalls } from './busyStalls.ts';
+import { finalStall } from './finalStall.ts';
 import { countLosses, describeGaps } from './gaps.ts';
 import { joinThreads, type ThreadJoins } from './joinThreads.ts';
 import { combineLevels } from './levels.ts';
@@ -78,7 +79,7 @@ export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadI
   const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
   for (const thread of seenToEnd)
     if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
-  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends });
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest });
   const gaps = describeGaps(
     manifest,
     known,
@@ -119,20 +120,23 @@ interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
   readonly durationNs: number;
   readonly sampled: SampledThreads;
   readonly ends: readonly number[];
+  readonly manifest: RunManifest;
 }
 
-function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends }: PartsInput): readonly ThreadPart[] {
+function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest }: PartsInput): readonly ThreadPart[] {
   const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
-  return known.map(({ replay }, thread) => {
+  const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
+  return known.map(({ replay, header }, thread) => {
     const own = sampled.of(known[thread]);
     const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
-    const openPause = replay.pauses.openUntil(Math.min(ends[thread] || durationNs, durationNs));
+    const lastNs = Math.min(ends[thread] || durationNs, durationNs);
+    const open = [...replay.pauses.openUntil(lastNs), ...finalStall(known[thread], stalls.get(header.pid), lastNs)];
     return {
       replay,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
-      spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), openPause),
+      spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), open),
     };
   });
 }

@@ -5,7 +5,8 @@ import type { KnownProcess } from './processes.ts';
 
 export function describeProcesses(processes: readonly KnownProcess[]): readonly ProcessDescription[] {
   return processes.map(({ pid, threads }) => {
-    const { nodeVersion, v8Version, uvVersion, threadPoolSize } = threads[0].header;
-    return { pid, node: nodeVersion, v8: v8Version ?? '', uv: uvVersion ?? '', threadPoolSize: threadPoolSizeOf(threadPoolSize) };
+    const { nodeVersion, v8Version, uvVersion, threadPoolSize, heapLimitBytes } = threads[0].header;
+    const heap = heapLimitBytes === undefined ? {} : { heapLimitBytes };
+    return { pid, node: nodeVersion, v8: v8Version ?? '', uv: uvVersion ?? '', threadPoolSize: threadPoolSizeOf(threadPoolSize), ...heap };
   });
 }

@@ -25,6 +25,7 @@ export function parseThreadHeader(json: string): ThreadHeader {
     uvVersion: text('uvVersion'),
     osThread: number('osThread', 0),
     ...(typeof fields.threadPoolSize === 'string' ? { threadPoolSize: fields.threadPoolSize } : {}),
+    ...(number('heapLimitBytes', 0) > 0 ? { heapLimitBytes: number('heapLimitBytes', 0) } : {}),
     startNs: number('startNs', 0),
     clockErrorNs: number('clockErrorNs', 0),
     writeMode: fields.writeMode === 'mapped' ? 'mapped' : 'buffered',

@@ -1,7 +1,7 @@
 // Translates texts to the display language. As in `vscode.l10n`, the English text is the key.
 
 import type { TextValue, TranslatableText } from '../model/translatableText.ts';
-import { formatCount, formatDuration } from './format.ts';
+import { formatBytes, formatCount, formatDuration } from './format.ts';
 import { setNumberFormat } from './numberFormat.ts';
 
 /** Translations by English text. */
@@ -38,6 +38,7 @@ export function translateText({ english, values }: TranslatableText): string {
 function formatValue(value: TextValue): string {
   if (typeof value === 'string') return value;
   if ('ns' in value) return formatDuration(value.ns);
+  if ('bytes' in value) return formatBytes(value.bytes);
   return 'count' in value ? formatCount(value.count) : translateText(value);
 }
 

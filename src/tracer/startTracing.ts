@@ -16,6 +16,7 @@ import { type FailureHandlers, installFailureMarks } from './failureMarks.ts';
 import { startFlushTimer } from './flushTimer.ts';
 import { createFullProbes } from './fullProbes.ts';
 import { installGcSpans } from './gcSpans.ts';
+import { readHeapLimitBytes } from './heapLimit.ts';
 import { applyIgnoredNodeOptions } from './ignoredNodeOptions.ts';
 import { createLevelProbes } from './levelProbes.ts';
 import { installLoading, type Loading } from './loading/installLoading.ts';
@@ -232,6 +233,7 @@ function describeThread(launch: Launch, { clock, bufferBytes }: Recorder): Threa
     uvVersion: process.versions.uv,
     osThread: readThreadId(),
     ...readThreadPoolSize(),
+    ...(threadId === 0 ? { heapLimitBytes: readHeapLimitBytes() } : {}),
     startNs: clock.time,
     clockErrorNs: clock.alignmentErrorNs + reusedReadingNs,
     writeMode: bufferBytes === 0 ? 'mapped' : 'buffered',

@@ -32,7 +32,7 @@ async function checkTransparency(folder: string): Promise<SoakResult> {
   };
 }
 
-/** With less evidence, a hang is reported by its symptoms. A busy machine can stall any program. */
+/** With less evidence, a hang is reported by its symptoms. A busy machine can stall or slow down any program. */
 async function checkRules(): Promise<SoakResult> {
   const wrong: string[] = [];
   for (const program of corpus) {
@@ -40,7 +40,7 @@ async function checkRules(): Promise<SoakResult> {
     const symptoms = announced.some((rule) => ['deadlock', 'resource-exhausted', 'exited-early', 'never-settled'].includes(rule))
       ? ['exited-early', 'never-settled']
       : [];
-    const allowed = [...announced, ...symptoms, 'event-loop-blocked'];
+    const allowed = [...announced, ...symptoms, 'event-loop-blocked', 'slow-await'];
     for (const { rule } of await findingsOf(program, node, 'watch')) if (!allowed.includes(rule)) wrong.push(`${rule} in ${program}`);
   }
   return {

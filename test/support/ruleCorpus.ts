@@ -31,6 +31,8 @@ const incidentalRules: ReadonlySet<string> = new Set([
   'pool-size',
   'chatty-messages',
 ]);
+/** The first line of a program that needs options. */
+const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
 /** What a program prints when it hangs. */
 const stopRequest = 'stop me';
 /** After a program has asked to be stopped. Rules ignore shorter waits when a program is stopped. */
@@ -72,9 +74,11 @@ function matches(text: string, pattern: string): boolean {
 
 export async function findingsOf(program: string, node: string, level: LevelOption = 'full'): Promise<readonly Finding[]> {
   const [cwd, file] = [makeFolder(), join(corpusFolder, program)];
-  const isStopped = readFileSync(file, 'utf8').includes(stopRequest);
+  const source = readFileSync(file, 'utf8');
+  const isStopped = source.includes(stopRequest);
+  const env = { ...process.env, ...nodeOptions.exec(source)?.groups };
   const args = ['--level', level, file];
-  const trace = isStopped ? await recordUntilStopped(args, node, cwd) : (await record(args, { node, cwd })).trace;
+  const trace = isStopped ? await recordUntilStopped(args, node, cwd) : (await record(args, { node, cwd, env })).trace;
   const findings = collectFindings(loadTrace(trace).trace);
   for (const folder of [cwd, dirname(trace)]) rmSync(folder, { recursive: true, force: true });
   return findings;

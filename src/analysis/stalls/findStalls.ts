@@ -59,10 +59,12 @@ function stallsOf(trace: Trace): readonly Stall[] {
   const { spans } = trace;
   const startsRequest = createRequestTest(trace);
   const stalls: Stall[] = [];
+  // These have findings of their own.
+  const endlessStarts = new Set(trace.header.endlessStalls?.map(({ startNs }) => startNs));
   // The record that a server listens is among the first that expire.
   const servers = trace.header.dropped === 0 ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
   for (let span = 0; span < spans.count; span++) {
-    if (spans.kind[span] !== stallKind) continue;
+    if (spans.kind[span] !== stallKind || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
     stalls.push({
       span,

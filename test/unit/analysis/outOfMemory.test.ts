@@ -1,0 +1,46 @@
+// A process at level `watch` that ends without a record, with more or less evidence that its heap was full.
+
+import { describe, expect, it } from 'vitest';
+import { collectFindings } from '../../../src/analysis/findings.ts';
+import type { Trace } from '../../../src/model/trace.ts';
+import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { headlineOf } from '../../../src/viewmodel/run/headline.ts';
+import { segmentOf, testManifest } from '../../support/recordStream.ts';
+
+function traceOf(signal: string, heapBytes: number, isBlocked: boolean, collection = 'minor'): Trace {
+  const thread = segmentOf({ heapLimitBytes: 100e6 }, (records) => {
+    records.watchStart(1000);
+    records.series(1000, codeOf(counterKinds, 'heap'), 0, 0, '');
+    records.sample(1e8, 1, heapBytes);
+    records.span(1.2e8, codeOf(spanKinds, 'gc'), 1e7, 1e7, collection);
+    records.sample(1.5e8, 1, heapBytes + 1);
+    records.activityStart(2e8, 1, codeOf(spanKinds, 'request'), 'GET /leak');
+  });
+  const endlessStalls = isBlocked ? [{ pid: 1, startNs: 2e8, name: 'leak', file: '/app/app.ts', line: 8 }] : [];
+  return replay({ ...testManifest, ended: { atNs: 2e9, code: null, signal }, endlessStalls }, [thread]);
+}
+
+describe('a process that ends without a record', () => {
+  it.each([
+    ['SIGABRT', 99e6, false, ['out-of-memory undefined']],
+    ['unknown', 99e6, true, ['out-of-memory 8']],
+    ['unknown', 99e6, false, []],
+    ['unknown', 50e6, true, ['event-loop-blocked 8']],
+    ['SIGKILL', 99e6, true, ['event-loop-blocked 8']],
+  ])('by the signal %s, with a heap of %d bytes and blocked: %s, has the findings %j', (signal, heapBytes, isBlocked, expected) => {
+    const findings = collectFindings(traceOf(signal, heapBytes, isBlocked)).filter(({ rule }) => rule !== 'never-settled');
+    expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`)).toEqual(expected);
+  });
+
+  it('has its heap in the headline if that stayed full after a major collection', () => {
+    const trace = traceOf('unknown', 99e6, false, 'major');
+    expect(headlineOf(trace, collectFindings(trace), [])).toBe('Ended after 2.00 s with its heap near the limit');
+  });
+
+  it('has a stall until its end if it was blocked', () => {
+    const { spans } = traceOf('unknown', 99e6, true);
+    const stall = [...spans.kind].indexOf(codeOf(spanKinds, 'stall'));
+    expect([spans.startNs.at(stall), spans.endNs.at(stall)]).toEqual([2e8, 2e9]);
+  });
+});
