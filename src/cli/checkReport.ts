@@ -12,6 +12,7 @@ import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { formatDuration } from '../text/format.ts';
 import { translateText } from '../text/translate.ts';
 import { describeOutcome } from './outcome.ts';
@@ -26,7 +27,7 @@ export interface CheckReport {
   readonly outcome: string;
   /** The most important first. */
   readonly findings: readonly ReportedFinding[];
-  /** Empty if unknown. */
+  /** Empty if unknown, in a trace that was saved while the program ran, and in a part of the run of a server. */
   readonly criticalPath: readonly ReportedStep[];
   /** How much earlier the run would end if the waits at a line were half as long. */
   readonly whatIf: readonly Prediction[];
@@ -67,7 +68,7 @@ export function withoutFindings({ missing }: CheckReport): string {
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
 export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
-  const path = condensePath(criticalPath(trace));
+  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace));
   const outcome = describeOutcome(trace.header, path);
   const findings = [...reportFindings(trace).values()];
   return {
@@ -83,6 +84,12 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...missingTexts(trace.header),
     ],
   };
+}
+
+/** Whether the path to the end of the trace says nothing: it is a part of a run that continued, or mostly a server's waits for clients. */
+function endsArbitrarily({ header, spans }: Trace): boolean {
+  if (header.trigger !== undefined && header.ended === null) return true;
+  return (header.trigger !== undefined || header.excerpt !== null) && [...spans.kind].includes(codeOf(spanKinds, 'request'));
 }
 
 export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {

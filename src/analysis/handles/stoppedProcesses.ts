@@ -1,7 +1,7 @@
 // Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
 
 import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Thread, Trace } from '../../model/trace.ts';
+import type { Thread, Trace, TraceHeader } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
@@ -28,13 +28,17 @@ export function findStops(trace: Trace): readonly Stop[] {
   const { header, threads } = trace;
   if (header.ended === null || threads.length === 0) return [];
   const signalNs = handledSignals(trace, threads[0]).at(-1);
-  const isKilled = /^(?:SIG(?:INT|TERM|KILL|HUP)|unknown)$/.test(header.ended.signal ?? '');
-  if (!isKilled && !stoppedCodes.includes(header.ended.code) && signalNs === undefined) return [];
+  if (!isStop(header.ended) && signalNs === undefined) return [];
   const stoppedNs = signalNs ?? header.durationNs;
   const blocked = new Set(header.endlessStalls?.map(({ pid }) => pid));
   return threads.flatMap(({ threadId, pid, endNs }, thread) =>
     threadId === 0 && endNs >= stoppedNs - settleNs && !blocked.has(pid) ? (stopOf(trace, thread) ?? []) : [],
   );
+}
+
+/** Whether the program ended as one that is stopped from outside does. */
+export function isStop({ code, signal: name }: NonNullable<TraceHeader['ended']>): boolean {
+  return /^(?:SIG(?:INT|TERM|KILL|HUP)|unknown)$/.test(name ?? '') || stoppedCodes.includes(code);
 }
 
 function stopOf(trace: Trace, thread: ThreadIndex): Stop | null {

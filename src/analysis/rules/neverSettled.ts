@@ -1,8 +1,10 @@
 // The rule `never-settled`: calls of async functions that wait for something that did not happen.
 
+import { isDetached } from '../../model/launch.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isStop } from '../handles/stoppedProcesses.ts';
 import { withCause } from '../hangs/describeCause.ts';
 import { describeObstacles } from '../hangs/describeObstacles.ts';
 import { describeOpenRequests } from '../hangs/describeOpenRequests.ts';
@@ -41,7 +43,12 @@ function describe(trace: Trace, unsettled: Unsettled): Found {
     (longest, node) => Math.max(longest, threads[graph.threadOf(node)].endNs - waits.startNs.at(graph.waitOf(node))),
     0,
   );
-  return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns) };
+  return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns, describeEnd(trace)) };
+}
+
+function describeEnd({ header: { ended } }: Trace): TranslatableText {
+  const hasFailed = ended !== null && !isDetached(ended) && ended.code !== 0 && !isStop(ended);
+  return hasFailed ? translatableText('when the program failed') : translatableText('when the program was stopped');
 }
 
 function neverSettledText({ name, count }: Pick<Found, 'name' | 'count'>, awaited: TranslatableText | null): TranslatableText {
@@ -54,25 +61,16 @@ function neverSettledText({ name, count }: Pick<Found, 'name' | 'count'>, awaite
     : translatableText('{1} calls of {0} never settled: they were still waiting when the program ended.', functionName(name), { count });
 }
 
-/** For a program that was stopped from outside, so that the wait might have ended later. */
+/** For a program that was stopped or has failed, so that the wait might have ended later. */
 function stillWaitingText(
   { name, count }: Pick<Found, 'name' | 'count'>,
   awaited: TranslatableText | null,
   ns: Nanoseconds,
+  end: TranslatableText,
 ): TranslatableText {
   if (awaited !== null)
-    return translatableText(
-      '{0} had been waiting {1} for {2} when the program was stopped.',
-      capitalizedFunctionName(name),
-      { ns },
-      awaited,
-    );
+    return translatableText('{0} had been waiting {1} for {2} {3}.', capitalizedFunctionName(name), { ns }, awaited, end);
   return count === 1
-    ? translatableText('{0} had been waiting for {1} when the program was stopped.', capitalizedFunctionName(name), { ns })
-    : translatableText(
-        '{2} calls of {0} had been waiting for up to {1} when the program was stopped.',
-        functionName(name),
-        { ns },
-        { count },
-      );
+    ? translatableText('{0} had been waiting for {1} {2}.', capitalizedFunctionName(name), { ns }, end)
+    : translatableText('{2} calls of {0} had been waiting for up to {1} {3}.', functionName(name), { ns }, { count }, end);
 }

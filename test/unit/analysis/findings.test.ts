@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/analysis/finding.ts';
 import { collectFindings } from '../../../src/analysis/findings.ts';
+import type { RunManifest } from '../../../src/model/launch.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { translatableText } from '../../../src/model/translatableText.ts';
 import { codeOf, markKinds, spanKinds, taskKinds } from '../../../src/model/vocabulary.ts';
@@ -63,20 +64,22 @@ describe('findUnsettled', () => {
   });
 
   it('reports only long waits when the program was stopped by a signal', () => {
-    const trace = (waitsSinceNs: number): Trace => {
+    const trace = (waitsSinceNs: number, ended: RunManifest['ended'] = stopped): Trace => {
       const cut = segmentOf({}, (records) => {
         records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
         records.promise(0);
         records.enter(1000, 1);
         records.suspend(waitsSinceNs, 2, 2, 0);
       });
-      return replay({ ...testManifest, ended: stopped }, [cut]);
+      return replay({ ...testManifest, ended }, [cut]);
     };
     expect(listFindings(trace(0.5e9))).toEqual(['never-settled f:2 ×1']);
     const [finding] = collectFindings(trace(0.5e9));
     expect(finding).toMatchObject({ severity: 'information', suggestion: null });
     expect(translateText(finding.message)).toBe('f had been waiting for 1.50 s when the program was stopped.');
     expect(listFindings(trace(1.5e9))).toEqual([]);
+    const [crashed] = collectFindings(trace(0.5e9, { ...stopped, signal: 'SIGSEGV' }));
+    expect(translateText(crashed.message)).toBe('f had been waiting for 1.50 s when the program failed.');
   });
 });
 
