@@ -168,5 +168,5 @@ function factsOf(layers: readonly CounterLayer[], unit: CounterUnit, max: number
   if (unit === 'part') return formatCounter(unit, all.mean);
   if (unit === 'cpus') return t('max {0} CPUs', formatCounter(unit, all.high));
   const value = unit === 'requests' ? translateCount(max, 'request', 'requests') : formatCounter(unit, max);
-  return t('max {0}', isPartial ? `≥ ${value}` : value);
+  return isPartial ? `≥ ${value}` : t('max {0}', value);
 }

@@ -84,7 +84,7 @@ describe('counter rows', () => {
     const row = layout.rows.findIndex(({ label }) => label.includes('delay'));
     const { counters } = layoutTile(index, layout, { fromNs: 0, toNs: 100 * ms, firstRow: row, endRow: row + 1, nsPerPixel: ms });
     const drawn = Array.from(counters.from, (from, at) => `${from / ms}–${counters.to[at] / ms}`);
-    expect([layout.rows[row].facts, drawn.join(' ')]).toEqual(['max ≥ 2.00 ms', '0–10 10–20 20–30 70–90 90–100']);
+    expect([layout.rows[row].facts, drawn.join(' ')]).toEqual(['≥ 2.00 ms', '0–10 10–20 20–30 70–90 90–100']);
   });
 
   it('property: the area of a counter equals the sum of its samples at every zoom level', () => {
