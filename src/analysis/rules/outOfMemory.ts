@@ -59,8 +59,8 @@ function findInHeap(trace: Trace, series: number): Found | null {
     location,
     count: 1,
     message: isSignalKnown
-      ? translatableText('The process aborted with its heap near the limit: {0} of {1} were in use.', ...sizes)
-      : translatableText('The process ended abruptly with its heap near the limit: {0} of {1} were in use.', ...sizes),
+      ? translatableText('The process aborted with its heap near the limit: {0} in use, with a limit of {1}.', ...sizes)
+      : translatableText('The process ended abruptly with its heap near the limit: {0} in use, with a limit of {1}.', ...sizes),
     related: [],
     evidence,
     // The last collections look like code that blocks the event loop.
