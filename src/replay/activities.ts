@@ -18,20 +18,35 @@ export class Activities {
   readonly list: ActivitySpan[] = [];
   testCount = 0;
   readonly #open = new Map<number, ActivitySpan>();
-  /** Those that have started since the last gap are at this position of the list and after it. */
-  #firstAfterGap = 0;
+  /** Those that were seen open since the last gap. */
+  #sinceGap: ActivitySpan[] = [];
   #gapEndNs = 0;
   /** Of the activity that ends next, whose start may be in a gap. */
   #traced = { id: -1, traceId: 0 };
 
-  /** Each file repeats the starts of the activities that are open. */
+  /** A checkpoint repeats the starts of the activities that are still open. */
   start(timeNs: number, id: number, kind: number, name: number): void {
-    if (spanTraits[spanKinds[kind]]?.group === undefined || this.#open.has(id)) return;
+    const known = this.#open.get(id);
+    if (known !== undefined) return this.#reopen(known);
+    if (spanTraits[spanKinds[kind]]?.group === undefined) return;
     const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);
+    this.#sinceGap.push(span);
+  }
+
+  #reopen(span: ActivitySpan): void {
+    if (Number.isNaN(span.endNs)) return;
+    span.endNs = Number.NaN;
+    span.activity.outcome = unfinished;
+    this.#sinceGap.push(span);
+  }
+
+  setDetail(id: number, detail: number): void {
+    const span = this.#open.get(id);
+    if (span !== undefined) span.activity.detail = detail;
   }
 
   setTraceId(id: number, traceId: number): void {
@@ -52,14 +67,14 @@ export class Activities {
     if (this.#traced.id === id) span.activity.traceId = this.#traced.traceId;
   }
 
-  /** Open activities may end in a gap, so they count as ended unless their end follows. */
+  /** Open activities may end in a gap, so they count as ended unless their start is repeated or their end follows. */
   skipGap(fromNs: number, toNs: number): void {
-    for (const span of this.list.slice(this.#firstAfterGap)) {
+    for (const span of this.#sinceGap) {
       if (!Number.isNaN(span.endNs)) continue;
       span.endNs = fromNs;
       span.activity.outcome = unknown;
     }
-    this.#firstAfterGap = this.list.length;
+    this.#sinceGap = [];
     this.#gapEndNs = toNs;
   }
 

@@ -224,7 +224,10 @@ export class ThreadReplay implements Records {
 
   /** See `Thread.isFinished`. */
   get isFinished(): boolean {
-    return this.ended !== null && !this.#calledExit && (this.#alarms === 0 || idleExitCodes.has(this.ended.exitCode));
+    if (this.ended === null || this.#calledExit) return false;
+    // The creator of a terminated worker writes its last record, with exit code 1.
+    const mayBeForced = this.#alarms > 0 || (this.header?.threadId !== 0 && this.ended.exitCode === 1);
+    return !mayBeForced || idleExitCodes.has(this.ended.exitCode);
   }
 
   #takeSite(): number {
@@ -540,6 +543,10 @@ export class ThreadReplay implements Records {
   lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
     this.state.nowNs = time;
     this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, this.state.texts.intern(name));
+  }
+
+  activityDetail(id: number, detail: string): void {
+    this.activities.setDetail(id, this.state.texts.intern(detail));
   }
 
   traceId(id: number, traceId: string): void {

@@ -74,6 +74,14 @@ export class Clock {
     return this.time;
   }
 
+  /** Runs work of the tracer between the program's callbacks, and restores the last reading: the program did not run. */
+  keepingReading(work: () => void): void {
+    const { time, ran } = this;
+    work();
+    this.time = time;
+    this.ran = ran;
+  }
+
   /** Converts a time of `performance.now`. */
   timeOf(elapsedMs: number): number {
     return elapsedMs * 1e6 + this.#offset;

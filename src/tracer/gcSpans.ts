@@ -37,13 +37,8 @@ export function installGcSpans(recorder: Recorder): void {
   observer.observe({ entryTypes: ['gc'] });
 }
 
-/** Restores the clock's last reading: the event loop may have waited since, and the program did not run. */
 function record(recorder: Recorder, entry: GcEntry): void {
   if (entry.entryType !== 'gc') return;
-  const { clock } = recorder;
-  const { time, ran } = clock;
   const startedAgoNs = (elapsedMs() - entry.startTime) * 1e6;
-  recorder.span(gc, startedAgoNs, entry.duration * 1e6, names[entry.detail?.kind ?? 0] ?? '');
-  clock.time = time;
-  clock.ran = ran;
+  recorder.clock.keepingReading(() => recorder.span(gc, startedAgoNs, entry.duration * 1e6, names[entry.detail?.kind ?? 0] ?? ''));
 }

@@ -50,22 +50,21 @@ export class LoopCounters {
     ];
   }
 
-  /** Samples each counter, unless the last samples are too recent. Restores the clock's last reading: the program did not run. */
+  /** Samples each counter, unless the last samples are too recent. */
   sample(): void {
     const { clock } = this.#recorder;
-    const { time, ran } = clock;
-    const nowNs = clock.read();
+    clock.keepingReading(() => this.#sampleAt(clock.read()));
+  }
+
+  #sampleAt(nowNs: number): void {
     const passedNs = nowNs - this.#lastNs;
-    if (passedNs >= minIntervalNs) {
-      this.#lastNs = nowNs;
-      // No `for…of`, because the program may have replaced the array iterator.
-      for (let index = 0; index < this.#series.length; index++) {
-        const value = this.#series[index]![1](passedNs);
-        this.#recorder.begin().sample(nowNs, index + 1, value);
-      }
+    if (passedNs < minIntervalNs) return;
+    this.#lastNs = nowNs;
+    // No `for…of`, because the program may have replaced the array iterator.
+    for (let index = 0; index < this.#series.length; index++) {
+      const value = this.#series[index]![1](passedNs);
+      this.#recorder.begin().sample(nowNs, index + 1, value);
     }
-    clock.time = time;
-    clock.ran = ran;
   }
 
   #eventLoopUtilization(): number {

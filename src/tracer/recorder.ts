@@ -189,6 +189,11 @@ export class Recorder extends TaskRecorder {
     };
   }
 
+  /** The id of the activity that was started last. */
+  get lastActivity(): number {
+    return this.#activities;
+  }
+
   /** Whether some records exist only in memory. */
   get hasUnwritten(): boolean {
     return this.#segments.hasUnwritten;

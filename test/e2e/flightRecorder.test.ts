@@ -15,6 +15,7 @@ import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { allNodes } from '../support/nodes.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
+import { programs } from './support/runs.ts';
 
 const files = {
   'server.cjs': `
@@ -89,7 +90,7 @@ describe('a program under register', () => {
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
     const findings = collectFindings(stall).filter(
-      ({ rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await' && rule !== 'never-settled',
+      ({ id, rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await' && id !== 'openRequest GET /hang',
     );
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
@@ -133,7 +134,30 @@ describe('a program under register', () => {
     const trace = await savedOn(cwd, 'slow-request');
     expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
     const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
-    expect(findings).toMatchObject([{ id: 'openRequest GET /hang', location: { line: 10 } }]);
+    const place = { location: { line: 10 } };
+    expect(findings).toMatchObject([{ id: 'openRequest GET /hang', ...(level === 'full' ? place : { location: null, related: [place] }) }]);
+  });
+
+  it.each(['full', 'watch'])('reports only requests without a response, and no line of another one, at level %s', async (level) => {
+    const cwd = makeFolder({});
+    const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
+    expect(await server.output('ready')).toContain('ready true');
+    await runCli(cwd, 'save', String(server.child.pid));
+    const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
+    expect(findings).toMatchObject([{ id: 'openRequest POST /upload' }, { id: 'openRequest GET /poll', location: null }]);
+  });
+
+  it('reports a request that was open before a pause', async () => {
+    const cwd = makeFolder(files);
+    const server = startRegistered(cwd, '');
+    void request(server, '/hang');
+    for (const command of ['pause', 'resume', 'save']) {
+      for (let round = 0; round < 2; round++) await request(server, '/slow');
+      await runCli(cwd, command, String(server.child.pid));
+    }
+    const trace = await savedOn(cwd, 'command');
+    expect(trace.header.gaps).toEqual([expect.stringContaining('recording was paused')]);
+    expect(collectFindings(trace).map(({ id }) => id)).toContain('openRequest GET /hang');
   });
 
   it.each(allNodes)('saves one trace with its worker and child if it fails, in Node $version', async ({ path }) => {

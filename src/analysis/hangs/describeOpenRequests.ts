@@ -1,102 +1,124 @@
-// Describes the requests that were open for long at the end of a trace, where the wait-for graph can't: the program still ran, or their
-// start has expired.
+// Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: the program still
+// ran, or records are missing since their start.
 
 import type { SpanIndex, WaitIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import { openWaitOf } from '../../model/taskHistory.ts';
+import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { translatableText } from '../../model/translatableText.ts';
-import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes, eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { findingId } from '../finding.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../rule.ts';
 import { isSavedEnd } from '../savedEnd.ts';
 import { nameOfTask } from './describeWaits.ts';
-import { activityAtCreation, longWaitNs, resumedAt } from './overdue.ts';
+import { activityAtCreation, hasGapSinceStart, longWaitNs } from './overdue.ts';
 
+const maxRoutes = 20;
 const maxChain = 8;
-/** Node.js calls the handler right after the start of a request. A function that is called later may belong to other work. */
-const maxHandlerDelayNs = 20e6;
+const maxSearchedEvents = 500;
 
-/** One finding for each route, the oldest first. O(spans), and O(tasks) if there is one. */
+/** One finding for each route, the oldest first. O(spans). */
 export function describeOpenRequests(trace: Trace): readonly Found[] {
   const { header, spans } = trace;
   if (header.ended === null && !isSavedEnd(header)) return [];
+  const blockedSince = new Map(header.endlessStalls?.map(({ pid, startNs }) => [pid, startNs]));
   const open: SpanIndex[] = [];
-  for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span)) open.push(span);
-  if (open.length === 0) return [];
+  for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span, blockedSince)) open.push(span);
   open.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
-  const waits = handlerWaits(trace);
-  const routes = Map.groupBy(open, (span) => spans.name[span]);
-  return Array.from(routes.values(), (alike) => describe(trace, alike, chainOf(trace, waits.get(alike[0]) ?? -1)));
+  const routes = [...Map.groupBy(open, (span) => spans.name[span]).values()];
+  return routes.slice(0, maxRoutes).map((alike) => describe(trace, alike));
 }
 
-function isLongOpen(trace: Trace, span: SpanIndex): boolean {
+/** `blockedSince`: by pid. The time in which the event loop was blocked does not count. */
+function isLongOpen(trace: Trace, span: SpanIndex, blockedSince: ReadonlyMap<number, Nanoseconds>): boolean {
   const { header, spans, threads } = trace;
   if (spanKinds[spans.kind[span]] !== 'request' || activityOutcomes[spans.outcome[span]] !== 'unfinished') return false;
-  const [thread, startNs] = [spans.thread[span], spans.startNs.at(span)];
+  const thread = threads[spans.thread[span]];
   const endNs = endOf(trace, span);
-  // It has lost its connection, or its thread has ended.
-  if (endNs < (header.ended === null ? header.durationNs : threads[thread].endNs)) return false;
-  // A blocked event loop is the reason for the rest.
-  const stall = header.endlessStalls?.find(({ pid }) => pid === threads[thread].pid);
-  return Math.min(endNs, stall?.startNs ?? endNs) - startNs >= longWaitNs && (header.ended === null || startNs < resumedAt(trace, thread));
+  const hasResponse = spans.detail[span] !== 0;
+  const isOpenAtEnd = endNs >= (header.ended === null ? header.durationNs : thread.endNs);
+  if (hasResponse || !isOpenAtEnd || (header.ended !== null && !hasGapSinceStart(trace, span))) return false;
+  return Math.min(endNs, blockedSince.get(thread.pid) ?? endNs) - spans.startNs.at(span) >= longWaitNs;
 }
 
-function endOf({ header, spans }: Trace, span: SpanIndex): number {
+function endOf({ header, spans }: Trace, span: SpanIndex): Nanoseconds {
   return Number.isNaN(spans.endNs.at(span)) ? header.durationNs : spans.endNs.at(span);
 }
 
-/** By request: the long open wait of the first async function that was called for it and has one. */
-function handlerWaits(trace: Trace): ReadonlyMap<SpanIndex, WaitIndex> {
-  const { header, spans, tasks, waits } = trace;
-  const found = new Map<SpanIndex, WaitIndex>();
-  for (let task = 0; task < tasks.count; task++) {
-    const wait = taskKinds[tasks.kind[task]] === 'async function' && tasks.createEvent[task] >= 0 ? openWaitOf(trace, task) : -1;
-    if (wait < 0 || waits.source[wait] === 0 || header.durationNs - waits.startNs.at(wait) < longWaitNs) continue;
-    const span = activityAtCreation(trace, task);
-    if (span >= 0 && !found.has(span) && tasks.createdNs.at(task) - spans.startNs.at(span) < maxHandlerDelayNs) found.set(span, wait);
-  }
-  return found;
-}
-
-/** The wait and those of the functions that it awaits, the innermost first. */
-function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
-  const { awaited, source } = trace.waits;
-  const chain: WaitIndex[] = [];
-  for (
-    let wait = outermost;
-    source[wait] > 0 && chain.length < maxChain;
-    wait = awaited[wait] < 0 ? -1 : openWaitOf(trace, awaited[wait])
-  ) {
-    if (taskKinds[trace.tasks.kind[trace.waits.task[wait]]] === 'async function') chain.unshift(wait);
-    else break;
-  }
-  return chain;
-}
-
-function describe(trace: Trace, alike: readonly SpanIndex[], [inner, ...callers]: readonly WaitIndex[]): Found {
-  const { spans, strings, waits } = trace;
+function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
+  const { spans, strings } = trace;
   const [oldest] = alike;
   const route = strings[spans.name[oldest]];
   const [ns, count] = [endOf(trace, oldest) - spans.startNs.at(oldest), alike.length];
-  const waiterOf = (wait: WaitIndex): string => nameOfTask(trace, waits.task[wait]);
+  const hasGap = hasGapSinceStart(trace, oldest);
   return {
+    ...describeWaits(trace, oldest, hasGap ? [] : chainOf(trace, waitOfHandler(trace, oldest))),
     id: findingId('openRequest', null, route),
     severity: 'information',
-    name: inner === undefined ? '' : waiterOf(inner),
-    location: inner === undefined ? null : sourceLocation(trace, waits.source[inner]),
     count,
     message:
       count === 1
         ? translatableText('{0} was still open after {1}.', route, { ns })
         : translatableText('{2} requests to {0} were still open, the oldest after {1}.', route, { ns }, { count }),
-    ...(spans.startNs.at(oldest) < resumedAt(trace, spans.thread[oldest]) && {
-      suggestion: translatableText('The trace does not have its start. To see where it waits, record with --save-on slow-request.'),
+    ...(hasGap && {
+      suggestion: translatableText('Records are missing since its start. To see where it waits, record with --save-on slow-request.'),
     }),
     evidence: alike.map((index) => ({ kind: 'span', index })),
-    related: callers.flatMap((wait) =>
-      relatedAt(trace, waits.source[wait], translatableText('{0} is waiting for it here', capitalizedFunctionName(waiterOf(wait)))),
-    ),
   };
+}
+
+/** At level `watch`, other callbacks can run without a record. A call may then belong to other work, so only its time is stated. */
+function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitIndex[]): Pick<Found, 'name' | 'location' | 'related'> {
+  const { header, spans, tasks, waits } = trace;
+  const nameOf = (wait: WaitIndex): string => nameOfTask(trace, waits.task[wait]);
+  const related = (wait: WaitIndex): Found['related'] => {
+    const name = capitalizedFunctionName(nameOf(wait));
+    const ns = tasks.createdNs.at(waits.task[wait]) - spans.startNs.at(request);
+    const message =
+      header.level === 'full'
+        ? translatableText('{0} is waiting for it here', name)
+        : translatableText('{0} was called {1} after the request arrived, and is waiting here', name, { ns });
+    return relatedAt(trace, waits.source[wait], message);
+  };
+  if (chain.length === 0 || header.level !== 'full') return { name: '', location: null, related: chain.flatMap(related) };
+  return { name: nameOf(chain[0]), location: sourceLocation(trace, waits.source[chain[0]]), related: chain.slice(1).flatMap(related) };
+}
+
+/**
+ * The long open wait of the first async function that was called after the start of the request and has one; −1 if there is none. Nothing
+ * else may have arrived or resumed in between.
+ */
+function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
+  const { events, header, spans, tasks, threads, waits } = trace;
+  const [thread, startNs] = [threads[spans.thread[request]], spans.startNs.at(request)];
+  const first = countEventsBefore(trace, thread, startNs) + 1;
+  for (let sequence = first; sequence <= Math.min(thread.eventCount, first + maxSearchedEvents); sequence++) {
+    const event = eventAt(thread, sequence);
+    const [kind, task] = [eventKinds[events.kind[event]], events.task[event]];
+    const isOtherWork = kind === 'receive' || (kind === 'wake' && tasks.createdNs.at(task) < startNs);
+    if (isOtherWork || events.timeNs.at(event) - startNs > longWaitNs) break;
+    const wait = kind === 'create' && activityAtCreation(trace, task) === request ? openWaitOf(trace, task) : -1;
+    if (isAwait(trace, wait) && header.durationNs - waits.startNs.at(wait) >= longWaitNs) return wait;
+  }
+  return -1;
+}
+
+/** The wait and those of the functions that it awaits, the innermost first. */
+function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
+  const { awaited } = trace.waits;
+  const chain: WaitIndex[] = [];
+  for (
+    let wait = outermost;
+    isAwait(trace, wait) && chain.length < maxChain;
+    wait = awaited[wait] < 0 ? -1 : openWaitOf(trace, awaited[wait])
+  )
+    chain.unshift(wait);
+  return chain;
+}
+
+function isAwait({ tasks, waits }: Trace, wait: WaitIndex): boolean {
+  return wait >= 0 && waits.source[wait] !== 0 && taskKinds[tasks.kind[waits.task[wait]]] === 'async function';
 }

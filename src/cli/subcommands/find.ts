@@ -66,7 +66,7 @@ function findSections({ threads }: RecordedRun, id: string): readonly TimeRange[
       if (Buffer.from(payload.buffer, payload.byteOffset, payload.length).includes(id)) starts.add(sectionNs);
     }
   }
-  // The section before tells when a request has started that is not among those which this one repeats.
+  // A section repeats only the oldest open requests. The others may have started in the section before.
   return [...starts].map((startNs) => ({ fromNs: Math.max(0, startNs - 1), toNs: startNs + 1 }));
 }
 

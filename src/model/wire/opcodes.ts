@@ -49,6 +49,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   activityEnd: { opcode: 67, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned', 'byte', 'text'] },
   lateActivityStart: { opcode: 100, fields: ['time', 'unsigned', 'byte', 'text', 'rounded'] },
   traceId: { opcode: 101, fields: ['unsigned', 'text'] },
+  activityDetail: { opcode: 102, fields: ['unsigned', 'text'] },
   observation: { opcode: 68, fields: ['time', 'byte', 'unsigned', 'unsigned', 'unsigned', 'text'] },
   shared: { opcode: 70, fields: ['unsigned', 'text'] },
   sharedInMessage: { opcode: 71, fields: ['ids'] },

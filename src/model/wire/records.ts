@@ -208,6 +208,8 @@ export interface Records {
   activityEnd(time: Nanoseconds, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void;
   /** As {@link activityStart}, for an activity that started `startedAgo` nanoseconds before `time`. */
   lateActivityStart(time: Nanoseconds, id: number, kind: number, name: string, startedAgo: number): void;
+  /** What is known about an open activity so far: the status of a response that has begun. */
+  activityDetail(id: number, detail: string): void;
   /** The activity `id`, whose end follows, is part of this distributed trace. */
   traceId(id: number, traceId: string): void;
   /** A fact for the rules. `kind`: code in `observationKinds`, which documents the other fields. */

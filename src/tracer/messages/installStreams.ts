@@ -159,9 +159,9 @@ function createPrototypePatcher(dependencies: PatchDependencies): (handle: objec
       if (patched.has(owner)) continue;
       patched.add(owner);
       for (let index = 0; index < writeNames.length; index++) patchWrite(owner, writeNames[index]!, dependencies);
-      patchClose(owner, dependencies);
-      patchEnd(owner, 'reset', dependencies);
-      patchEnd(owner, 'shutdown', dependencies);
+      patchClose(owner, 'close', dependencies);
+      patchClose(owner, 'reset', dependencies);
+      patchShutdown(owner, dependencies);
       patchConnect(owner, dependencies);
       patchOpen(owner, dependencies);
     }
@@ -189,9 +189,9 @@ function patchWrite(owner: object, name: string, dependencies: PatchDependencies
   });
 }
 
-function patchClose(owner: object, dependencies: PatchDependencies): void {
+function patchClose(owner: object, name: string, dependencies: PatchDependencies): void {
   const { streams, servers, pipes, recorder, resources, registerPatch, onClose, onEnd } = dependencies;
-  replaceFunction(owner, 'close', registerPatch, () => ({
+  replaceFunction(owner, name, registerPatch, () => ({
     apply(target, handle: object, args) {
       const stream = streams.of(handle);
       if (stream !== undefined) guarded(() => streams.closing(stream, pipes.isConnection(handle)));
@@ -205,8 +205,8 @@ function patchClose(owner: object, dependencies: PatchDependencies): void {
   }));
 }
 
-function patchEnd(owner: object, name: string, { registerPatch, onEnd }: PatchDependencies): void {
-  replaceFunction(owner, name, registerPatch, () => ({
+function patchShutdown(owner: object, { registerPatch, onEnd }: PatchDependencies): void {
+  replaceFunction(owner, 'shutdown', registerPatch, () => ({
     apply(target, handle: object, args) {
       guarded(() => onEnd(handle));
       return apply(target, handle, args);

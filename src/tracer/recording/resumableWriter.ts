@@ -17,9 +17,10 @@ interface OpenActivity {
   readonly kind: number;
   readonly name: string;
   readonly startNs: number;
+  detail: string;
 }
 
-/** A new file repeats this many open activities, the oldest. */
+/** A checkpoint repeats this many open activities, the oldest. */
 const maxRepeatedActivities = 1000;
 
 interface SeriesDefinition {
@@ -102,7 +103,7 @@ export class ResumableWriter extends RecordWriter {
       makeRoom(key.length * 3);
       this.endpointSnapshot(id, transport, key, sent, received);
     });
-    if (all) this.#repeatActivities(time, makeRoom);
+    this.#repeatActivities(time, makeRoom);
     makeRoom(0);
     if (this.#level === 'watch') super.watchStart(time);
     else if (this.#level !== undefined) super.lookStart(time, this.#level);
@@ -110,21 +111,29 @@ export class ResumableWriter extends RecordWriter {
 
   #repeatActivities(time: number, makeRoom: MakeRoom): void {
     let rest = maxRepeatedActivities;
-    this.#openActivities.forEach(({ kind, name, startNs }, id) => {
+    this.#openActivities.forEach(({ kind, name, startNs, detail }, id) => {
       if (rest-- <= 0) return;
       makeRoom(name.length * 3);
       super.lateActivityStart(time, id, kind, name, time - startNs);
+      makeRoom(detail.length * 3);
+      if (detail !== '') super.activityDetail(id, detail);
     });
   }
 
   override activityStart(time: number, id: number, kind: number, name: string): void {
     super.activityStart(time, id, kind, name);
-    this.#openActivities.set(id, { kind, name, startNs: time });
+    this.#openActivities.set(id, { kind, name, startNs: time, detail: '' });
   }
 
   override lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
     super.lateActivityStart(time, id, kind, name, startedAgo);
-    this.#openActivities.set(id, { kind, name, startNs: time - startedAgo });
+    this.#openActivities.set(id, { kind, name, startNs: time - startedAgo, detail: '' });
+  }
+
+  override activityDetail(id: number, detail: string): void {
+    super.activityDetail(id, detail);
+    const activity = this.#openActivities.get(id);
+    if (activity !== undefined) activity.detail = detail;
   }
 
   override activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {

@@ -19,8 +19,10 @@ export interface OpenRequest {
   readonly startNs: number;
   /** Undefined while the request has no record, because it was over the budget. */
   end: ((result: ActivityResult) => void) | undefined;
-  /** Whether it was reported as a trigger before its end. */
-  isReported: boolean;
+  /** The id of its activity, if it has one. */
+  activity: number;
+  /** Whether it needs no more checks: it was a trigger, or the start of its response is recorded. */
+  isExplained: boolean;
   /** The request behind it on the same connection. */
   next: OpenRequest | undefined;
 }
@@ -33,6 +35,10 @@ export class Connection extends ReturnsItsArgument {
 
   /** The connections that had an open request since the last call of {@link forEachOldest}. */
   static readonly #listed = new Set<Connection>();
+
+  static get listedCount(): number {
+    return Connection.#listed.size;
+  }
 
   static append(handle: object, open: OpenRequest): void {
     const connection = #first in handle ? handle : new Connection(handle);
@@ -64,10 +70,10 @@ export class Connection extends ReturnsItsArgument {
   }
 
   /** Calls `visit` with the oldest request of each connection of the thread. O(listed connections). */
-  static forEachOldest(visit: (open: OpenRequest) => void): void {
+  static forEachOldest(visit: (open: OpenRequest, handle: object) => void): void {
     Connection.#listed.forEach((connection) => {
       if (connection.#first === undefined) Connection.#unlist(connection);
-      else visit(connection.#first);
+      else visit(connection.#first, connection);
     });
   }
 

@@ -13,8 +13,8 @@ import { traceIdOf } from './traceContext.ts';
 const slowNs = 100e6;
 /** A request that took longer than this causes a closer look. */
 const verySlowNs = 500e6;
-/** Minimum interval between two checks of all open requests. */
-const checkIntervalNs = 250e6;
+/** Limits the checks of open requests to about 0.2% of the time. */
+const intervalPerConnectionNs = 50_000;
 
 export class Requests {
   readonly #recorder: Recorder;
@@ -47,22 +47,39 @@ export class Requests {
   /** To be called shortly after the program has run. Records and reports the requests that take long, because they may never end. */
   checkOpen(): void {
     const { clock } = this.#recorder;
-    const { time, ran } = clock;
+    const { time } = clock;
     if (time < this.#nextCheckNs) return;
-    this.#nextCheckNs = time + checkIntervalNs;
-    Connection.forEachOldest((open) => this.#checkAge(open, time - open.startNs));
-    // The program did not run.
-    Object.assign(clock, { time, ran });
+    this.#nextCheckNs = time + Connection.listedCount * intervalPerConnectionNs;
+    clock.keepingReading(() =>
+      Connection.forEachOldest((open, handle) => {
+        // The socket was closed in a way that no patch has seen.
+        if (open.exchange.socket._handle) this.#checkAge(open, time - open.startNs);
+        else this.closing(handle);
+      }),
+    );
   }
 
   #checkAge(open: OpenRequest, ageNs: number): void {
     const recorder = this.#recorder;
-    const isTrigger = !open.isReported && recorder.triggers.isOverdueRequest(ageNs) && !dataProperty(open.exchange.response, '_header');
-    if (!isTrigger && !(open.end === undefined && ageNs > slowNs && this.#mayRecordLate(recorder.clock.time))) return;
-    const name = this.#nameOf(open.exchange, pathOf(open.url));
-    open.end ??= recorder.startActivity('request', name, open.startNs);
-    open.isReported ||= isTrigger;
-    if (isTrigger) recorder.triggers.onOpenRequest(ageNs, name);
+    if (open.isExplained) return;
+    if (open.end === undefined && ageNs > slowNs && this.#mayRecordLate(recorder.clock.time)) this.#recordLate(open);
+    const { response } = open.exchange;
+    if (dataProperty(response, '_header')) {
+      // A stream of events or a download.
+      if (open.end === undefined) return;
+      const detail = `HTTP ${response.statusCode}`;
+      recorder.begin(detail.length).activityDetail(open.activity, detail);
+      open.isExplained = true;
+    } else if (recorder.triggers.isOverdueRequest(ageNs)) {
+      if (open.end === undefined) this.#recordLate(open);
+      recorder.triggers.onOpenRequest(ageNs, this.#nameOf(open.exchange, pathOf(open.url)));
+      open.isExplained = true;
+    }
+  }
+
+  #recordLate(open: OpenRequest): void {
+    open.end = this.#recorder.startActivity('request', this.#nameOf(open.exchange, pathOf(open.url)), open.startNs);
+    open.activity = this.#recorder.lastActivity;
   }
 
   #start(exchange: Exchange): void {
@@ -75,7 +92,7 @@ export class Requests {
     const end = this.#mayRecord(startNs)
       ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
       : undefined;
-    Connection.append(handle, { exchange, url, startNs, end, isReported: false, next: undefined });
+    Connection.append(handle, { exchange, url, startNs, end, activity: this.#recorder.lastActivity, isExplained: false, next: undefined });
   }
 
   #finish({ request, socket }: Exchange): void {

@@ -176,6 +176,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   },
   activityEnd: { 'failed tests': each((at) => ['activityEnd', 1, 1, span('test'), name(at), 1, 3, '']) },
   lateActivityStart: { 'late requests': same(['lateActivityStart', 1, 1, span('request'), '', 100]) },
+  activityDetail: { 'details of activities': { repeat: (at) => [['activityDetail', 1, name(at)]] } },
   traceId: {
     'trace ids': {
       repeat: (at) => [

@@ -4,7 +4,8 @@ import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 
 async function waitForWork(): Promise<void> {
   parentPort?.postMessage('ready');
-  await new Promise((resume) => setTimeout(resume, 60_000));
+  parentPort?.on('message', () => {});
+  await new Promise(() => {});
 }
 
 if (isMainThread) {
