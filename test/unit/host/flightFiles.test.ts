@@ -79,7 +79,10 @@ describe.runIf(process.platform !== 'win32')('if no byte can be written to a fil
   }
 
   it('a thread still reports its trigger', () => {
-    const folder = runWithoutSpace('tracer/triggers.ts', `new own.Triggers('.', { time: 1 }, { error: 0 }).onError('no space')`);
+    const folder = runWithoutSpace(
+      'tracer/triggers.ts',
+      `new own.Triggers('.', { time: 1 }, { saveOn: { error: 0 } }).onError('no space')`,
+    );
     expect(readTrigger(folder, 'error')).toMatchObject({ detail: 'no space' });
   });
 
