@@ -144,7 +144,11 @@ describe('a program under register', () => {
     expect(await server.output('ready')).toContain('ready true');
     await runCli(cwd, 'save', String(server.child.pid));
     const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
-    expect(findings).toMatchObject([{ id: 'openRequest POST /upload' }, { id: 'openRequest GET /poll', location: null }]);
+    expect(findings).toMatchObject([
+      { id: 'openRequest GET /delegated', name: level === 'full' ? 'upload' : '' },
+      { id: 'openRequest POST /upload' },
+      { id: 'openRequest GET /poll', location: null },
+    ]);
   });
 
   it('reports a request that was open before a pause', async () => {

@@ -108,7 +108,7 @@ function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
 
 /** The wait and those of the functions that it awaits, the innermost first. */
 function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
-  const { awaited } = trace.waits;
+  const { awaited, source } = trace.waits;
   const chain: WaitIndex[] = [];
   for (
     let wait = outermost;
@@ -116,9 +116,10 @@ function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
     wait = awaited[wait] < 0 ? -1 : openWaitOf(trace, awaited[wait])
   )
     chain.unshift(wait);
-  return chain;
+  // A function that has returned a promise waits at no line.
+  return chain.filter((wait) => source[wait] !== 0);
 }
 
 function isAwait({ tasks, waits }: Trace, wait: WaitIndex): boolean {
-  return wait >= 0 && waits.source[wait] !== 0 && taskKinds[tasks.kind[waits.task[wait]]] === 'async function';
+  return wait >= 0 && taskKinds[tasks.kind[waits.task[wait]]] === 'async function';
 }

@@ -8,6 +8,10 @@ async function upload() {
   await new Promise(() => {});
 }
 
+async function delegate() {
+  return upload();
+}
+
 let reset;
 const server = http.createServer((request, response) => {
   if (request.url === '/reset') {
@@ -15,6 +19,7 @@ const server = http.createServer((request, response) => {
     request.socket.resetAndDestroy();
   }
   if (request.url === '/events') response.writeHead(200).write('data: 1\n\n');
+  if (request.url === '/delegated') void delegate();
   if (request.url === '/upload') request.resume().on('end', upload);
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -28,6 +33,7 @@ async function send(line, headers = '') {
 
 await send('GET /reset');
 await send('GET /events');
+await send('GET /delegated');
 const uploader = await send('POST /upload', 'Content-Length: 1\r\n');
 // The handler of the upload is the next async function that is called after this request.
 server.once('request', () => uploader.write('x'));
