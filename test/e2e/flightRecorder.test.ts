@@ -1,4 +1,4 @@
-// The flight recorder: triggers save traces of a server, with the launcher and with `trace-concurrency/register`.
+// The flight recorder: triggers save traces of a server, with the launcher and with `register`. Long because all tests share that server.
 
 import { chmodSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
