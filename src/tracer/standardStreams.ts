@@ -66,12 +66,14 @@ function observeWrites(prototype: object, registerPatch: RegisterPatch, report: 
   const original: unknown = Reflect.get(prototype, 'write');
   if (typeof original !== 'function') return;
   // Not a proxy: if the stream is a pipe, this runs for each write to any socket.
-  const replacement = withPropertiesOf(original, function (this: unknown, ...args: never[]) {
+  function replacement(this: unknown, ...args: never[]): unknown {
     report(this, args[0], args[1]);
     const write = property === undefined ? (parent as { write: Method }).write : original;
-    return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(write, this, args));
-  });
-  if (property === undefined) registerPatch(replacement, original);
-  else mimicOriginal(original, replacement, registerPatch);
+    return withRaisedStackTraceLimit(tracerFrames, true, () => Reflect.apply(write as Method, this, args));
+  }
+  // A base class may keep the original, so each needs a `prototype` whose `constructor` refers back to it.
+  const { prototype: own } = replacement;
+  withPropertiesOf(original, replacement).prototype = own;
+  registerPatch(replacement, original);
   Reflect.defineProperty(prototype, 'write', { configurable: true, enumerable: true, writable: true, ...property, value: replacement });
 }

@@ -15,6 +15,7 @@ function describe(stream) {
     own: Object.getOwnPropertyNames(stream).sort(),
     enumerable: inherited.sort(),
     write: [stream.write.name, stream.write.length, String(stream.write)],
+    isConstructor: stream.write.prototype.constructor === stream.write,
   };
 }
 
@@ -42,6 +43,7 @@ function stackOf(stream) {
 
 const report = JSON.stringify({
   streams: [describe(process.stdout), describe(process.stderr)],
+  isBaseConstructor: Duplex.prototype.write.prototype.constructor === Duplex.prototype.write,
   lengths: replaceInherited(),
   stack: stackOf(process.stdout),
 });
