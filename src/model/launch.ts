@@ -133,6 +133,9 @@ export interface RunManifest {
   readonly savedNs?: number;
 }
 
+/** Node.js exits with this code if nothing is left that could end a top-level `await`. */
+export const unsettledExitCode = 13;
+
 /** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */
 export const unknownSignal = 'unknown';
 

@@ -1,7 +1,7 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
 import { observationKinds } from '../model/kinds/observationKinds.ts';
-import type { RunManifest, ThreadHeader } from '../model/launch.ts';
+import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
 import type { IgnoredPromise } from '../model/promiseFacts.ts';
 import { topLevelName } from '../model/userCode.ts';
@@ -63,8 +63,8 @@ const gapKind = codeOf(spanKinds, 'gap');
 const broadcastTransport = codeOf(transports, 'broadcastChannel');
 const stallKind = codeOf(spanKinds, 'stall');
 const bytesBetweenChecks = 4096;
-/** Exit codes of Node.js when nothing is left to do: 13 if top-level code is still waiting. */
-const idleExitCodes: ReadonlySet<number> = new Set([0, 13]);
+/** Exit codes of Node.js when nothing is left to do. */
+const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
 
 /**
  * Replays the frames of one thread, in order. Its state can be assembled into a trace at any time between two frames.

@@ -1,6 +1,7 @@
 // Follows the tasks that the program needed through the wait-for graph, to the waits for something outside of it.
 
 import type { PendingPromiseIndex, TaskIndex } from '../../model/indexes.ts';
+import { unsettledExitCode } from '../../model/launch.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/pendingPromise.ts';
 import type { Trace } from '../../model/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -31,7 +32,6 @@ export interface Unsettled {
 
 /** The most important first. */
 const endings: readonly Ending[] = ['exitedEarly', 'timedOut', 'finished', 'stopped'];
-const unsettledTopLevelAwait = 13;
 /** Programs wait for these until they are stopped. */
 const shutdownEvent = /^(?:SIG[A-Z]+|close|abort|disconnect)$/;
 
@@ -70,7 +70,7 @@ function endingOf(graph: WaitGraph, node: WaitNode): Ending | null {
   if (activity === 'timedOut') return activity;
   if (!isFinished) return activity !== null || (trace.header.ended?.signal != null && exitCode === null) ? 'stopped' : null;
   if (!complete) return null;
-  return exitCode === unsettledTopLevelAwait && taskKinds[trace.tasks.kind[task]] === 'root' ? 'exitedEarly' : 'finished';
+  return exitCode === unsettledExitCode && taskKinds[trace.tasks.kind[task]] === 'root' ? 'exitedEarly' : 'finished';
 }
 
 /** What is stuck, and the code inside of a lock that a task waits for. */

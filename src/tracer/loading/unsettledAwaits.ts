@@ -4,7 +4,7 @@
 // prints the warning first, and sets the exit code that Node would set.
 
 import { pathToFileURL } from 'node:url';
-import { runtimeGlobal } from '../../model/launch.ts';
+import { runtimeGlobal, unsettledExitCode } from '../../model/launch.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
 import { Module } from '../nodeModules.ts';
 import { realpathSync, writeSync } from '../originalFs.ts';
@@ -18,8 +18,6 @@ const nextTick = process.nextTick.bind(process);
 const areWarningsOn: boolean =
   process.env['NODE_NO_WARNINGS'] !== '1' &&
   ![...process.execArgv, process.env.NODE_OPTIONS].some((argument) => argument?.includes('--no-warnings'));
-/** Node's exit code for an unsettled top-level await. */
-const unsettledExitCode = 13;
 
 interface UnsettledAwait {
   readonly file: LoadedFile;

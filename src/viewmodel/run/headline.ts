@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../analysis/finding.ts';
 import { runDuration } from '../../model/excerpt.ts';
-import { isDetached } from '../../model/launch.ts';
+import { isDetached, unsettledExitCode } from '../../model/launch.ts';
 import { shortLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
@@ -46,9 +46,9 @@ function describeBug(findings: readonly Finding[], duration: string): string | n
   return has('not-awaited') ? t('Ran for {0}, with a call that was not awaited', duration) : null;
 }
 
-/** Node.js exits with code 13 if nothing can end a top-level `await`. The finding rules out a program's own code 13. */
+/** Whether a top-level `await` never ended. The finding rules out that the program has set the same exit code itself. */
 export function gotStuck({ header }: Trace, findings: readonly Finding[]): boolean {
-  return header.ended?.code === 13 && findings.some(({ rule }) => hangRules.includes(rule));
+  return header.ended?.code === unsettledExitCode && findings.some(({ rule }) => hangRules.includes(rule));
 }
 
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
