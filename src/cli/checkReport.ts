@@ -4,6 +4,7 @@ import { timeOfEvidence } from '../analysis/evidenceTime.ts';
 import type { Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
 import { criticalPath } from '../analysis/path/criticalPath.ts';
+import { endsArbitrarily } from '../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../analysis/path/predictions.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
@@ -12,7 +13,6 @@ import type { RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { formatDuration } from '../text/format.ts';
 import { translateText } from '../text/translate.ts';
 import { describeOutcome } from './outcome.ts';
@@ -84,12 +84,6 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...missingTexts(trace.header),
     ],
   };
-}
-
-/** Whether the path to the end of the trace says nothing: it is a part of a run that continued, or mostly a server's waits for clients. */
-function endsArbitrarily({ header, spans }: Trace): boolean {
-  if (header.trigger !== undefined && header.ended === null) return true;
-  return (header.trigger !== undefined || header.excerpt !== null) && [...spans.kind].includes(codeOf(spanKinds, 'request'));
 }
 
 export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {

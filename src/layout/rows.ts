@@ -3,7 +3,7 @@
 import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
 import type { Grouping } from './calls/taskGroup.ts';
 import { addActivityRows } from './rows/addActivityRows.ts';
-import { addCounterRows } from './rows/addCounterRows.ts';
+import { addCounterRows, addFullHeapRows } from './rows/addCounterRows.ts';
 import { addFunctionRows } from './rows/addFunctionRows.ts';
 import { addThreadRows } from './rows/addThreadRows.ts';
 import { RowBuilder } from './rows/rowBuilder.ts';
@@ -28,6 +28,7 @@ export const defaultRowOptions: RowOptions = {
 export function layoutRows(index: TraceIndex, options: RowOptions, earlier?: RowLayout): RowLayout {
   const builder = new RowBuilder(index, options, earlier?.choices);
   addThreadRows(builder, index);
+  addFullHeapRows(builder, index);
   addActivityRows(builder, index);
   addFunctionRows(builder, index);
   addCounterRows(builder, index);

@@ -261,6 +261,8 @@ export interface MessageTable {
   readonly reason: Column<MessageIndex>;
   /** Address of the peer, which identifies a missing endpoint. */
   readonly peer: Column<MessageIndex, StringIndex>;
+  /** If the missing endpoint is known to be a client: the TCP port that it has connected to. Otherwise 0. */
+  readonly serverPort: Column<MessageIndex>;
 }
 
 export interface SpanTable {

@@ -83,7 +83,7 @@ export interface Traffic {
   readonly messages: number;
   /** Still in flight, or sent to a closed endpoint. */
   readonly unreceived: number;
-  /** A thread, a group of threads, or all unknown peers. */
+  /** A thread, a group of threads, or untraced peers: the clients of a port, an address, or the rest. */
   readonly nodes: readonly { readonly name: string; readonly hue: number }[];
   readonly links: readonly TrafficLink[];
 }

@@ -11,7 +11,7 @@ import { MessageRows } from './rows/messageRows.ts';
 import type { RunRows } from './rows/runRows.ts';
 import type { TraceTexts } from './traceTexts.ts';
 
-type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer'>;
+type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer' | 'serverPort'>;
 
 /** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
 export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
@@ -36,6 +36,7 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
     name: inOrder(name, order),
     reason: inOrder(rows.reason, order),
     peer: inOrder(rows.peer, order),
+    serverPort: inOrder(rows.serverPort, order),
   };
 }
 
@@ -47,6 +48,7 @@ function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts
     rows.name[row] = texts.intern(message.name);
     rows.reason[row] = codeOf(unmatchedReasons, message.reason);
     rows.peer[row] = texts.intern(message.peer);
+    rows.serverPort[row] = message.serverPort;
   };
   const { accepts, wakes } = pairMessages(metadata, (message, threads) => {
     const { sendThread, sendRow, receiveThread, receiveRow } = message;
@@ -54,7 +56,7 @@ function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts
     add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow]);
   });
   for (const { send, receive, reason } of wakes)
-    add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', reason }, send, receive);
+    add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive);
   return accepts;
 }
 

@@ -14,6 +14,7 @@ export function installExit(recorder: Recorder, registerPatch: RegisterPatch): v
     return proceed();
   });
   patchMethod(process, 'abort', registerPatch, (_self, _args, proceed) => {
+    guarded(() => recorder.begin().mark(recorder.now(), codeOf(markKinds, 'process.abort'), ''));
     recorder.flush();
     return proceed();
   });

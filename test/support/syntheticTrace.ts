@@ -250,6 +250,7 @@ function messagesOf(recording: Recording, name: number): Trace['messages'] {
     name: new Uint32Array(count).fill(name),
     reason: Uint8Array.from({ length: count }, (_, m) => reason(m)),
     peer: new Uint32Array(count),
+    serverPort: new Uint32Array(count),
   };
 }
 

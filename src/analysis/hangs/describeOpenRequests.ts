@@ -64,7 +64,9 @@ function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
         ? translatableText('{0} was still open after {1}.', route, { ns })
         : translatableText('{2} requests to {0} were still open, the oldest after {1}.', route, { ns }, { count }),
     ...(hasGap && {
-      suggestion: translatableText('Records are missing since its start. To see where it waits, record with --save-on slow-request.'),
+      suggestion: translatableText(
+        'The line at which it waits is unknown, because records are missing since its start. To get the line, record with --save-on slow-request=5s or a longer --keep.',
+      ),
     }),
     evidence: alike.map((index) => ({ kind: 'span', index })),
   };

@@ -1,5 +1,7 @@
-// The row "CPU", which compares the CPU time that the program wanted with what it got. All other counters are below it.
+// The row "CPU", which compares the CPU time that the program wanted with what it got. All other counters are below it,
+// except those that show why a process ran out of memory.
 
+import { findFullHeaps } from '../../analysis/fullHeaps.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { type CounterTrack, formatCounter } from '../counters/counterTracks.ts';
@@ -9,6 +11,20 @@ import type { NewRow, RowBuilder } from './rowBuilder.ts';
 
 const cpuSize = { height: 52, barTop: 8, barHeight: 38 };
 const maxExpandedProcesses = 4;
+const maxFullHeaps = 3;
+
+export function addFullHeapRows(builder: RowBuilder, index: TraceIndex): void {
+  if (findFullHeaps(index.trace).length > 0) builder.startSection(t('Memory'));
+  for (const lane of fullHeapLanes(index)) addCounter(builder, index, { kind: 'system', lane, ...cpuSize });
+}
+
+function fullHeapLanes({ trace }: TraceIndex): ReadonlySet<LaneIndex> {
+  return new Set(
+    findFullHeaps(trace)
+      .slice(-maxFullHeaps)
+      .map(({ lane }) => lane),
+  );
+}
 
 export function addCounterRows(builder: RowBuilder, index: TraceIndex): void {
   const {
@@ -36,8 +52,9 @@ export function addCounterRows(builder: RowBuilder, index: TraceIndex): void {
   }
 }
 
-function countersBelow({ trace, children }: TraceIndex, parent: LaneIndex): readonly LaneIndex[] {
-  return children[parent].filter((lane) => trace.lanes[lane].kind === 'system');
+function countersBelow(index: TraceIndex, parent: LaneIndex): readonly LaneIndex[] {
+  const shownAbove = fullHeapLanes(index);
+  return index.children[parent].filter((lane) => index.trace.lanes[lane].kind === 'system' && !shownAbove.has(lane));
 }
 
 /** Replay nests the lanes of counters at most three deep. */

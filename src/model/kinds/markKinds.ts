@@ -29,6 +29,7 @@ const rows = {
   'fs.read': { label: 'fs.read', isAlarm: false },
   /** The program ended the thread itself. */
   'process.exit': { label: 'process.exit', isAlarm: false },
+  'process.abort': { label: 'process.abort', isAlarm: true },
 } as const;
 
 export const markTraits: Readonly<Record<keyof typeof rows, MarkKindTraits>> = rows;

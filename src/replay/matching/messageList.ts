@@ -2,6 +2,7 @@
 
 import type { Transport, UnmatchedReason } from '../../model/vocabulary.ts';
 import type { MatchedAccept, MatchedMessage } from './messageOperations.ts';
+import { ServerPorts } from './serverPorts.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
 export interface MessageFacts {
@@ -27,6 +28,7 @@ export interface ConnectionSink extends MessageSink {
 export class MessageCreator implements ConnectionSink {
   readonly #add: (message: MatchedMessage) => void;
   readonly #addAccept: ((accept: MatchedAccept) => void) | undefined;
+  readonly #serverPorts = new ServerPorts();
 
   constructor(add: (message: MatchedMessage) => void, addAccept?: (accept: MatchedAccept) => void) {
     this.#add = add;
@@ -58,15 +60,18 @@ export class MessageCreator implements ConnectionSink {
       name,
       reason: 'none',
       peer,
+      serverPort: 0,
     });
   }
 
   sent(sender: ThreadEndpoint, sendRow: number, reason: UnmatchedReason, { transport, bytes, name, peer }: MessageFacts): void {
-    this.#add({ transport, sendThread: sender.thread, sendRow, receiveThread: -1, receiveRow: -1, bytes, name, reason, peer });
+    const serverPort = this.#serverPorts.of(sender);
+    this.#add({ transport, sendThread: sender.thread, sendRow, receiveThread: -1, receiveRow: -1, bytes, name, reason, peer, serverPort });
   }
 
   received(receiver: ThreadEndpoint, receiveRow: number, reason: UnmatchedReason, { transport, bytes, name, peer }: MessageFacts): void {
-    this.#add({ transport, sendThread: -1, sendRow: -1, receiveThread: receiver.thread, receiveRow, bytes, name, reason, peer });
+    const [receiveThread, serverPort] = [receiver.thread, this.#serverPorts.of(receiver)];
+    this.#add({ transport, sendThread: -1, sendRow: -1, receiveThread, receiveRow, bytes, name, reason, peer, serverPort });
   }
 }
 

@@ -95,4 +95,6 @@ export interface MatchedMessage {
   readonly reason: UnmatchedReason;
   /** Address or description of the peer; empty if unknown. */
   readonly peer: string;
+  /** See `MessageTable.serverPort`. */
+  readonly serverPort: number;
 }

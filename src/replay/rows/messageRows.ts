@@ -11,6 +11,7 @@ export class MessageRows extends GrowableColumns {
   name: Uint32Array = empty.uint32;
   reason: Uint8Array = empty.uint8;
   peer: Uint32Array = empty.uint32;
+  serverPort: Uint32Array = empty.uint32;
 
   add(send: number, receive: number): number {
     const row = this.nextRow();
@@ -27,5 +28,6 @@ export class MessageRows extends GrowableColumns {
     this.name = growColumn(this.name, new Uint32Array(capacity));
     this.reason = growColumn(this.reason, new Uint8Array(capacity));
     this.peer = growColumn(this.peer, new Uint32Array(capacity));
+    this.serverPort = growColumn(this.serverPort, new Uint32Array(capacity));
   }
 }

@@ -1,6 +1,7 @@
 // Computes the story of a run once, and that of any time range from it.
 
 import type { Finding } from '../../analysis/finding.ts';
+import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/excerpt.ts';
@@ -36,7 +37,7 @@ const minLoadingShare = 0.25;
 /** O(size of the trace). The result stays usable when `index` has been replaced by that of a later snapshot. */
 export function* createStory(index: TraceIndex, findings: readonly Finding[]): Pausable<Story> {
   const { trace } = index;
-  const path = yield* criticalSteps(trace);
+  const path = endsArbitrarily(trace) ? [] : yield* criticalSteps(trace);
   const trafficIn = createTraffic(trace);
   yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {

@@ -1,6 +1,7 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
 import type { Finding } from '../../analysis/finding.ts';
+import { mayHaveAborted } from '../../analysis/fullHeaps.ts';
 import { runDuration } from '../../model/excerpt.ts';
 import { isDetached, unsettledExitCode } from '../../model/launch.ts';
 import { shortLocation } from '../../model/sourceLocation.ts';
@@ -58,7 +59,7 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
     const total = countActivities(trace, 'test', ['failed', 'succeeded', 'unfinished', 'unknown']);
     return t('{0} of {1} failed', formatCount(failed), translateCount(total, 'test', 'tests'));
   }
-  if (findings.some(({ rule }) => rule === 'out-of-memory'))
+  if (mayHaveAborted(trace) && findings.some(({ rule }) => rule === 'out-of-memory'))
     return t('Ended after {0} with its heap near the limit', formatDuration(runDuration(trace.header)));
   const isFatal = findings.some(({ rule, severity }) => severity === 'error' && errorRules.includes(rule));
   const error = hasRunFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;

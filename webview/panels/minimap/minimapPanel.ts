@@ -66,7 +66,8 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
       size = { width: panel.clientWidth, height: panel.clientHeight };
       story = data.story;
       card.hidden = true;
-      pathLength.textContent = story?.timeSpent.knownFromNs === null ? formatDuration(story.timeSpent.totalNs) : '';
+      pathLength.textContent =
+        story?.timeSpent.knownFromNs === null && story.path.length > 0 ? formatDuration(story.timeSpent.totalNs) : '';
       resizeCanvas(canvas, context, size.width, size.height, devicePixelRatio);
       drawMinimap(context, data, scale(), theme);
     },

@@ -1,5 +1,6 @@
 // Who talked to whom: a graph of the messages between threads, and the same as a list.
 
+import { grayHue } from '../../../src/layout/hue.ts';
 import type { Traffic, TrafficLink } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
@@ -60,6 +61,7 @@ function countLabel({ a, b, forward, back }: TrafficLink, layout: TrafficLayout)
 function nodeBox({ name, hue }: Traffic['nodes'][number], { x, y }: Point): SVGElement {
   const box = element('div', { title: name }, name);
   Object.assign(box.style, { borderColor: cssHue(hue), background: cssHue(hue, 'idle') });
+  if (hue === grayHue) box.style.fontWeight = 'normal'; // leaves room for an address
   return svg('foreignObject', { x: x - nodeSize.width / 2, y: y - nodeSize.height / 2, ...nodeSize }, box);
 }
 

@@ -1,5 +1,7 @@
 // NODE_OPTIONS=--max-old-space-size=48
-// Aborts for another reason, after its heap was sampled.
+// Aborts on purpose, while its heap is nearly full.
 
-setInterval(() => {}, 20);
+const table = new Array(4_500_000).fill(0);
+
+setInterval(() => table.length, 20);
 setTimeout(() => process.abort(), 300);

@@ -7,13 +7,22 @@ import { loadTrace } from '../../../../src/host/loadTrace.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import type { RunManifest } from '../../../../src/model/launch.ts';
 import type { Trace } from '../../../../src/model/trace.ts';
-import { type ActivityOutcome, activityOutcomes, codeOf, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
+import {
+  type ActivityOutcome,
+  activityOutcomes,
+  codeOf,
+  type HttpMark,
+  httpMarks,
+  type SpanKind,
+  spanKinds,
+  transports,
+} from '../../../../src/model/vocabulary.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { createActions } from '../../../../src/viewmodel/run/actions.ts';
 import { createStory, type Story } from '../../../../src/viewmodel/run/createStory.ts';
 import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
 import { workStartOf } from '../../../../src/viewmodel/run/workStart.ts';
-import { segmentOf, testManifest } from '../../../support/recordStream.ts';
+import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';
 
 const storyOf = (trace: Trace): Story => withoutPauses(createStory(new TraceIndex(trace), collectFindings(trace)));
@@ -129,6 +138,36 @@ it.each([
   const { nodes, links } = storyOf(traceFromText([main, ...lines].join('\n'))).ofRun.traffic;
   expect(nodes.at(-1)?.name).toBe(lastNode);
   expect(links.reduce((sum, { forward }) => sum + forward, 0)).toBe(200);
+});
+
+describe('a server with untraced clients and upstreams', () => {
+  const sockets: readonly (readonly [key: string, mark?: HttpMark])[] = [
+    ['10.0.0.1:80>10.0.0.7:50001', 'requestReceived'],
+    ['10.0.0.1:80>10.0.0.8:50002'],
+    ['10.0.0.1:40001>10.0.0.2:443', 'responseReceived'],
+    ['10.0.0.1:40002>10.0.0.2:443'],
+    ['10.0.0.1:40003>10.0.0.3:5432'],
+  ];
+  const thread = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'serve', 1)]);
+    records.enter(1e6, 1);
+    for (const [at, [key, mark]] of sockets.entries()) {
+      records.endpoint(codeOf(transports, 'tcp'), key);
+      records.read(2e6 + at, at + 1, 0, 10);
+      if (mark !== undefined) records.http(2e6 + at, at + 1, codeOf(httpMarks, mark), 0, 'GET /');
+    }
+    records.exit(3e6, 1);
+  });
+  const storyAfter = (code: number) => storyOf(replay({ ...testManifest, ...exit(code) }, [thread])).ofRun;
+
+  it('has a node for the clients of its port, and one for each upstream', () => {
+    const { nodes, links } = storyAfter(0).traffic;
+    expect(links.map(({ b, back }) => `${nodes[b].name} ${back}`)).toEqual(['clients of :80 2', '10.0.0.2:443 2', '10.0.0.3:5432 1']);
+  });
+
+  it('has no critical path if it crashes', () => {
+    expect([0, 1].map((code) => storyAfter(code).timeSpent.parts.length > 0)).toEqual([true, false]);
+  });
 });
 
 it('the first window skips loading only if that takes most of a finished run', () => {
