@@ -19,6 +19,7 @@ const bundles = {
   startOwnRun: 'src/host/auto/startOwnRun.ts',
   adoptMain: 'src/host/auto/adoptMain.ts',
   register: 'src/cli/register/register.ts',
+  startRegistered: 'src/cli/register/startRegistered.ts',
   helperMain: 'src/host/flight/helperMain.ts',
   extension: 'src/extension/activate.ts',
   timelineWorker: 'src/extension/editor/timelineWorker.ts',

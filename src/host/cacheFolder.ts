@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isWritableOnlyBy } from '../model/fileModes.ts';
 import { createFolders } from './createFolders.ts';
+import { valueOrNull } from './valueOrNull.ts';
 
 /** The subfolder in which Node.js caches the compiled code of the launcher. */
 export const launcherCacheName = 'launcher';
@@ -18,6 +19,11 @@ function platformCache(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform
   if (platform === 'win32') return environment.LOCALAPPDATA ?? join(homedir(), 'AppData', 'Local');
   if (environment.XDG_CACHE_HOME) return environment.XDG_CACHE_HOME;
   return platform === 'darwin' ? join(homedir(), 'Library', 'Caches') : join(homedir(), '.cache');
+}
+
+/** Returns the cache folder like {@link openPrivateFolder}. Also null if the user has no home, as in some containers. */
+export function openCacheFolder(environment: NodeJS.ProcessEnv): string | null {
+  return valueOrNull(() => openPrivateFolder(cacheFolder(environment, process.platform)));
 }
 
 /** Creates the folder if necessary. Returns null if it can't be created, belongs to another user or can be written by others. */

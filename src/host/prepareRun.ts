@@ -3,12 +3,11 @@
 import { formatVersion } from '../model/container.ts';
 import { defaultLimits, type LaunchContract, type RecordingLimits, type RunManifest, type WriteMode } from '../model/launch.ts';
 import { maskCommand } from '../model/secrets.ts';
-import { cacheFolder, openPrivateFolder } from './cacheFolder.ts';
+import { openCacheFolder } from './cacheFolder.ts';
 import { describeMachine } from './machine.ts';
 import { pauseRecording } from './pauseAndResume.ts';
 import { writeManifest } from './runFolder.ts';
 import { rememberRun } from './runHistory.ts';
-import { valueOrNull } from './valueOrNull.ts';
 
 export interface RecordingOptions extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>, Pick<LaunchContract, 'isDebugged'> {
   readonly environment: NodeJS.ProcessEnv;
@@ -45,8 +44,8 @@ export function prepareRun(
     runId: manifest.runId,
     folder,
     preload: options.preload,
-    // Without a private cache folder, the cache lasts as long as the folder of the run. In a container, the user may have no home.
-    cache: valueOrNull(() => openPrivateFolder(cacheFolder(options.environment, process.platform))) ?? folder,
+    // Without a private cache folder, the cache lasts as long as the folder of the run.
+    cache: openCacheFolder(options.environment) ?? folder,
     origin: manifest.origin,
     level: options.level,
     nodeOptions: nodeOptions ?? null,

@@ -11,6 +11,20 @@ export const launchVariable = 'TRACE_CONCURRENCY_LAUNCH';
 /** Name of the non-enumerable global object through which instrumented code calls the tracer. */
 export const runtimeGlobal = '__tc$';
 
+/** What the preload exports as `preload`, for a script that has yet to create the run of its own process. */
+export interface Preload {
+  /** Starts tracing if {@link launchVariable} is set, as loading the preload does. Never throws. */
+  start(): void;
+  /** Runs a bundle that requires only built-in modules. @param cache - a folder that no other user can write; null if there is none */
+  loadBundle(path: string, cache: string | null): CachedBundle;
+}
+
+export interface CachedBundle {
+  readonly exports: unknown;
+  /** Caches the functions that have run so far, unless they came from the cache. Never throws. */
+  save(): void;
+}
+
 export interface LaunchContract {
   /** Repeated in the header of every segment. */
   readonly runId: string;

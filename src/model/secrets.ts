@@ -12,6 +12,7 @@ const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
 const flagName = /^(?:no|ask|with|without)-/;
 
 function isSecret(name: string): boolean {
+  if (name === '') return false;
   const words = name.replaceAll(/([a-z\d])([A-Z])/g, '$1-$2');
   return secretName.test(words) && !tokenCount.test(words);
 }
@@ -66,6 +67,8 @@ const quotedPart = /"(?:\\[\s\S]?|[^"\\])*(?:"|$)|'[^']*(?:'|$)/g;
 const fieldName = /(?<![\w-])([\w-]{1,40})[\\"']*\s*:\s*/g;
 /** A text in quotes, the mask, or the rest of the line. */
 const fieldValue = /(?:\\?"[^"]*"|'[^']*')[^\s"',}]*|\*{3}(?!\S)|[^"'\r\n}\s](?:[^"'\r\n}]*[^"'\r\n}\s])?/y;
+/** Most words have none of these, and need no pattern but those of URLs. Compiling the others would delay the start of the program. */
+const separator = /[\s"'=:]/;
 /** Quotes can be nested so deep. Only hostile texts have more. */
 const maxDepth = 8;
 
@@ -75,7 +78,7 @@ export function maskText(text: string): string {
 }
 
 function maskNested(text: string, depth: number): string {
-  if (!/[-=:]/.test(text)) return maskUrls(text);
+  if (!separator.test(text) || !/[-=:]/.test(text)) return maskUrls(text);
   if (depth > maxDepth) return mask;
   const joinedLines = text.replaceAll(/\\\r?\n/g, '');
   // URLs and fields come first, because their secrets can contain quotes, which would change the words after them.
@@ -124,14 +127,14 @@ function findClient(path: string): Client | undefined {
 
 function maskWord(argument: string, depth: number): string {
   const text = maskUrls(argument);
-  // Most words need no other pattern. Compiling those delays the start of the program.
-  if (!/[\s"'=:]/.test(text)) return text;
+  if (!separator.test(text)) return text;
   if (text.match(word)?.[0] !== text) return maskNested(text, depth + 1);
   return maskAssignment(text) ?? maskQuoted(maskFields(text), depth);
 }
 
 /** Masks everything after the name of a secret option or variable. Returns undefined if the first word assigns none. */
 function maskAssignment(text: string): string | undefined {
+  if (!text.includes('=')) return undefined;
   // Not an array pattern: the tracer calls this, and the program can replace the array iterator.
   const match: Readonly<Record<number, string>> = assignment.exec(text) ?? {};
   const { 1: start = '', 2: name = '', 3: variable = '' } = match;

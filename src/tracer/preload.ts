@@ -1,12 +1,18 @@
 // The preload: loads the tracer, and starts it before the first line of the program runs.
 
 import { join } from 'node:path';
+import type { CachedBundle, Preload } from '../model/launch.ts';
 import { loadCachedBundle } from './loading/codeCache.ts';
 import { moduleScope } from './loading/moduleScope.ts';
+import { loadTracerBundle } from './loading/tracerBundle.ts';
 import { takeLaunch } from './takeLaunch.ts';
 
-const launch = takeLaunch();
-if (launch !== undefined) {
+export const preload: Preload = { start, loadBundle };
+start();
+
+function start(): void {
+  const launch = takeLaunch();
+  if (launch === undefined) return;
   try {
     // Both bundles have the same name in stacks, so that one rule hides the frames of both.
     const tracer = loadCachedBundle(join(__dirname, 'tracer.cjs'), __filename, launch.contract.cache);
@@ -17,4 +23,8 @@ if (launch !== undefined) {
   } catch {
     // The program runs untraced. The launcher notices that no segment was written.
   }
+}
+
+function loadBundle(path: string, cache: string | null): CachedBundle {
+  return cache === null ? { exports: loadTracerBundle(path), save: () => {} } : loadCachedBundle(path, path, cache);
 }

@@ -1,5 +1,5 @@
 // Startup overhead for a small TypeScript program: wall time with warm and cold caches, and the part of the launcher; and
-// of `trace-concurrency/register`, until the first line of a script and until a server listens.
+// of `trace-concurrency/register`, until the first line of an empty program and until a `node:http` server listens.
 //
 // Each round measures all variants and subtracts the untraced time of the same round.
 
@@ -55,10 +55,13 @@ function measureLauncher(): readonly BenchmarkResult[] {
 /** Prints the milliseconds of wall time and of CPU time that this process has used. */
 const report = `const { user, system } = process.cpuUsage();
 require('node:fs').writeSync(1, JSON.stringify([process.uptime() * 1000, (user + system) / 1000]));`;
-const registered = {
-  'first line': report,
-  'server listens': `require('node:http').createServer().listen(0, '127.0.0.1', function () { ${report} this.close(); });`,
-};
+const server = `require('node:http').createServer().listen(0, '127.0.0.1', function () { ${report} this.close(); });`;
+/** The server needs some of the tracer's built-in modules anyway. A new container starts with cold caches. */
+const registered = [
+  { name: 'empty program', text: report, isCold: false },
+  { name: 'HTTP server', text: server, isCold: false },
+  { name: 'HTTP server, cold caches', text: server, isCold: true },
+];
 /** The helper process ends after the program, and must not disturb the next round. */
 const helperMs = 400;
 
@@ -69,10 +72,11 @@ async function measureRegister(): Promise<readonly BenchmarkResult[]> {
     JSON.parse(execFileSync(process.execPath, [...args, 'program.cjs'], { cwd, env, encoding: 'utf8' }));
   const results: BenchmarkResult[] = [];
   try {
-    for (const [name, text] of Object.entries(registered)) {
+    for (const { name, text, isCold } of registered) {
       writeFileSync(join(cwd, 'program.cjs'), text);
       const added: Record<'wall' | 'CPU', number[]> = { wall: [], CPU: [] };
       for (let round = 0; round <= rounds; round++) {
+        if (isCold) rmSync(join(cwd, 'trace-concurrency'), { recursive: true });
         const [untraced, traced] = [start(), start('--require', join(root, 'dist/register.cjs'))];
         added.wall.push(traced[0] - untraced[0]);
         added.CPU.push(traced[1] - untraced[1]);
@@ -80,7 +84,7 @@ async function measureRegister(): Promise<readonly BenchmarkResult[]> {
       }
       // The first round fills the caches.
       for (const [time, values] of Object.entries(added))
-        results.push(createResult(`startup: added by register, ${name}, ${time}`, 'ms', values.slice(1), { target: 20 }));
+        results.push(createResult(`startup: added by register, ${name}, ${time}`, 'ms', values.slice(1), isCold ? {} : { target: 20 }));
     }
   } finally {
     rmSync(cwd, { recursive: true });

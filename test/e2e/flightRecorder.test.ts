@@ -6,8 +6,10 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import { prepareRun } from '../../src/host/prepareRun.ts';
 import { listProcesses } from '../../src/host/processes.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
+import { launchVariable } from '../../src/model/launch.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { codeOf, type SpanKind, spanKinds } from '../../src/model/vocabulary.ts';
 import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
@@ -45,6 +47,7 @@ const files = {
   'child.cjs': '(async function inChild() {})()',
 };
 const register = join(dirname(commandLine), 'register.cjs');
+const preload = join(dirname(commandLine), 'preload.cjs');
 const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
 
 function startRegistered(cwd: string, options: string, args = ['server.cjs'], node = process.execPath): Running {
@@ -198,12 +201,31 @@ describe('a program under register', () => {
 
   it.each([
     ['--save-on stall', '--save-on: expected stall=DURATION, found "stall"'],
-    ['--kep 3s', 'unknown option --kep; did you mean --keep?'],
+    ['--kep 3s', 'TRACE_CONCURRENCY_OPTIONS: unknown option --kep; did you mean --keep?'],
     ['--traces "child.cjs/a b"', 'child.cjs/a b: part of the path is not a folder (ENOTDIR); choose another folder with --traces'],
   ])('runs without recording after one line about %s', async (options, text) => {
     const cwd = makeFolder(files);
-    const { stdout, stderr } = await startRegistered(cwd, options, ['-p', 'typeof __tc$']).ended;
+    const { stdout, stderr } = await startRegistered(cwd, options, ['-p', 'typeof __tc$ + Object.keys(require.cache)']).ended;
     expect([stdout, stderr.split('\n'), readdirSync(cwd).length]).toEqual(['undefined\n', [expect.stringContaining(text), ''], 3]);
+  });
+
+  it.runIf(process.platform !== 'win32')('caches the code that creates the run and that of the tracer, and reuses both', async () => {
+    const cwd = makeFolder(files);
+    const cache = join(cwd, 'trace-concurrency');
+    const listEntriesAfterStart = async (): Promise<readonly number[]> => {
+      await start(cwd, process.execPath, ['--require', register, 'child.cjs'], { ...process.env, XDG_CACHE_HOME: cwd }).ended;
+      return readdirSync(cache).flatMap((name) => (name.endsWith('.code') ? statSync(join(cache, name)).ino : []));
+    };
+    const entries = await listEntriesAfterStart();
+    expect([entries.length, await listEntriesAfterStart()]).toEqual([2, entries]);
+  });
+
+  it('records into its own run if it has inherited the contract of another one', async () => {
+    const cwd = makeFolder(files);
+    const other = prepareRun(makeFolder(), { command: ['node'], cwd, environment: process.env, level: 'full', preload });
+    const env = { ...process.env, [launchVariable]: JSON.stringify(other.contract) };
+    await start(cwd, process.execPath, ['--require', register, 'family.cjs', '3'], env).ended;
+    expect((await savedOn(cwd, 'exit')).strings).toContain('inWorker');
   });
 
   it.runIf(process.platform === 'linux').each([

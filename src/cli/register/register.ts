@@ -1,29 +1,22 @@
 // `node --require trace-concurrency/register`: records this process into a ring on disk, without a launcher.
+// V8 compiles this script at every start, so all that it can leave to a cached bundle is in `startRegistered.ts`.
 
-import { writeSync } from 'node:fs';
+import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { createOwnRun } from '../../host/auto/createOwnRun.ts';
-import { continueInWorker, findScript, loadPreload } from '../../host/auto/ownProcess.ts';
+import { continueInWorker, findScript } from '../../host/auto/ownProcess.ts';
 import { kindOfProcess } from '../../host/auto/processKind.ts';
-import { describeSystemError, HostError } from '../../host/errors.ts';
-import { handleRecorderSignal } from '../../host/flight/recorderSignal.ts';
-import { startHelper } from '../../host/flight/startHelper.ts';
-import { describeHardware } from '../../host/machine.ts';
+import { openCacheFolder } from '../../host/cacheFolder.ts';
+import { describeSystemError } from '../../host/errors.ts';
 import { chooseNode } from '../../host/nodeVersion.ts';
-import { runTimeNs } from '../../host/runFolder.ts';
-import { makeTracesFolder } from '../../host/tracesFolder.ts';
-import { valueOrNull } from '../../host/valueOrNull.ts';
-import { type LaunchContract, runtimeGlobal } from '../../model/launch.ts';
-import { recorderSignal } from '../../model/triggers.ts';
-import { UsageError } from '../usageError.ts';
-import { optionsVariable, readRegisterOptions } from './registerOptions.ts';
+import { launchVariable, type Preload, runtimeGlobal } from '../../model/launch.ts';
+import { warn } from './warn.ts';
 
 try {
   delete require.cache[__filename];
   // Child processes inherit this script, and are already part of the run.
   if (!(runtimeGlobal in globalThis)) register();
 } catch (error) {
-  warn(`${error instanceof UsageError ? `${optionsVariable}: ` : ''}${describeSystemError(error)}. The program runs without recording.`);
+  warn(`${describeSystemError(error)}. The program runs without recording.`);
 }
 
 function register(): void {
@@ -31,30 +24,19 @@ function register(): void {
   const kind = kindOfProcess(findScript(), process);
   if (kind === 'launcher' || kind === 'packageManager') return;
   chooseNode(undefined);
-  loadPreload(startRun());
+  const preload = requireIdlePreload();
+  const bundle = preload.loadBundle(join(__dirname, 'startRegistered.cjs'), openCacheFolder(process.env));
+  const contract = (bundle.exports as typeof import('./startRegistered.ts')).startRegistered(__dirname);
+  bundle.save();
+  process.env[launchVariable] = JSON.stringify(contract);
+  preload.start();
 }
 
-function startRun(): LaunchContract {
-  const options = readRegisterOptions(process.env[optionsVariable] ?? '');
-  try {
-    // Other users may enter it, but not list it: root may change to one of them, who must reach the folder of the run.
-    if (process.geteuid?.() === 0) makeTracesFolder(options.traces, 0o711);
-    // The helper completes the description of the machine.
-    return createOwnRun({ ...options, dist: __dirname, machine: describeHardware() }, handOver);
-  } catch (error) {
-    const why = error instanceof HostError ? 'other users can write to it' : describeSystemError(error);
-    throw new UsageError(`cannot record into ${options.traces}: ${why}; choose another folder with --traces`);
-  }
-}
-
-function handOver(contract: LaunchContract): void {
-  const { folder, limits } = contract;
-  startHelper(__dirname, { folder, limits }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
-  // Only on request, because the program could count the listener.
-  if (limits.saveOn?.signal !== undefined) process.on(recorderSignal, () => handleRecorderSignal(folder, limits, runTimeNs(contract)));
-}
-
-/** Does not create `process.stderr`, which would change the mode of its descriptor. */
-function warn(text: string): void {
-  valueOrNull(() => writeSync(2, `trace-concurrency: ${text}\n`));
+function requireIdlePreload(): Preload {
+  // With the contract of another run, it would start at once.
+  delete process.env[launchVariable];
+  const path = join(__dirname, 'preload.cjs');
+  const { preload } = require(path) as { readonly preload: Preload };
+  delete require.cache[path];
+  return preload;
 }

@@ -11,7 +11,7 @@ export const optionsVariable = 'TRACE_CONCURRENCY_OPTIONS';
 /** The program runs unattended, so its recording is small, and is only kept if something has gone wrong. */
 const defaults = { limit: '100MB', 'save-on': 'exit,error' };
 
-type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string };
+export type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string };
 
 /** @throws UsageError */
 export function readRegisterOptions(text: string): RegisterOptions {

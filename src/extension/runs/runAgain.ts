@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { cacheFolder, openPrivateFolder } from '../../host/cacheFolder.ts';
+import { openCacheFolder } from '../../host/cacheFolder.ts';
 import { findOwnCommand } from '../../host/runHistory.ts';
 import type { RunManifest } from '../../model/launch.ts';
 import { mask } from '../../model/secrets.ts';
@@ -13,7 +13,7 @@ import type { ListedRun } from './readRun.ts';
 /** The program of a run; null if the trace does not contain its command, or the user cancels. */
 export async function programToRepeat({ manifest }: ListedRun): Promise<Program | null> {
   if (manifest === null || manifest.command.length === 0) return null;
-  const history = openPrivateFolder(cacheFolder(process.env, process.platform));
+  const history = openCacheFolder(process.env);
   const ownCommand = history === null ? null : findOwnCommand(history, manifest);
   if (ownCommand === null && !(await confirmCommand(manifest))) return null;
   const args = await enterSecrets(ownCommand ?? manifest.command);

@@ -21,7 +21,7 @@ export function createOwnRun(
   const program = identifyProcess(process.pid);
   const args = process.argv.slice(1);
   const command = process.execArgv.length === 0 && args.length > 0 ? args : ['node', ...process.execArgv, ...args];
-  const paths = makeRunFolderIn(recording.traces, basename(maskCommand(args)[0] ?? 'node'), new Date());
+  const paths = makeRunFolderIn(recording.traces, basename(maskCommand(args.slice(0, 1))[0] ?? 'node'), new Date());
   try {
     const options = { ...recording, command, cwd: process.cwd(), environment: process.env, preload: join(recording.dist, 'preload.cjs') };
     const { contract } = prepareRun(paths.folder, { ...options, adopted: program });

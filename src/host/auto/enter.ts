@@ -1,10 +1,10 @@
 // The script that NODE_OPTIONS loads into every Node.js process of a terminal or debug session: decides whether to record it.
 // It must be small and must not fail in any version of Node.js, so it imports no module of Node.js.
 
-import { runtimeGlobal } from '../../model/launch.ts';
+import { launchVariable, runtimeGlobal } from '../../model/launch.ts';
 import { findBootloader, withoutPreload } from '../../model/nodeOptions.ts';
 import { type AutoRecording, autoVariable, type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
-import { continueInWorker, findScript, loadPreload } from './ownProcess.ts';
+import { continueInWorker, findScript } from './ownProcess.ts';
 import { kindOfProcess } from './processKind.ts';
 
 try {
@@ -48,7 +48,8 @@ function start(recording: AutoRecording): void {
   const contract = startOwnRun(recording);
   if (contract === null) return;
   restoreEnvironment();
-  loadPreload(contract);
+  process.env[launchVariable] = JSON.stringify(contract);
+  require(contract.preload);
 }
 
 function restoreEnvironment(): void {

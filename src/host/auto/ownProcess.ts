@@ -2,11 +2,6 @@
 
 import { type LaunchContract, launchVariable } from '../../model/launch.ts';
 
-export function loadPreload(contract: LaunchContract): void {
-  process.env[launchVariable] = JSON.stringify(contract);
-  require(contract.preload);
-}
-
 /** A worker of a recorded program inherits the options of its process, which have another script instead of the preload. */
 export function continueInWorker(): void {
   const launch = process.getBuiltinModule?.('node:worker_threads').getEnvironmentData(launchVariable) as { contract: string } | undefined;

@@ -6,13 +6,12 @@ import { tracesFolderName } from '../../model/launch.ts';
 import { parseScheduleFile, type ScheduleFile, scheduleExtension, scheduleFileVersion } from '../../model/schedule/scheduleFile.ts';
 import { maskCommand } from '../../model/secrets.ts';
 import { writePrivateFile } from '../atomicFile.ts';
-import { cacheFolder, openPrivateFolder } from '../cacheFolder.ts';
+import { openCacheFolder } from '../cacheFolder.ts';
 import { createFolders } from '../createFolders.ts';
 import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
 import { makeRunId } from '../prepareRun.ts';
 import { findOwnCommand, rememberRun } from '../runHistory.ts';
 import { makeTracesFolder, traceNameOf } from '../tracesFolder.ts';
-import { valueOrNull } from '../valueOrNull.ts';
 
 const maxFileBytes = 200e6;
 
@@ -33,7 +32,7 @@ export function prepareSchedulePath(cwd: string, out: string | undefined, progra
 export function saveFailure(path: string, failure: Omit<ScheduleFile, 'version' | 'runId'>): void {
   const file: ScheduleFile = { version: scheduleFileVersion, runId: makeRunId(), ...failure, command: maskCommand(failure.command) };
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
-  const history = historyFolder();
+  const history = openCacheFolder(process.env);
   // A masked command would not work.
   if (history !== null && String(file.command) === String(failure.command)) rememberRun(history, file);
 }
@@ -53,10 +52,6 @@ export function readFailure(path: string): ScheduleFile {
 
 /** Returns null unless this user has explored this command on this machine: a file from elsewhere must not choose what runs. */
 export function findExploredCommand(file: ScheduleFile): readonly string[] | null {
-  const history = historyFolder();
+  const history = openCacheFolder(process.env);
   return history === null ? null : findOwnCommand(history, file);
-}
-
-function historyFolder(): string | null {
-  return valueOrNull(() => openPrivateFolder(cacheFolder(process.env, process.platform)));
 }

@@ -1,10 +1,11 @@
-// Loads the tracer's bundle with V8's code cache, which saves parsing and compiling it at every start.
+// Loads a bundle with V8's code cache, which saves parsing and compiling it at every start.
 //
 // V8 executes cached code after checking only its version, its flags and the length of the source. So an entry contains the source,
 // and the code twice: comparing bytes detects more than a checksum does, in a fraction of the time that JavaScript needs for one.
 
 import { join } from 'node:path';
 import { Script } from 'node:vm';
+import type { CachedBundle } from '../../model/launch.ts';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
 import { closeSync, openSync, readSync, writeSync } from '../originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
@@ -12,12 +13,6 @@ import { contentKey } from './contentKey.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';
 
 const comparedBytes = 65_536;
-
-export interface CachedBundle {
-  readonly exports: unknown;
-  /** Caches the functions that have run so far, unless they came from the cache. Never throws. */
-  save(): void;
-}
 
 /**
  * To be called before any code of the program runs.
