@@ -2,12 +2,13 @@
 
 import type { SpanIndex } from '../model/indexes.ts';
 import { spanTraits } from '../model/kinds/spanKinds.ts';
-import type { lookReasons } from '../model/levels.ts';
+import type { lookReasons, throttledName } from '../model/levels.ts';
 import type { Trace } from '../model/trace.ts';
 import { spanKinds } from '../model/vocabulary.ts';
 import { t, translatable } from '../text/translate.ts';
 
-const lookNames: Readonly<Record<(typeof lookReasons)[number], string>> = {
+const levelNames: Readonly<Record<(typeof lookReasons)[number] | typeof throttledName, string>> = {
+  throttled: translatable('level watch, throttled'),
   'on demand': translatable('closer look on demand'),
   stall: translatable('closer look after a stall'),
   error: translatable('closer look after an error'),
@@ -18,7 +19,7 @@ const lookNames: Readonly<Record<(typeof lookReasons)[number], string>> = {
 export function spanName({ spans, strings }: Trace, span: SpanIndex): string {
   const [kind, name] = [spanKinds[spans.kind[span]], strings[spans.name[span]]];
   if (!isLevel(spans.kind[span])) return name;
-  return t(Object.hasOwn(lookNames, name) ? lookNames[name as keyof typeof lookNames] : spanTraits[kind].label);
+  return t(Object.hasOwn(levelNames, name) ? levelNames[name as keyof typeof levelNames] : spanTraits[kind].label);
 }
 
 /** Whether spans of this kind say in how much detail their thread was recorded. `kind`: code in {@link spanKinds}. */

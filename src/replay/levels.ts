@@ -1,7 +1,7 @@
 // Replays the changes of a thread's recording level as spans: `watch` where it has less detail, and `look` for each closer look.
 
 import { TraceFormatError } from '../model/errors.ts';
-import { type LevelOption, lookReasons, type TraceLevel } from '../model/levels.ts';
+import { type LevelOption, lookReasons, type TraceLevel, throttledCallNs, throttledName } from '../model/levels.ts';
 import { codeOf, spanKinds } from '../model/vocabulary.ts';
 import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
 import type { TraceTexts } from './traceTexts.ts';
@@ -12,19 +12,21 @@ const lookKind = codeOf(spanKinds, 'look');
 const minRecordsPerChange = 3;
 const freeChanges = 100;
 
+export const throttledNote: string = `Under heavy load, level watch has omitted most calls that took less than ${throttledCallNs / 1e6} ms.`;
+
 export class Levels {
   readonly #texts: TraceTexts;
   readonly #spans: ReplayedSpan[] = [];
-  readonly #startsAtFull: boolean;
+  #hasFullDetail: boolean;
 
   constructor(option: LevelOption, texts: TraceTexts) {
     this.#texts = texts;
-    this.#startsAtFull = option !== 'watch';
+    this.#hasFullDetail = option !== 'watch';
   }
 
   get level(): TraceLevel {
     if (this.#spans.length === 0) return 'full';
-    return this.#startsAtFull || this.#spans.length > 1 || this.#spans[0].kind === lookKind ? 'mixed' : 'watch';
+    return this.#hasFullDetail ? 'mixed' : 'watch';
   }
 
   get isWatching(): boolean {
@@ -32,11 +34,12 @@ export class Levels {
   }
 
   /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
-  startWatch(timeNs: number, records: number): void {
-    this.#start(watchKind, timeNs, 0, records);
+  startWatch(timeNs: number, isThrottled: boolean, records: number): void {
+    this.#start(watchKind, timeNs, isThrottled ? this.#texts.intern(throttledName) : 0, records);
   }
 
   startLook(timeNs: number, reason: number, records: number): void {
+    this.#hasFullDetail = true;
     this.#start(lookKind, timeNs, this.#texts.intern(lookReasons[reason] ?? ''), records);
   }
 

@@ -13,7 +13,7 @@ import { Activities } from './activities.ts';
 import { eventCode, outcomeCode, taskCode } from './codes.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
-import { Levels } from './levels.ts';
+import { Levels, throttledNote } from './levels.ts';
 import { broadcastName } from './matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts';
 import { Pauses } from './pauses.ts';
@@ -591,10 +591,19 @@ export class ThreadReplay implements Records {
   }
 
   watchStart(time: number): void {
+    this.#startWatch(time, false);
+  }
+
+  throttleStart(time: number): void {
+    this.#startWatch(time, true);
+    this.notes.add(throttledNote);
+  }
+
+  #startWatch(time: number, isThrottled: boolean): void {
     const { isWatching } = this.levels;
     if (!isWatching) this.state.suspendIterations();
     this.state.nowNs = time;
-    this.levels.startWatch(time, this.records);
+    this.levels.startWatch(time, isThrottled, this.records);
     if (isWatching) return;
     this.#coroutines.startWatch();
     this.#resources.startWatch();

@@ -75,11 +75,12 @@ export class Clock {
   }
 
   /** Runs work of the tracer between the program's callbacks, and restores the last reading: the program did not run. */
-  keepingReading(work: () => void): void {
+  keepingReading<T>(work: () => T): T {
     const { time, ran } = this;
-    work();
+    const result = work();
     this.time = time;
     this.ran = ran;
+    return result;
   }
 
   /** Converts a time of `performance.now`. */

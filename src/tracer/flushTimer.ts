@@ -6,13 +6,15 @@ import type { Recorder } from './recorder.ts';
 
 /** A rare duration, because Node.js keeps timers of equal duration in one list, which affects the order in which they fire. */
 const delayMs = 14;
+/** At level `watch`, if records go straight to the file. Each run of the timer takes about 0.1 ms. */
+const watchDelayMs = 101;
 
 // Captured at startup, because the program may replace them.
-const { waitAsync } = Atomics;
+const { notify, waitAsync } = Atomics;
 const { then } = Promise.prototype;
 
 /**
- * Shared memory for `Atomics.waitAsync`, which serves as the timer: nothing notifies this cell, so each wait ends by its timeout.
+ * Shared memory for `Atomics.waitAsync`, which serves as the timer: a wait ends by its timeout, unless a flush is urgent.
  * V8 reports that in a task of its own. Unlike a timeout of Node.js, it doesn't run in one pass with the program's timers (which
  * shows as `runNextTicks` in stacks), doesn't keep the process running, and is not an active resource.
  * Undefined if the thread has no shared memory (`--enable-sharedarraybuffer-per-context`).
@@ -51,14 +53,15 @@ export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramH
   // Captured at startup, because the program may replace the method of the prototype.
   const refresh = timeout.refresh.bind(timeout);
   const start = (): void => {
+    const waitMs = recorder.journal !== undefined && recorder.bufferBytes === 0 ? watchDelayMs : delayMs;
     if (cell === undefined || hasProgramHooks()) refresh();
-    else recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, delayMs).value, [onTimeout]));
+    else recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, waitMs).value, [onTimeout]));
   };
-  recorder.requestFlush = () => {
-    if (isArmed) return;
-    start();
+  recorder.requestFlush = (isUrgent) => {
+    if (!isArmed) start();
     // Set last: `start` throws while V8 rejects the promise of a module that has thrown, and the caller then tries again (see promises.ts).
     isArmed = true;
+    if (isUrgent && cell !== undefined) notify(cell, 0);
   };
   return timeout;
 }

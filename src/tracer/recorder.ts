@@ -27,7 +27,7 @@ export class Recorder extends TaskRecorder {
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
-  requestFlush: () => void = () => {};
+  requestFlush: (isUrgent?: boolean) => void = () => {};
   /**
    * Also called after the last record. A promise may still settle while Node.js cleans up the thread,
    * for example that of the flush timer. If a hook is called then, V8 throws, which aborts the process under
@@ -168,8 +168,8 @@ export class Recorder extends TaskRecorder {
     this.begin(short.length).span(this.clock.read(), kind, startedAgoNs, durationNs, short);
   }
 
-  /** Starts a named interval, such as a test. `startNs`: if it has started earlier. @returns the function that ends it, to be called once */
-  startActivity(kind: SpanKind, name: string, startNs?: number): (result: ActivityResult) => void {
+  /** Starts a named interval, such as a test. `startNs`: if it has started earlier. */
+  startActivity(kind: SpanKind, name: string, startNs?: number): Activity {
     const id = ++this.#activities;
     this.runsTests ||= kind === 'test';
     const code = codeOf(spanKinds, kind);
@@ -179,19 +179,17 @@ export class Recorder extends TaskRecorder {
     if (startNs === undefined) writer.activityStart(time, id, code, short);
     else writer.lateActivityStart(time, id, code, short, time - startNs);
     this.requestFlush();
-    return (result) => {
-      const finalName = truncate(result.name ?? short);
-      const detail = truncate(result.detail ?? '');
-      const outcome = codeOf(activityOutcomes, result.outcome);
-      if (result.traceId) this.begin(result.traceId.length).traceId(id, result.traceId);
-      this.begin(finalName.length + detail.length).activityEnd(this.clock.read(), id, code, finalName, result.site ?? 0, outcome, detail);
-      this.requestFlush();
-    };
+    return { id, kind: code, name: short };
   }
 
-  /** The id of the activity that was started last. */
-  get lastActivity(): number {
-    return this.#activities;
+  /** To be called once for each activity. */
+  endActivity({ id, kind, name }: Activity, result: ActivityResult): void {
+    const finalName = truncate(result.name ?? name);
+    const detail = truncate(result.detail ?? '');
+    const outcome = codeOf(activityOutcomes, result.outcome);
+    if (result.traceId) this.begin(result.traceId.length).traceId(id, result.traceId);
+    this.begin(finalName.length + detail.length).activityEnd(this.clock.read(), id, kind, finalName, result.site ?? 0, outcome, detail);
+    this.requestFlush();
   }
 
   /** Whether some records exist only in memory. */
@@ -235,6 +233,13 @@ export class Recorder extends TaskRecorder {
     this.#flushedAt = this.clock.time;
     this.#segments.makeRoom(textBytes, this.clock.time);
   }
+}
+
+export interface Activity {
+  readonly id: number;
+  /** Code in {@link spanKinds}. */
+  readonly kind: number;
+  readonly name: string;
 }
 
 /** See `Records.activityEnd`. */

@@ -26,7 +26,7 @@ export abstract class TaskRecorder {
   /** The id of the coroutine that was entered last. The top-level code has the first. */
   lastTask = 1;
   /** Set at level `watch`: has the events of coroutines, which precede the next record. */
-  journal: { write(): void } | undefined;
+  journal: { readonly isThrottled: boolean; write(): void } | undefined;
   #pending: PendingKind = pendingKinds.nothing;
   #pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */

@@ -8,17 +8,19 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { lookCloser } from '../../src/host/lookCloser.ts';
 import { prepareRun } from '../../src/host/prepareRun.ts';
 import { programEnvironment } from '../../src/host/programEnvironment.ts';
 import type { LevelOption } from '../../src/model/levels.ts';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
-import { startServer, type WarmServer } from './warmServer.ts';
+import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { startServer, type Usage, type WarmServer } from './warmServer.ts';
 
 const root = join(import.meta.dirname, '../..');
-const rounds = Number(process.env.BENCH_ROUNDS ?? 21);
+/** Two processes of the same program differ by up to 5%, so each round starts new ones. */
+const rounds = Number(process.env.BENCH_ROUNDS ?? 5);
+const measuredMs = 4000;
 const only = process.env.BENCH_ONLY?.split(',') ?? [];
-const warmUpRounds = 10;
 /** V8 shrinks the heap of a process that is idle some seconds after its start, and then compiles much of its code again. */
 const settleMs = 12_000;
 
@@ -27,16 +29,17 @@ const variants = ['watch', 'closer look', 'full', 'request times', 'empty hooks'
 type Variant = (typeof variants)[number];
 
 interface Server {
-  readonly requests: number;
+  /** V8 compiles for about this many requests, which takes a tenth of the time until then. */
+  readonly warmUpRequests: number;
   readonly connections: number;
   readonly targets: Partial<Record<Variant, number>>;
 }
 
 const servers: Readonly<Record<string, Server>> = {
-  http: { requests: 4000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
-  fastify: { requests: 4000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
-  express: { requests: 1000, connections: 16, targets: {} },
-  work: { requests: 12, connections: 1, targets: { watch: 1.15 } },
+  http: { warmUpRequests: 150_000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
+  fastify: { warmUpRequests: 150_000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
+  express: { warmUpRequests: 40_000, connections: 16, targets: {} },
+  work: { warmUpRequests: 500, connections: 1, targets: { watch: 1.15 } },
 };
 
 function selected<Name extends string>(names: readonly Name[]): readonly Name[] {
@@ -70,64 +73,69 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
   return launches[variant]();
 }
 
-/** A look of 50 ms for each second in which the server has requests. A median would hide these, so its ratios are those of sums. */
+/** Requests a look of 50 ms in each second of the load. */
 function withLooks(server: WarmServer, folder: string): WarmServer {
-  let loadedMs = 0;
   return {
     ...server,
-    async burst(requests) {
-      const startMs = performance.now();
-      const look = (): void => {
-        lookCloser(folder, 50e6);
-        timer = setTimeout(look, 1000);
-      };
-      let timer = setTimeout(look, 1000 - loadedMs);
-      const used = await server.burst(requests);
-      clearTimeout(timer);
-      loadedMs = (loadedMs + performance.now() - startMs) % 1000;
-      return used;
+    load(responses, whileBusy) {
+      const timer = setInterval(() => lookCloser(folder, 50e6), 1000);
+      return server.load(responses, whileBusy).finally(() => clearInterval(timer));
     },
   };
 }
 
+/** CPU time per request. */
 type Pair = readonly [aloneNs: number, variantNs: number];
 
-/** @returns by variant, the CPU times of each round */
-async function measureRounds([alone, ...others]: readonly WarmServer[], requests: number): Promise<readonly (readonly Pair[])[]> {
-  const times = others.map((): Pair[] => []);
-  for (let round = -warmUpRounds; round < rounds; round++) {
-    if (round === 2 - warmUpRounds) await new Promise((resolve) => setTimeout(resolve, settleMs));
-    for (const [at, other] of others.entries()) times[at].push(await Promise.all([alone.burst(requests), other.burst(requests)]));
-  }
-  return times.map((all) => all.slice(warmUpRounds));
+async function measurePair(alone: WarmServer, variant: WarmServer): Promise<Pair> {
+  const [aloneBefore, variantBefore] = [alone.usage(), variant.usage()];
+  await sleep(measuredMs);
+  const perRequest = (before: Usage, after: Usage): number => (after.cpuNs - before.cpuNs) / (after.responses - before.responses);
+  return [perRequest(aloneBefore, alone.usage()), perRequest(variantBefore, variant.usage())];
 }
 
-async function measureServer(name: string, folder: string, agentPort: string): Promise<readonly BenchmarkResult[]> {
-  const { requests, connections, targets } = servers[name];
+/** Starts new processes. @returns a pair for each variant */
+async function measureRound(name: string, folder: string, agentPort: string): Promise<readonly Pair[]> {
+  const { warmUpRequests, connections } = servers[name];
   const program = join(import.meta.dirname, 'workloads/servers', `${name}.mjs`);
-  const measured = selected(variants);
   const running = [await startServer([program], process.env, connections)];
   try {
-    for (const variant of measured) {
+    for (const variant of selected(variants)) {
       const own = mkdtempSync(join(folder, 'run-'));
       const [nodeArguments, environment] = launchOf(variant, own, agentPort);
       const server = await startServer([...nodeArguments, program], environment, connections);
       running.push(variant === 'closer look' ? withLooks(server, own) : server);
     }
-    const pairs = await measureRounds(running, requests);
-    const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-    return measured.map((variant, at) => {
-      const [alone, own] = [0, 1].map((side) => pairs[at].map((pair) => pair[side]));
-      const ratios = variant === 'closer look' ? [sum(own) / sum(alone)] : own.map((ns, round) => ns / alone[round]);
-      const note = `${(sum(own) / rounds / requests / 1000).toFixed(1)} µs per request`;
-      return createResult(`servers/${name}: CPU with ${variant} ÷ alone`, '×', ratios, {
-        note,
-        ...(variant in targets && { target: targets[variant]! }),
-      });
-    });
+    for (const server of running) await server.load(warmUpRequests / 50, () => {});
+    await sleep(settleMs);
+    const [alone, ...others] = running;
+    await alone.load(warmUpRequests, () => {});
+    const pairs: Pair[] = [];
+    // Without a pause after the warm-up, in which the tracer's budgets would fill up.
+    for (const other of others)
+      pairs.push(await other.load(warmUpRequests, () => alone.load(warmUpRequests / 50, () => measurePair(alone, other))));
+    return pairs;
   } finally {
     for (const server of running) await server.stop();
   }
+}
+
+async function measureServer(name: string, folder: string, agentPort: string): Promise<readonly BenchmarkResult[]> {
+  const { targets } = servers[name];
+  const byRound: (readonly Pair[])[] = [];
+  for (let round = 0; round < rounds; round++) byRound.push(await measureRound(name, folder, agentPort));
+  return selected(variants).map((variant, at) => {
+    const pairs = byRound.map((all) => all[at]);
+    const addedNs = percentile(
+      pairs.map(([aloneNs, variantNs]) => variantNs - aloneNs),
+      0.5,
+    );
+    const ratios = pairs.map(([aloneNs, variantNs]) => variantNs / aloneNs);
+    return createResult(`servers/${name}: CPU with ${variant} ÷ alone`, '×', ratios, {
+      note: `adds ${(addedNs / 1000).toFixed(1)} µs per request`,
+      ...(variant in targets && { target: targets[variant]! }),
+    });
+  });
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {

@@ -1,15 +1,24 @@
-// A server in its own process, with a client that sends bursts of requests and measures the CPU time of that process. Linux only.
+// A server in its own process, with a client that keeps it busy, and the CPU time of that process. Linux only.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 const request = 'GET / HTTP/1.1\r\nHost: localhost\r\nUser-Agent: bench\r\n\r\n';
 
+/** Since the start of the server. */
+export interface Usage {
+  /** Of all threads. */
+  readonly cpuNs: number;
+  readonly responses: number;
+}
+
 export interface WarmServer {
-  /** @returns the CPU time of all threads of the server for this many requests, in nanoseconds */
-  burst(requests: number): Promise<number>;
+  /** Keeps the server busy, and calls `whileBusy` after this many responses. */
+  load<T>(responses: number, whileBusy: () => Promise<T> | T): Promise<T>;
+  usage(): Usage;
   stop(): Promise<void>;
 }
 
@@ -19,19 +28,16 @@ export async function startServer(nodeArguments: readonly string[], env: NodeJS.
   const exited = once(child, 'exit');
   const failure = exited.then(([code]) => Promise.reject(new Error(`${nodeArguments.join(' ')} ended with code ${code}`)));
   const [line] = await Promise.race([once(child.stdout, 'data'), failure]);
-  const open = (): Socket => connect({ port: Number(String(line)), host: '127.0.0.1', noDelay: true });
+  let responses = 0;
   return {
-    async burst(requests) {
-      // New connections, because a server closes idle ones while the others are measured.
-      const sockets = Array.from({ length: connections }, open);
-      // Not measured: while a server was idle, its caches have become cold, and the tracer's budgets per second have filled up.
-      await Promise.race([send(sockets, requests / 2), failure]);
-      const before = cpuNs(child.pid!);
-      await Promise.race([send(sockets, requests), failure]);
-      const used = cpuNs(child.pid!) - before;
+    async load(count, whileBusy) {
+      const sockets = Array.from({ length: connections }, () => keepSending(Number(String(line)), () => responses++));
+      for (const goal = responses + count; responses < goal; ) await Promise.race([sleep(20), failure]);
+      const result = await whileBusy();
       for (const socket of sockets) socket.destroy();
-      return used;
+      return result;
     },
+    usage: () => ({ cpuNs: cpuNs(child.pid!), responses }),
     async stop() {
       child.kill('SIGKILL');
       await exited;
@@ -39,21 +45,15 @@ export async function startServer(nodeArguments: readonly string[], env: NodeJS.
   };
 }
 
-/** Each socket has one request in progress. */
-function send(sockets: readonly Socket[], requests: number): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  let sent = 0;
-  let answered = 0;
-  for (const socket of sockets) {
-    const next = (): void => void (sent++ < requests && socket.write(request));
-    socket.removeAllListeners('data').on('data', (data: Buffer) => {
-      if (!data.includes('HTTP/1.1 200')) return;
-      if (++answered === requests) resolve();
-      else next();
-    });
-    next();
-  }
-  return promise;
+/** Opens a connection that always has one request in progress. */
+function keepSending(port: number, onResponse: () => void): Socket {
+  const socket = connect({ port, host: '127.0.0.1', noDelay: true }).on('data', (data: Buffer) => {
+    if (!data.includes('HTTP/1.1 200')) return;
+    onResponse();
+    socket.write(request);
+  });
+  socket.write(request);
+  return socket;
 }
 
 function cpuNs(pid: number): number {

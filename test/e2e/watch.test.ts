@@ -50,6 +50,23 @@ function longWaits(lines: readonly Line[]): readonly string[] {
   return texts.filter((text, at) => !text.includes('for await') || texts.indexOf(text) === at).sort();
 }
 
+it('a throttled thread omits short calls, says so, and records each long wait of the full level', async () => {
+  const full = exportLines((await runTraced(['--level', 'full', waitsFile, '15'], { node: process.execPath })).trace);
+  const traced = await runTraced([...watch, join(programs, 'levels/throttled.mjs'), '15'], { node: process.execPath });
+  const { trace } = loadTrace(traced.trace);
+  expect([checkTrace(trace), trace.header.level]).toEqual([[], 'watch']);
+  expect(trace.header.gaps.join()).toContain('level watch has omitted most calls that took less than 10 ms');
+
+  const lines = exportLines(traced.trace);
+  const measuredNs = Number(lines.find(({ name }) => name === 'measured')!.timeNs);
+  const throttled = lines.find(({ kind, name }) => kind === 'watch' && name === 'throttled')!;
+  expect(throttled.startNs).toBeLessThan(measuredNs);
+  const isShortCall = ({ type, name, createdNs, endNs }: Line): boolean =>
+    type === 'task' && name === 'short' && Number(createdNs) > measuredNs && Number(endNs) - Number(createdNs) < 5e6;
+  expect(lines.filter(isShortCall).length).toBeLessThan(Number(traced.stdout) / 2);
+  expect(longWaits(lines)).toEqual(longWaits(full));
+});
+
 describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   it.each(realPrograms)(
     '%j behaves the same when traced, and its trace has tasks and matched messages',

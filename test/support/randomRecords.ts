@@ -78,6 +78,7 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
     () => records.waitAsync(time, promise, 1, a, b % 2 === 0 ? -1 : b),
     () => records.aggregate(a % 4, promise, b),
     () => records.watchStart(time),
+    () => records.throttleStart(time),
     () => records.lookStart(time, b),
     () => records.skipTasks(b % 3),
     () => records.turnEnd(time),

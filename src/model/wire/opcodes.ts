@@ -66,6 +66,7 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   pauseStart: { opcode: 94, fields: ['time'] },
   pauseEnd: { opcode: 95, fields: ['time'] },
   watchStart: { opcode: 96, fields: ['time'] },
+  throttleStart: { opcode: 103, fields: ['time'] },
   lookStart: { opcode: 97, fields: ['time', 'byte'] },
 };
 

@@ -219,7 +219,9 @@ export interface Records {
   pauseEnd(time: Nanoseconds): void;
   /** The thread records at level `watch` from now on. Repeated after each checkpoint. */
   watchStart(time: Nanoseconds): void;
-  /** The thread takes a closer look, until the next {@link watchStart}. `reason`: code in `lookReasons`. Repeated after each checkpoint. */
+  /** As {@link watchStart}, but the thread omits most calls that are shorter than `throttledCallNs`. */
+  throttleStart(time: Nanoseconds): void;
+  /** The thread takes a closer look, until it returns to `watch`. `reason`: code in `lookReasons`. Repeated after each checkpoint. */
   lookStart(time: Nanoseconds, reason: number): void;
   /** At level `watch`: the next `count` task ids belong to coroutines that have ended without records. */
   skipTasks(count: number): void;

@@ -13,6 +13,8 @@ export interface MessageRecorder {
   readonly isSuppressed: boolean;
   /** `time`: its last reading. */
   readonly clock: { readonly time: number };
+  /** Set at level `watch`. */
+  readonly journal: { readonly isThrottled: boolean } | undefined;
   /** Reads the clock. */
   now(): number;
   /** Returns the writer with space reserved for one record. `textUnits`: the length of its texts in UTF-16 units. */

@@ -1,6 +1,6 @@
 // Records HTTP/1 messages at level `watch`, where no hook reports reads: a message is received when its header has been parsed.
 
-import { createRequestBudget } from '../requests/requestBudget.ts';
+import { RequestBudget } from '../requests/requestBudget.ts';
 import { subscribe } from './httpNames.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { ownerOf } from './socketIdentity.ts';
@@ -26,7 +26,7 @@ interface WithSocket {
 
 export class WatchedHttp {
   readonly #parts: Dependencies;
-  readonly #mayRecord = createRequestBudget(() =>
+  readonly #budget = new RequestBudget(() =>
     this.#parts.recorder.note('Under load, level watch records only some HTTP messages, so other requests have no arrows.'),
   );
   #pausedUntilNs = 0;
@@ -68,7 +68,7 @@ export class WatchedHttp {
     if (stream === undefined) return undefined;
     this.#nextMessage.set(stream, { offset: stream.handle.bytesRead, period: this.#period });
     const nowNs = this.#parts.recorder.now();
-    if (this.#mayRecord(nowNs)) return stream;
+    if (this.#budget.take(nowNs, this.#parts.recorder.journal?.isThrottled)) return stream;
     this.#pausedUntilNs = nowNs + pauseNs;
     this.#pauses++;
     return undefined;

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ReturnsItsArgument } from '../promiseStamp.ts';
-import type { ActivityResult } from '../recorder.ts';
+import type { Activity } from '../recorder.ts';
 
 /** The message of Node's diagnostics channels. */
 export interface Exchange {
@@ -18,9 +18,7 @@ export interface OpenRequest {
   readonly url: string;
   readonly startNs: number;
   /** Undefined while the request has no record, because it was over the budget. */
-  end: ((result: ActivityResult) => void) | undefined;
-  /** The id of its activity, if it has one. */
-  activity: number;
+  activity: Activity | undefined;
   /** Whether it needs no more checks: it was a trigger, or the start of its response is recorded. */
   isExplained: boolean;
   /** The request behind it on the same connection. */
@@ -30,6 +28,7 @@ export interface OpenRequest {
 /** In the order of their responses. A linked list, because an array that becomes empty allocates again for each request. */
 export class Connection extends ReturnsItsArgument {
   #first: OpenRequest | undefined;
+  /** Only set for pipelined requests, because each reference from a handle to a new object is work for the garbage collector. */
   #last: OpenRequest | undefined;
   #isListed = false;
 
@@ -42,9 +41,11 @@ export class Connection extends ReturnsItsArgument {
 
   static append(handle: object, open: OpenRequest): void {
     const connection = #first in handle ? handle : new Connection(handle);
-    if (connection.#last === undefined) connection.#first = open;
-    else connection.#last.next = open;
-    connection.#last = open;
+    if (connection.#first === undefined) connection.#first = open;
+    else {
+      (connection.#last ?? connection.#first).next = open;
+      connection.#last = open;
+    }
     if (connection.#isListed) return;
     connection.#isListed = true;
     Connection.#listed.add(connection);

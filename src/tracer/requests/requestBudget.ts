@@ -2,23 +2,35 @@
 
 import type { Nanoseconds } from '../../model/units.ts';
 
-const maxBurst = 10_000;
-const maxPerSecond = 100;
+/** 100 requests per second, and 10 while the thread is throttled. */
+const intervalNs = 10e6;
+const throttledIntervalNs = 100e6;
+/** What was not used is saved, for up to 10,000 requests. */
+const maxSavedNs = 9999 * intervalNs;
+/** The note is repeated, because a flight recorder keeps only the last seconds. */
+const noteIntervalNs = 5e9;
 
-/** A token bucket. The returned function says whether to record a request. `note` is called for the first one that is dropped. */
-export function createRequestBudget(note: (text: string) => void): (nowNs: Nanoseconds) => boolean {
-  let tokens = maxBurst;
-  let lastNs = 0;
-  let isNoted = false;
-  return (nowNs) => {
-    tokens = Math.min(maxBurst, tokens + ((nowNs - lastNs) / 1e9) * maxPerSecond);
-    lastNs = nowNs;
-    if (tokens >= 1) {
-      tokens--;
+/** A token bucket in the form of one time, so that a request over the budget only costs comparisons. */
+export class RequestBudget {
+  readonly #note: () => void;
+  #nextNs = Number.NEGATIVE_INFINITY;
+  #nextNoteNs = Number.NEGATIVE_INFINITY;
+
+  /** @param note - says in the trace that requests are missing */
+  constructor(note: () => void) {
+    this.#note = note;
+  }
+
+  /** Whether to record a request. */
+  take(nowNs: Nanoseconds, isThrottled = false): boolean {
+    if (nowNs >= this.#nextNs) {
+      this.#nextNs = Math.max(this.#nextNs, nowNs - maxSavedNs) + (isThrottled ? throttledIntervalNs : intervalNs);
       return true;
     }
-    if (!isNoted) note(`Under load, the lanes of routes show only ${maxPerSecond} requests per second, and slow or failed ones.`);
-    isNoted = true;
+    if (nowNs >= this.#nextNoteNs) {
+      this.#nextNoteNs = nowNs + noteIntervalNs;
+      this.#note();
+    }
     return false;
-  };
+  }
 }

@@ -2,10 +2,10 @@
 
 import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import type { Recorder } from '../recorder.ts';
+import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
-import { createRequestBudget } from './requestBudget.ts';
+import { RequestBudget } from './requestBudget.ts';
 import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
 import { traceIdOf } from './traceContext.ts';
 
@@ -19,10 +19,10 @@ const intervalPerConnectionNs = 50_000;
 export class Requests {
   readonly #recorder: Recorder;
   readonly #routes = new FrameworkRoutes();
-  readonly #mayRecord = createRequestBudget((text) => this.#recorder.note(text));
-  readonly #mayRecordLate = createRequestBudget(() =>
-    this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'),
+  readonly #budget = new RequestBudget(() =>
+    this.#recorder.note('Under load, the lanes of routes show at most 100 requests per second, and slow or failed ones.'),
   );
+  readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'));
   /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
   readonly #provisionalName = createNameLimit();
   readonly #pathName = createNameLimit();
@@ -62,37 +62,37 @@ export class Requests {
   #checkAge(open: OpenRequest, ageNs: number): void {
     const recorder = this.#recorder;
     if (open.isExplained) return;
-    if (open.end === undefined && ageNs > slowNs && this.#mayRecordLate(recorder.clock.time)) this.#recordLate(open);
+    if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(recorder.clock.time)) open.activity = this.#startLate(open);
     const { response } = open.exchange;
     if (dataProperty(response, '_header')) {
       // A stream of events or a download.
-      if (open.end === undefined) return;
+      if (open.activity === undefined) return;
       const detail = `HTTP ${response.statusCode}`;
-      recorder.begin(detail.length).activityDetail(open.activity, detail);
+      recorder.begin(detail.length).activityDetail(open.activity.id, detail);
       open.isExplained = true;
     } else if (recorder.triggers.isOverdueRequest(ageNs)) {
-      if (open.end === undefined) this.#recordLate(open);
-      recorder.triggers.onOpenRequest(ageNs, this.#nameOf(open.exchange, pathOf(open.url)));
+      open.activity ??= this.#startLate(open);
+      recorder.triggers.onOpenRequest(ageNs, this.#nameOf(open));
       open.isExplained = true;
     }
   }
 
-  #recordLate(open: OpenRequest): void {
-    open.end = this.#recorder.startActivity('request', this.#nameOf(open.exchange, pathOf(open.url)), open.startNs);
-    open.activity = this.#recorder.lastActivity;
+  #startLate(open: OpenRequest, name: string = this.#nameOf(open)): Activity {
+    return this.#recorder.startActivity('request', name, open.startNs);
   }
 
   #start(exchange: Exchange): void {
     const { request, socket } = exchange;
     const handle = socket._handle;
     if (!handle) return;
-    const url = request.url!;
     const startNs = this.#recorder.now();
     this.#onStart(handle);
-    const end = this.#mayRecord(startNs)
-      ? this.#recorder.startActivity('request', this.#provisionalName(request.method!, normalizePath(pathOf(url))))
-      : undefined;
-    Connection.append(handle, { exchange, url, startNs, end, activity: this.#recorder.lastActivity, isExplained: false, next: undefined });
+    const activity = this.#budget.take(startNs, this.#recorder.journal?.isThrottled) ? this.#startNow(request) : undefined;
+    Connection.append(handle, { exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
+  }
+
+  #startNow({ method, url }: Exchange['request']): Activity {
+    return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(pathOf(url!))));
   }
 
   #finish({ request, socket }: Exchange): void {
@@ -100,24 +100,28 @@ export class Requests {
     if (open) this.#end(open, true);
   }
 
-  #end({ exchange, url, startNs, end }: OpenRequest, isSent: boolean): void {
+  #end(open: OpenRequest, isSent: boolean): void {
     const recorder = this.#recorder;
-    const status = exchange.response.statusCode;
+    const hasFailed = open.exchange.response.statusCode >= 500;
     const endNs = recorder.now();
-    const isTrigger = recorder.triggers.isSlowRequest(endNs - startNs);
-    const isNotable = endNs - startNs > slowNs || status >= 500;
-    if (status >= 500 || endNs - startNs > verySlowNs) recorder.lookCloser(status >= 500 ? 'error' : 'slow request');
-    if (end === undefined && !isTrigger && !(isNotable && this.#mayRecordLate(endNs))) return;
-    const name = this.#nameOf(exchange, pathOf(url));
-    const finish = end ?? recorder.startActivity('request', name, startNs);
-    const traceId = traceIdOf(exchange.request);
-    if (isSent) finish({ name, outcome: status < 500 ? 'succeeded' : 'failed', detail: `HTTP ${status}`, traceId });
-    else finish({ name, outcome: 'unfinished', traceId });
-    if (isTrigger) recorder.triggers.onSlowRequest(endNs - startNs, name);
+    const durationNs = endNs - open.startNs;
+    const isTrigger = recorder.triggers.isSlowRequest(durationNs);
+    if (hasFailed || durationNs > verySlowNs) recorder.lookCloser(hasFailed ? 'error' : 'slow request');
+    if (open.activity === undefined && !isTrigger && !((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs))) return;
+    const name = this.#nameOf(open);
+    recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent));
+    if (isTrigger) recorder.triggers.onSlowRequest(durationNs, name);
   }
 
-  #nameOf({ request, response, server }: Exchange, path: string): string {
+  #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {
+    const path = pathOf(url);
     const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
+}
+
+function resultOf({ request, response: { statusCode } }: Exchange, name: string, isSent: boolean): ActivityResult {
+  const traceId = traceIdOf(request);
+  if (!isSent) return { name, outcome: 'unfinished', traceId };
+  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', detail: `HTTP ${statusCode}`, traceId };
 }

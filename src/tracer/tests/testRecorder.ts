@@ -7,7 +7,7 @@ import { isInPackage } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { util } from '../nodeUtil.ts';
 import { guarded } from '../patchMethod.ts';
-import type { ActivityResult, Recorder } from '../recorder.ts';
+import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 
 const maxMessageLength = 200;
 
@@ -17,7 +17,7 @@ export class TestRecorder {
   readonly #placeOf: Loading['placeOf'];
   readonly #recordsMessages: boolean;
   readonly #sites: ErrorSites;
-  readonly #running = new WeakMap<object, (result: ActivityResult) => void>();
+  readonly #running = new WeakMap<object, Activity>();
 
   constructor(recorder: Recorder, placeOf: Loading['placeOf'], recordsMessages: boolean) {
     this.#recorder = recorder;
@@ -35,12 +35,12 @@ export class TestRecorder {
 
   /** Does nothing unless the test is running. */
   end(test: object, outcome: ActivityOutcome, error?: unknown): void {
-    const endActivity = this.#running.get(test);
-    if (endActivity === undefined) return;
+    const activity = this.#running.get(test);
+    if (activity === undefined) return;
     this.#running.delete(test);
     const result = { outcome };
     if (outcome === 'failed' || outcome === 'retried') guarded(() => Object.assign(result, this.#describe(error)));
-    endActivity(result);
+    this.#recorder.endActivity(activity, result);
     this.#recorder.flush();
   }
 

@@ -4,13 +4,13 @@ import type { Recorder } from '../recorder.ts';
 import { failedCalls } from '../stackOverflow.ts';
 import { type EntryWriter, entryKinds } from './entryWriter.ts';
 
-export const maxEntries = 2048;
+export const maxEntries = 4096;
 /** The code of an entry has its kind in the lowest bits, then a bit that says whether it has a time, then its site. */
-const kindMask = 7;
-const hasTime = 8;
-export const siteShift = 4;
+const kindMask = 15;
+const hasTime = 16;
+export const siteShift = 5;
 
-// One thread has one journal. As constants, the columns have a known address and length in compiled code.
+// One thread has one journal.
 const codes = new Int32Array(maxEntries);
 const tasks = new Float64Array(maxEntries);
 const times = new Float64Array(maxEntries);
@@ -32,12 +32,6 @@ export class Entries {
     this.#writer = writer;
   }
 
-  /** To be called when no task is running and there are no entries: at the start of level `watch`, and of each turn. */
-  reset(): void {
-    this.#writer.reset();
-    this.firstTask = this.#recorder.lastTask + 1;
-  }
-
   /** Adds an entry with the time of the previous one. */
   add(code: number, task: number): void {
     const at = this.length++;
@@ -51,13 +45,12 @@ export class Entries {
     this.add(code | hasTime, task);
   }
 
-  /** Writes the records and removes all entries. Changes the clock's last reading. @returns whether any entry was kept */
-  write(): boolean {
+  /** Writes the records and removes all entries. Changes the clock's last reading. */
+  write(): void {
     const count = this.#findKept();
     let rest = count;
     this.length = 0;
     try {
-      if (count > 0) this.#writer.skipTo(this.firstTask - 1);
       while (rest > 0) {
         const at = kept[rest - 1]!;
         if (rest > 1 && isWait(at, kept[rest - 2]!)) rest--;
@@ -68,7 +61,6 @@ export class Entries {
       failedCalls.count += rest;
       this.firstTask = this.#recorder.lastTask + 1;
     }
-    return count > 0;
   }
 
   /** Goes backwards, so that the end of a task is known before its other entries. @returns the length of {@link kept} */
@@ -89,7 +81,10 @@ export class Entries {
     while ((codes[timed]! & hasTime) === 0) timed--;
     // Set first, because a new file that starts here gets this time.
     this.#recorder.clock.time = times[timed]!;
-    this.#writer.write(kindOf(codes[at]!), tasks[at]!, codes[at]! >> siteShift, followsDropped);
+    const kind = kindOf(codes[at]!);
+    // A stack overflow may have lost the start of the task.
+    if (kind !== entryKinds.turnEnd) this.#writer.skipTo(this.firstTask - 1);
+    this.#writer.write(kind, tasks[at]!, codes[at]! >> siteShift, followsDropped);
   }
 }
 

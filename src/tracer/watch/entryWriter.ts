@@ -1,5 +1,6 @@
 // Writes the entries of the journal that are kept as records.
 
+import { performance } from 'node:perf_hooks';
 import { unknownAwaited } from '../../model/wire/records.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
@@ -14,9 +15,17 @@ export const entryKinds = {
   throwing: 5,
   returnPromise: 6,
   exit: 7,
+  turnEnd: 8,
 } as const;
 
+const { nodeTiming } = performance;
+
 export class EntryWriter {
+  /** Whether a reader takes some task as running, or may do so. */
+  isTurnOpen = false;
+  /** How many calls have been recorded. */
+  recordedCalls = 0;
+  #isMainScript = false;
   readonly #recorder: Recorder;
   readonly #awaitedCalls: AwaitedCalls;
   /** The recorded calls that have not returned yet, the innermost last: for each its task, site and promise. */
@@ -31,15 +40,19 @@ export class EntryWriter {
     this.#awaitedCalls = awaitedCalls;
   }
 
-  /** To be called when no task is running. */
-  reset(): void {
+  /** To be called at the start of level `watch`, when no async function is running. */
+  start(): void {
     this.#callsLength = this.#returnedPromise = 0;
+    this.#isMainScript = nodeTiming.loopStart < 0;
+    this.isTurnOpen = true;
   }
 
   /** The time is the clock's last reading. `followsDropped`: the probe before this one belongs to a call without records. */
   write(kind: number, task: number, site: number, followsDropped: boolean): void {
     const returned = followsDropped ? 0 : this.#returnedPromise;
     this.#returnedPromise = 0;
+    if (kind === entryKinds.turnEnd) return this.#endTurn();
+    this.isTurnOpen = true;
     if (kind === entryKinds.enter) return this.#writeEnter(task, site);
     const { clock } = this.#recorder;
     const writer = this.#recorder.begin();
@@ -59,11 +72,19 @@ export class EntryWriter {
     if (count > 0) this.#recorder.begin().skipTasks(count);
   }
 
+  #endTurn(): void {
+    // An earlier time than that of the last record is written as the latter.
+    if (this.isTurnOpen) this.#recorder.begin().turnEnd(this.#isMainScript ? this.#recorder.clock.timeOf(nodeTiming.loopStart) : 0);
+    this.isTurnOpen = this.#isMainScript = false;
+    this.#callsLength = 0;
+  }
+
   /** Each recorded task gets a promise, by which its caller's wait refers to it. */
   #writeEnter(task: number, site: number): void {
     this.skipTo(task - 1);
     const writer = this.#recorder.begin();
     writer.at(this.#recorder.clock).promiseEnterNow(site);
+    this.recordedCalls++;
     this.#calls[this.#callsLength++] = task;
     this.#calls[this.#callsLength++] = site;
     this.#calls[this.#callsLength++] = writer.promises;

@@ -1,6 +1,6 @@
 // Collects the probes at level `watch`. Decides when the clock is read, and when the tasks that are in progress are recorded.
 
-import { performance } from 'node:perf_hooks';
+import { throttledCallNs } from '../../model/levels.ts';
 import { currentAsyncId } from '../asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
@@ -15,12 +15,16 @@ const tightProbes = 256;
 const tightNs = 1000;
 /** In a tight loop, tasks without records read the clock only once in this many probes. */
 const maxUnreadProbes = 64;
+/** Room for what is added without a check: an entry with a time, those without, and the end of their turn. */
+const reservedEntries = maxUnreadProbes + 2;
 /** Tasks whose ids differ by a multiple of this share a slot, which can only merge two callbacks into one. */
 const slots = 1024;
-
-const { nodeTiming } = performance;
+/** Lower than the id of any task, so its entries are always kept. */
+const noTask = 0;
 
 export class Journal {
+  /** Whether entries stay for {@link throttledCallNs}, also beyond their turn, so that only longer calls need records. */
+  isThrottled = false;
   readonly #recorder: Recorder;
   readonly #turns: Turns;
   readonly #count: Int32Array;
@@ -28,9 +32,6 @@ export class Journal {
   readonly #entries: Entries;
   #turn = 0;
   #firstTaskOfTurn = 0;
-  /** Whether a reader takes some task as running, or may do so. */
-  #isTurnOpen = false;
-  #isMainScript = false;
   /** The entries before this position can be added without a time. 0 if there are none, because the first one needs a time. */
   #untimedEnd = 0;
   /** The position of an entry that needs no reading of the clock. */
@@ -39,7 +40,8 @@ export class Journal {
   #readings = 0;
   // -0 makes V8 store these fields as doubles from the start.
   #firstReadingNs = -0;
-  #oldestNs = -0;
+  /** When the entries must be written. */
+  #dueNs = -0;
   #asyncId = 0;
   /** By slot of a task: the last turn in which it resumed. */
   readonly #resumedIn = new Int32Array(slots);
@@ -54,9 +56,13 @@ export class Journal {
 
   /** To be called when no async function is running. */
   start(): void {
-    this.#isMainScript = nodeTiming.loopStart < 0;
+    this.#writer.start();
+    this.#entries.firstTask = this.#recorder.lastTask + 1;
     this.#startTurn();
-    this.#isTurnOpen = true;
+  }
+
+  get recordedCalls(): number {
+    return this.#writer.recordedCalls;
   }
 
   /** Whether the task has records, because it started before the oldest entry. */
@@ -91,7 +97,7 @@ export class Journal {
 
   #addAtLastReading(code: number, task: number): void {
     const entries = this.#entries;
-    if (entries.length >= maxEntries - maxUnreadProbes) this.write();
+    if (entries.length >= maxEntries - reservedEntries) this.write();
     if (entries.length === 0) this.#open();
     entries.addWithTime(code, task);
     this.#untimedEnd = 0;
@@ -99,16 +105,15 @@ export class Journal {
 
   /** Records the tasks that are in progress. Called before every other record, which then belongs to the task that is running. */
   write(): void {
-    const hasTurnEnded = this.#count[0] !== this.#turn;
-    if (this.#entries.length === 0 && !hasTurnEnded) return;
-    this.#untimedEnd = 0;
+    if (this.#count[0] !== this.#turn) this.#endTurn();
+    if (this.#entries.length === 0) return;
+    this.#untimedEnd = this.#dueNs = 0;
     this.#instantEntry = -1;
     const recorder = this.#recorder;
     const { time } = recorder.clock;
     recorder.journal = undefined;
     try {
-      if (this.#entries.write()) this.#isTurnOpen = true;
-      if (hasTurnEnded) this.#endTurn();
+      this.#entries.write();
     } finally {
       recorder.journal = this;
       recorder.clock.time = time;
@@ -122,30 +127,28 @@ export class Journal {
   }
 
   #open(): void {
-    this.#oldestNs = this.#recorder.clock.time;
+    this.#dueNs = this.#recorder.clock.time + (this.isThrottled ? throttledCallNs : maxAgeNs);
     this.#recorder.requestFlush();
   }
 
   #endTurn(): void {
-    // An earlier time than that of the last record is written as the latter.
-    if (this.#isTurnOpen) this.#recorder.begin().turnEnd(this.#isMainScript ? this.#recorder.clock.timeOf(nodeTiming.loopStart) : 0);
-    this.#isMainScript = false;
+    if (this.#entries.length > 0 || this.#writer.isTurnOpen) this.#entries.addWithTime(entryKinds.turnEnd, noTask);
+    if (!this.isThrottled) this.#dueNs = 0;
     this.#startTurn();
   }
 
   #startTurn(): void {
     this.#turn = this.#count[0]!;
-    this.#entries.reset();
-    this.#firstTaskOfTurn = this.#entries.firstTask;
-    this.#isTurnOpen = this.#isTight = false;
+    this.#firstTaskOfTurn = this.#recorder.lastTask + 1;
+    this.#isTight = false;
     this.#readings = this.#untimedEnd = 0;
   }
 
   #readClock(kind: number, task: number): void {
     const time = this.#recorder.clock.read();
     const isNewTurn = this.#count[0] !== this.#turn;
-    const isOld = time - this.#oldestNs > maxAgeNs;
-    if (isNewTurn || isOld) this.write();
+    if (isNewTurn) this.#endTurn();
+    if (time > this.#dueNs) this.write();
     if (isNewTurn || this.#startsCallback(kind, task)) this.#turns.startCallback();
     if (this.#readings++ === 0) this.#firstReadingNs = time;
     else if (this.#readings === tightProbes) this.#measurePace();

@@ -8,6 +8,7 @@ import { guarded } from '../patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Journal } from './journal.ts';
 import type { Detail, LevelPolicy } from './levelPolicy.ts';
+import { Throttle } from './throttle.ts';
 import type { Turns } from './turns.ts';
 
 // Captured at startup, because the program may replace them.
@@ -31,13 +32,16 @@ interface Dependencies {
 export class LevelSwitch {
   readonly #parts: Dependencies;
   readonly #lookFile: string;
+  readonly #throttle: Throttle;
   /** Undefined until the first {@link update}. */
   #detail: Detail | undefined;
   #nextCheckNs = 0;
+  #requests = 0;
 
   constructor(parts: Dependencies) {
     this.#parts = parts;
     this.#lookFile = join(parts.folder, lookFileName);
+    this.#throttle = new Throttle(parts.recorder.clock.time);
   }
 
   /** Takes effect with the next {@link update}. */
@@ -45,12 +49,13 @@ export class LevelSwitch {
     const { recorder, policy } = this.#parts;
     if (!policy.lookCloser(reason, recorder.clock.time)) return;
     this.#nextCheckNs = 0;
-    recorder.requestFlush();
+    recorder.requestFlush(true);
   }
 
   /** To be called when a request arrives, after a reading of the clock. A look that is due starts now, and so includes this request. */
   startRequest(): void {
     const { recorder, turns } = this.#parts;
+    this.#requests++;
     if (recorder.journal === undefined) return;
     turns.startCallback();
     if (recorder.clock.time >= this.#nextCheckNs) this.update();
@@ -58,18 +63,36 @@ export class LevelSwitch {
 
   /** Follows the policy. To be called outside of the program's callbacks; at level `watch`, also at the start of one. */
   update(): void {
-    const { recorder, policy, journal } = this.#parts;
+    const { recorder, journal } = this.#parts;
     if (recorder.hasEnded) return;
-    const { clock } = recorder;
-    const { time: lastActive, ran } = clock;
-    const time = clock.read();
     if (this.#detail === 'watch') journal.writeAll();
+    const detail = recorder.clock.keepingReading(() => this.#detailNow());
+    if (detail !== this.#detail) this.#change(detail);
+    else if (detail === 'watch') this.#continueWatch();
+  }
+
+  #detailNow(): Detail {
+    const { recorder, policy } = this.#parts;
+    const time = recorder.now();
     if (!policy.isFull && time >= this.#nextCheckNs) this.#readDemand(time);
-    const detail = policy.detailAt(time, recorder.records, recorder.runsTests);
-    if (detail !== this.#detail) return this.#change(detail);
+    return policy.detailAt(time, recorder.records, recorder.runsTests);
+  }
+
+  #continueWatch(): void {
+    const { recorder, journal } = this.#parts;
+    const time = recorder.now();
     // Without callbacks in the records, nothing else applies the limits of the run.
-    if (detail === 'watch') recorder.startTurn(time);
-    else Object.assign(clock, { time: lastActive, ran });
+    recorder.startTurn(time);
+    const load = { timeNs: time, requests: this.#requests, calls: recorder.lastTask, recordedCalls: journal.recordedCalls };
+    if (this.#throttle.isOnAt(load) === journal.isThrottled) return;
+    journal.isThrottled = !journal.isThrottled;
+    this.#recordWatch();
+  }
+
+  #recordWatch(): void {
+    const { recorder, journal } = this.#parts;
+    if (journal.isThrottled) recorder.begin().throttleStart(recorder.now());
+    else recorder.begin().watchStart(recorder.now());
   }
 
   #readDemand(time: number): void {
@@ -86,9 +109,10 @@ export class LevelSwitch {
     const { recorder, journal, turns, setHooks, hasProgramHooks } = this.#parts;
     const hadHooks = this.#detail !== undefined && this.#detail !== 'watch';
     this.#detail = detail;
+    recorder.now();
     if (detail === 'watch') {
       setHooks(false);
-      recorder.begin().watchStart(recorder.now());
+      this.#recordWatch();
       turns.start(hasProgramHooks());
       journal.start();
       recorder.journal = journal;

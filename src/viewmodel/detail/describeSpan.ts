@@ -4,6 +4,7 @@ import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
+import { throttledCallNs, throttledName } from '../../model/levels.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
@@ -24,7 +25,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
     source: sourceOrTask(index.trace, spans.source[span], task),
     facts: [
       ...activityFacts(index, span),
-      ...levelFacts(spans.kind[span]),
+      ...levelFacts(index, span),
       {
         name: t('duration'),
         value: [
@@ -57,10 +58,17 @@ function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanInd
   return [{ text: [t(activityOutcomes[spans.outcome[span]]), strings[spans.detail[span]]].filter(Boolean).join(' · ') }];
 }
 
-function levelFacts(kind: number): Description['facts'] {
-  if (!isLevel(kind)) return [];
-  const text = spanKinds[kind] === 'watch' ? t('only requests, and waits that outlast a turn of the event loop') : t('all tasks and waits');
-  return [{ name: t('recorded'), value: [{ text }] }];
+function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
+  return isLevel(index.trace.spans.kind[span]) ? [{ name: t('recorded'), value: [{ text: describeDetail(index, span) }] }] : [];
+}
+
+function describeDetail({ trace: { spans, strings } }: TraceIndex, level: SpanIndex): string {
+  if (spanKinds[spans.kind[level]] === 'look') return t('all tasks and waits');
+  if (strings[spans.name[level]] !== throttledName) return t('only requests, and waits that outlast a turn of the event loop');
+  return t(
+    'because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest',
+    formatDuration(throttledCallNs),
+  );
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {

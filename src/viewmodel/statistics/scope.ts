@@ -52,5 +52,7 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 export function caveatOf({ header }: Trace): string | null {
   if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
   if (header.dropped + header.lost > 0 || header.hasUnreadRecords) return t('These numbers exclude the gaps in the recording.');
-  return header.level !== 'full' ? t('These numbers exclude promise callbacks, which are recorded only at the full level.') : null;
+  return header.level !== 'full'
+    ? t('These numbers exclude short calls and promise callbacks, which are recorded only at the full level.')
+    : null;
 }

@@ -4,10 +4,11 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isMainThread, Worker } from 'node:worker_threads';
 
+const waitMs = Number(process.argv[2] ?? 4);
 /** The timer starts when the caller has suspended, so that a busy machine can't shorten the wait. */
-const pause = () => Promise.resolve().then(() => sleep(4));
+const pause = () => Promise.resolve().then(() => sleep(waitMs));
 function spin() {
-  for (const start = performance.now(); performance.now() - start < 2; );
+  for (const start = performance.now(); performance.now() - start < waitMs; );
 }
 async function leaf() {
   await pause(); // long
@@ -22,7 +23,7 @@ async function caller() {
 }
 async function awaitsSomethingElse() {
   const loading = leaf();
-  await sleep(4).then(pause); // long
+  await sleep(waitMs).then(pause); // long
   await loading;
 }
 async function quick(value) {
@@ -49,7 +50,7 @@ async function iterates() {
   for await (const number of numbers()) { // long
     if (number === 2) break;
   }
-  const stream = new Readable({ objectMode: true, highWaterMark: 0, read: () => void setTimeout(() => stream.push(1), 4) });
+  const stream = new Readable({ objectMode: true, highWaterMark: 0, read: () => void setTimeout(() => stream.push(1), waitMs) });
   // biome-ignore format: the comment belongs to this line
   for await (const _ of stream) { // long
     break;

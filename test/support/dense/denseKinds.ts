@@ -224,6 +224,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   pauseStart: { 'pauses on a deep stack': after(deepStack, same(['abort', 1], ['pauseStart', 1], ['pauseEnd', 1])) },
   pauseEnd: { pauses: same(['pauseStart', 1], ['pauseEnd', 1]) },
   watchStart: { 'changes of the level': same(['watchStart', 1], ['lookStart', 1, 0]) },
+  throttleStart: { 'changes of throttling': same(['watchStart', 1], ['throttleStart', 1]) },
   lookStart: { 'closer looks': each((at) => ['lookStart', 1, at % 2]) },
   skipTasks: { 'skipped calls': same(['skipTasks', 1], enter, ['exit', 1, 2]) },
   turnEnd: { turns: after([['watchStart', 1]], same(enter, ['turnEnd', 1])) },
