@@ -13,7 +13,7 @@ export function isLevelOption(value: unknown): value is LevelOption {
 /** The detail of a trace. `mixed`: some threads or times are at `full`, others at `watch`. */
 export type TraceLevel = Exclude<LevelOption, 'auto'> | 'mixed';
 
-/** A thread at `watch` that makes too many calls is throttled: it leaves out most of those that are shorter than this. */
+/** A thread at `watch` that makes too many calls is throttled: it omits most of those that are shorter than this. */
 export const throttledCallNs = 10e6;
 /** The name of a span of level `watch` in which the thread is throttled. */
 export const throttledName = 'throttled';
