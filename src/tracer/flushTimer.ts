@@ -22,22 +22,25 @@ const { then } = Promise.prototype;
 const cell: Int32Array | undefined = typeof SharedArrayBuffer === 'function' ? new Int32Array(new SharedArrayBuffer(4)) : undefined;
 
 export interface FlushDependencies {
-  /** Called shortly after the program has run. */
-  afterActivity(): void;
+  /** Called shortly after the program has run. @returns whether to call it again even if the program is idle */
+  afterActivity(): boolean;
   /** Whether the program has async hooks, which would see the two promises of a wait. An unreferenced timeout is then used instead. */
   hasProgramHooks(): boolean;
 }
 
 /**
- * Starts a timer that runs only while there are records to write, so that it doesn't wake an idle program.
+ * Starts a timer that runs only while there are records to write or requests to check, so that it doesn't wake an idle program.
  * @returns the timeout, which the caller must exclude from the trace
  */
 export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
   let isArmed = true;
   const onTimeout = (): void => {
+    let isNeeded = false;
     // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
-    guarded(afterActivity);
-    isArmed = recorder.hasUnwritten;
+    guarded(() => {
+      isNeeded = afterActivity();
+    });
+    isArmed = isNeeded || recorder.hasUnwritten;
     recorder.flush();
     // More records are likely to follow.
     if (isArmed) start();

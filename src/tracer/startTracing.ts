@@ -85,9 +85,10 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     afterActivity: () => {
       stacks?.handles.recordChanges();
       obstacles.recordChanges();
-      requests?.checkOpen();
+      const awaitsResponse = requests?.checkOpen() === true;
       levels?.update();
       counters?.sample();
+      return awaitsResponse;
     },
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });

@@ -35,6 +35,10 @@ export class Triggers {
     this.#savesErrors = enabled.error !== undefined;
   }
 
+  get savesSlowRequests(): boolean {
+    return this.#requestNs !== Infinity;
+  }
+
   /** Whether a request that has just ended must be passed to {@link onSlowRequest}. */
   isSlowRequest(durationNs: number): boolean {
     return durationNs > this.#requestNs && this.#isDue('slow-request', this.#clock.time);

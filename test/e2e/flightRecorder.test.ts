@@ -128,12 +128,11 @@ describe('a program under register', () => {
     expect(timeOf('request', 'startNs')).toBeLessThan(timeOf('gap', 'endNs'));
   });
 
-  it.each(['full', 'watch'])('saves a trace with the line of a request that gets no response, at level %s', async (level) => {
+  it.each(['full', 'watch'])('saves a trace with the line of a request that an idle server never answers, at level %s', async (level) => {
     const cwd = makeFolder(files);
     const server = startRegistered(cwd, `--level ${level} --keep 9s --save-on slow-request=2s`);
     await request(server, '/');
     void request(server, '/hang');
-    await waitUntil(async () => (await request(server, '/')) && traces(cwd).some((name) => name.endsWith('.ctrace')));
     const trace = await savedOn(cwd, 'slow-request');
     expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
     const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');

@@ -44,24 +44,32 @@ export class Requests {
     for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, false);
   }
 
-  /** To be called shortly after the program has run. Records and reports the requests that take long, because they may never end. */
-  checkOpen(): void {
-    const { clock } = this.#recorder;
-    const { time } = clock;
-    if (time < this.#nextCheckNs) return;
-    this.#nextCheckNs = time + Connection.listedCount * intervalPerConnectionNs;
-    clock.keepingReading(() =>
-      Connection.forEachOldest((open, handle) => {
-        // The socket was closed in a way that no patch has seen.
-        if (open.exchange.socket._handle) this.#checkAge(open, time - open.startNs);
-        else this.closing(handle);
-      }),
-    );
+  /**
+   * To be called shortly after the program has run. Records and reports the requests that take long, because they may never end.
+   * @returns whether to call it again even if the program is idle
+   */
+  checkOpen(): boolean {
+    if (Connection.listedCount === 0) return false;
+    const { clock, triggers } = this.#recorder;
+    return clock.keepingReading(() => this.#checkAll(clock.read())) && triggers.savesSlowRequests;
+  }
+
+  /** @returns whether a request may still need to be reported */
+  #checkAll(nowNs: number): boolean {
+    if (nowNs < this.#nextCheckNs) return true;
+    this.#nextCheckNs = nowNs + Connection.listedCount * intervalPerConnectionNs;
+    let isAnyWaiting = false;
+    Connection.forEachOldest((open, handle) => {
+      // The socket was closed in a way that no patch has seen.
+      if (!open.exchange.socket._handle) return this.closing(handle);
+      if (!open.isExplained) this.#checkAge(open, nowNs - open.startNs);
+      isAnyWaiting ||= !open.isExplained;
+    });
+    return isAnyWaiting;
   }
 
   #checkAge(open: OpenRequest, ageNs: number): void {
     const recorder = this.#recorder;
-    if (open.isExplained) return;
     if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(recorder.clock.time)) open.activity = this.#startLate(open);
     const { response } = open.exchange;
     if (dataProperty(response, '_header')) {
