@@ -1,12 +1,10 @@
-// Loads the command line. For `run`, whose start delays the program, it uses Node's cache of compiled code.
+// Loads the command line with Node's cache of compiled code, because compiling it takes longer than most commands.
 
 import { join } from 'node:path';
 import { launcherCacheName, openCacheFolder, openPrivateFolder } from '../host/cacheFolder.ts';
 
-if (process.argv[2] === 'run') {
-  const cache = openCacheFolder(process.env);
-  const folder = cache === null ? null : openPrivateFolder(join(cache, launcherCacheName));
-  // Node.js verifies checksums of the source and of the code. Older versions lack the function, and get the error of the command line.
-  if (folder !== null) (require('node:module') as Partial<typeof import('node:module')>).enableCompileCache?.(folder);
-}
+const cache = openCacheFolder(process.env);
+const folder = cache === null ? null : openPrivateFolder(join(cache, launcherCacheName));
+// Node.js verifies checksums of the source and of the code. Older versions lack the function, and get the error of the command line.
+if (folder !== null) (require('node:module') as Partial<typeof import('node:module')>).enableCompileCache?.(folder);
 require(join(__dirname, 'commandLine.cjs'));

@@ -7,7 +7,7 @@ import { isWritableOnlyBy } from '../model/fileModes.ts';
 import { createFolders } from './createFolders.ts';
 import { valueOrNull } from './valueOrNull.ts';
 
-/** The subfolder in which Node.js caches the compiled code of the launcher. */
+/** The subfolder in which Node.js caches the compiled code of the command line. */
 export const launcherCacheName = 'launcher';
 
 /** The folder may not exist yet. */
