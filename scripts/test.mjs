@@ -13,8 +13,8 @@ import { ensureVscode } from './ensureVscode.mjs';
 import { findOrInstall } from './systemPrograms.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
-/** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. */
-const rows = [['architecture', 'unit', 'e2e', 'ui'], ['templates'], ['vscode']];
+/** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. Rows take about equally long. */
+const rows = [['unit', 'e2e'], ['architecture', 'templates', 'ui'], ['vscode']];
 const suites = rows.flat();
 /** Suites whose files run one by one: vscode tests share one window. */
 const oneFileAtATime = new Set(['vscode']);

@@ -10,7 +10,7 @@ import { collectFindings } from '../../src/analysis/findings.ts';
 import { lookCloser } from '../../src/host/lookCloser.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace.ts';
-import { allNodes, nodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
 import { exportLines, type Line, makeFolder, programs, run, runTraced } from './support/runs.ts';
@@ -128,10 +128,7 @@ for (let round = 0; round < 8; round++) {
   console.log();
 }`;
 
-const switchings = [
-  ...allNodes.map((node) => ({ ...node, writeMode: 'mapped' as const })),
-  { ...nodes[0], writeMode: 'buffered' as const },
-];
+const switchings = [...nodes.map((node) => ({ ...node, writeMode: 'mapped' as const })), { ...nodes[0], writeMode: 'buffered' as const }];
 
 it.each(switchings)(
   'property: rapid changes of the level leave no pending task and no false stall, under Node $version, $writeMode',

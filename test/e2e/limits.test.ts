@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { RecordCount } from '../../src/host/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
-import { commandLine, exportLines, type Line, makeFolder, run, runTraced } from './support/runs.ts';
+import { commandLine, exportLinesOf, type Line, makeFolder, run, runTraced } from './support/runs.ts';
 
 /**
  * The main thread and a worker exchange messages and call async functions. One burst exceeds the rate limit however slow messages are.
@@ -74,7 +74,7 @@ describe.each(nodes)('limits under Node $version', ({ path }) => {
   ])('with %s, the trace reports its gaps and matches the remaining messages correctly', async (option, slowRounds) => {
     const ending = await runTraced([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
     expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
-    const lines = exportLines(ending.trace);
+    const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event', 'message');
     const header = lines[0];
     expect(header.lost ?? header.lostAtMost).toBeLessThanOrEqual(65_536);
     expect(Number(header.dropped)).toBeGreaterThan(10_000);
@@ -119,7 +119,7 @@ while (f !== null) {
     expect((await control('pause')).code).toBe(0);
     child.stdin.end();
     expect((await once(child, 'exit'))[0]).toBe(0);
-    const lines = exportLines(join(recordings, `${name}.ctrace`));
+    const lines = exportLinesOf(join(recordings, `${name}.ctrace`), 'trace', 'task');
     const named = (task: string): number => linesOfType(lines, 'task').filter((line) => line.name === task).length;
     expect([named('before'), named('during') > 0, Number(lines[0].dropped) > 0]).toEqual([0, true, true]);
     expect((await control('pause')).code).toBe(2);

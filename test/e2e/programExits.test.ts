@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { commandLine, exportLines, type Line, makeFolder, root, runTraced } from './support/runs.ts';
+import { commandLine, exportLinesOf, type Line, makeFolder, root, runTraced } from './support/runs.ts';
 
 const hasCompiler = ['cc', 'gcc', 'clang'].some((compiler) => spawnSync(compiler, ['--version']).status === 0);
 /** Whether the native addon has been built. */
@@ -113,7 +113,7 @@ describe.each(cases)('program exits under Node $version, $writeMode recording', 
       const ending = await runTraced(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder, env });
       expect({ stdout: ending.stdout, code: ending.code, signal: ending.signal }).toEqual({ stdout: 'worked\n', code, signal });
 
-      const lines = exportLines(ending.trace);
+      const lines = exportLinesOf(ending.trace, 'trace', 'task');
       const header = lines[0];
       if (isLastRecordWritten || writeMode === 'mapped') {
         expectNothingLost(lines);
@@ -140,7 +140,7 @@ if (isMainThread) {
     );
     const ending = await runTraced(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder });
     expect(ending.stdout).toBe('terminated with 1\n');
-    const lines = exportLines(ending.trace);
+    const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event');
     expect([lines[0].lost, lines[0].gaps]).toEqual([0, []]);
     expect(workTasks(lines).length).toBeGreaterThanOrEqual(calls);
     const { threads } = loadTrace(ending.trace).trace;
@@ -165,7 +165,7 @@ describe('launcher', () => {
     await once(launcher, 'exit');
     const tracesFolder = join(folder, '.trace-concurrency');
     const runFolder = readdirSync(tracesFolder, { withFileTypes: true }).find((entry) => entry.isDirectory())!.name;
-    const lines = exportLines(join(tracesFolder, runFolder));
+    const lines = exportLinesOf(join(tracesFolder, runFolder), 'trace', 'task');
     expect(calls - workTasks(lines).length).toBeLessThanOrEqual(Number(lines[0].lostAtMost ?? 0));
   });
 });

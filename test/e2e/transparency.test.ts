@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { exportLines, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
+import { exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
 
 interface RealProgram {
   readonly name: string;
@@ -85,7 +85,7 @@ describe.each(allNodes)('real programs under Node $version', ({ path }) => {
     expect(untraced.code).toBe(0);
 
     expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
-    const lines = exportLines(traced.trace);
+    const lines = exportLinesOf(traced.trace, 'lane', 'task', 'message');
     const lanes = lines.filter((line) => line.type === 'lane');
     expect(lanes.filter((lane) => lane.kind === 'process')).toHaveLength(program.processes);
     expect(lanes.filter((lane) => lane.kind === 'thread')).toHaveLength(program.threads);
@@ -101,7 +101,9 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
     const traced = await runTraced(['src/main.ts'], { node: path, cwd: folder });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
     expect(untraced.stdout).toContain('total 15');
-    expect([...namesOf(exportLines(traced.trace), 'task', 'name')]).toEqual(expect.arrayContaining(['Runner.run', 'Queue.drain']));
+    expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
+      expect.arrayContaining(['Runner.run', 'Queue.drain']),
+    );
   });
 
   it('tsx can be the traced command', async () => {
@@ -110,7 +112,9 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
     const untraced = await run(programArguments[0], programArguments.slice(1), { cwd: folder });
     const traced = await runTraced(['--', ...programArguments], { node: path, cwd: folder });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
-    expect([...namesOf(exportLines(traced.trace), 'task', 'name')]).toEqual(expect.arrayContaining(['Runner.run', 'Queue.drain']));
+    expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
+      expect.arrayContaining(['Runner.run', 'Queue.drain']),
+    );
   });
 
   const failing: readonly (readonly [string, string, string])[] = [

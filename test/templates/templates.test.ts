@@ -11,6 +11,7 @@ import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
+import { isThorough } from '../support/thorough.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
 
@@ -22,10 +23,19 @@ const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').re
 /** Without empty lines and comments. */
 const maxSourceLines = { template: 2000, lab: 2500 };
 const maxFirstFileLines = 100;
-/** Shortens the random tests of Raft and fetch. `npm run soak -- templates` runs them in full. */
-const shortRuns = { SCHEDULES: '100', CHAOS_SECONDS: '3', KILLS: '2' };
+/** Shortens the random tests of Raft and the labs. `npm run soak -- templates` runs them in full. */
+const shortRuns = { SCHEDULES: '100', SEEDS: '5' };
 /** Parts of the names of stress tests, which only `npm run soak -- templates` runs. Others with the same processes and faults run here. */
-const stressTests = ['workers that are killed at random', 'a run survives a restart of Redis'];
+const stressTests = [
+  'that are killed at random',
+  'that is killed at random',
+  'a run survives a restart of Redis',
+  'all servers lose their power at once',
+  'a cluster under chaos',
+  'clients of Maelstrom',
+];
+/** Their examples take long, so they run only once, traced. */
+const longExamples = isThorough ? [] : ['raft', 'fetch'];
 
 /** A busy machine can make any program slow. */
 const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
@@ -63,9 +73,12 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   const isLab = files.some(({ path }) => path.startsWith('exercises/'));
   const exported = join(parent, 'run.ndjson');
   // With the cache, only the first process that loads a file strips its types.
-  const env = { ...process.env, ...shortRuns, NODE_COMPILE_CACHE: join(parent, 'cache') };
+  const env = { ...process.env, NODE_COMPILE_CACHE: join(parent, 'cache') };
   const runTests = (script: string): Promise<unknown> =>
-    run('npm', ['run', script], { cwd: project, env: { ...env, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` } });
+    run('npm', ['run', script], {
+      cwd: project,
+      env: { ...env, ...shortRuns, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` },
+    });
   const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
     run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
 
@@ -98,19 +111,22 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
 
   it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
     const trace = join(parent, 'run.ctrace');
-    const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
     // MARKS makes Raft record what the check of its safety properties needs.
     const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
     const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
     expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
-    expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
+    if (!longExamples.includes(id)) {
+      const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
+      expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
+    }
     const loaded = loadTrace(trace).trace;
     const lines = Array.from(exportNdjson(loaded));
-    writeFileSync(exported, lines.join(''));
+    if (id === 'raft') writeFileSync(exported, lines.join(''));
     const { check } = (await import(pathToFileURL(join(import.meta.dirname, `${id}.ts`)).href)) as {
       check: (lines: readonly object[]) => void;
     };
-    check(lines.map((line) => JSON.parse(line) as object));
+    // No check reads the waits, which are many.
+    check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
     const allowed = timingRules.concat(intendedFindings[id] ?? []);
     expect(collectFindings(loaded).filter(({ rule }) => !allowed.includes(rule))).toEqual([]);
   });
@@ -159,7 +175,8 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     });
   }
 
-  if (id === 'rpc') {
+  // It installs gRPC.
+  if (id === 'rpc' && isThorough) {
     it('compares itself with gRPC and remote objects', async () => {
       const { stdout } = await inProject('npm', 'run', 'compare');
       const row = (start: string): readonly string[] => {

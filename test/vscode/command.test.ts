@@ -5,21 +5,19 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
-import type { BrowserContext } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { isThorough } from '../support/thorough.ts';
 import { launchBrowser } from '../support/vscode/browser.ts';
+import { packExtension } from '../support/vscode/packedExtension.ts';
 import { root } from '../support/vscode/server.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 
 vi.setConfig({ testTimeout: 4 * timeoutMs, hookTimeout: timeoutMs });
 
+const homesIn = (folder: string): readonly string[] => readdirSync(folder).filter((name) => name.startsWith('vscode-under-test-'));
+
 describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
   let folder: string;
-  let browser: BrowserContext;
-  beforeAll(async () => {
-    browser = await launchBrowser();
-  });
-  afterAll(() => browser?.close());
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'vscode-command-'));
   });
@@ -49,12 +47,17 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
     return copy;
   }
 
-  it('opens the sample with the extension at the printed URL, and stops on Ctrl+C', async () => {
+  /** Calls `use` with the printed URL and the home folder of the server, then presses Ctrl+C. Returns the output. */
+  async function serve(
+    [command, ...args]: readonly string[],
+    cwd: string,
+    use: (address: string, home: string) => Promise<void>,
+  ): Promise<string> {
     const { NODE_OPTIONS: _, ...env } = process.env;
     const temporary = join(folder, 'tmp');
     mkdirSync(temporary);
-    const child = spawn('npm', ['run', 'vscode'], {
-      cwd: copyRepository(),
+    const child = spawn(command, args, {
+      cwd,
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...env, PATH: pathWithoutCode(), TMPDIR: temporary },
@@ -68,16 +71,36 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
           throw new Error(output, { cause: error });
         },
       );
-      const page = await browser.newPage();
-      await page.goto(address);
-      await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor();
-      await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
+      await use(address, join(temporary, homesIn(temporary)[0]));
     } finally {
       process.kill(-child.pid!, 'SIGINT');
     }
     await ended;
     // The server deletes its home folder with settings and extensions.
-    await waitFor(() => readdirSync(temporary).every((name) => !name.startsWith('vscode-under-test-')), 'the home folder to be deleted');
-    expect(output).toContain('KiB');
+    await waitFor(() => homesIn(temporary).length === 0, 'the home folder to be deleted');
+    return output;
+  }
+
+  it('serves VS Code with the extension at a URL of the sample, and stops on Ctrl+C', async () => {
+    packExtension();
+    await serve([process.execPath, 'scripts/vscode.mjs'], root, async (address, home) => {
+      expect(new URL(address).searchParams.get('folder')).toBe(join(root, 'media/sample'));
+      expect(await (await fetch(address)).text()).toContain('vscode-workbench-web-configuration');
+      expect(readdirSync(join(home, 'extensions'))).toContainEqual(expect.stringContaining('.trace-concurrency-'));
+    });
   });
+
+  // It builds and packages once more, and loads a window with all built-in extensions.
+  if (isThorough)
+    it('builds the extension, and opens the sample with it at the printed URL', async ({ onTestFinished }) => {
+      const browser = await launchBrowser();
+      onTestFinished(() => browser.close());
+      const output = await serve(['npm', 'run', 'vscode'], copyRepository(), async (address) => {
+        const page = await browser.newPage();
+        await page.goto(address);
+        await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'crawler.ts' }).waitFor();
+        await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
+      });
+      expect(output).toContain('KiB');
+    });
 });

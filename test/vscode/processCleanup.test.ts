@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { isRunning } from '../../src/host/writers.ts';
+import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -49,15 +50,17 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await workbench.command('View: Close All Editors');
   });
 
-  it('all processes of a run end and its trace is complete if the extension host is killed', async () => {
-    const pids = await startProcessTree();
-    // Closed windows leave their extension hosts behind.
-    for (const host of findProcesses(workbench.server, '--type=extensionHost')) process.kill(host, 'SIGKILL');
-    await waitFor(() => !pids.some(isRunning), 'the processes to end');
-    await waitFor(() => tracesIn(workspace).length === 3, 'the trace');
-    // Reload the window to restart the extension host. Recently opened tabs are lost, so open the trace from the list of runs.
-    await workbench.page.reload();
-    await (await workbench.runs()).filter({ hasText: 'family.ts' }).first().click();
-    await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
-  });
+  // It needs another reload. test/unit/host/runProcesses.test.ts kills the parent of a run without VS Code.
+  if (isThorough)
+    it('all processes of a run end and its trace is complete if the extension host is killed', async () => {
+      const pids = await startProcessTree();
+      // Closed windows leave their extension hosts behind.
+      for (const host of findProcesses(workbench.server, '--type=extensionHost')) process.kill(host, 'SIGKILL');
+      await waitFor(() => !pids.some(isRunning), 'the processes to end');
+      await waitFor(() => tracesIn(workspace).length === 3, 'the trace');
+      // Reload the window to restart the extension host. Recently opened tabs are lost, so open the trace from the list of runs.
+      await workbench.page.reload();
+      await (await workbench.runs()).filter({ hasText: 'family.ts' }).first().click();
+      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
+    });
 });

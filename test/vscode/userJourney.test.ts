@@ -4,6 +4,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { isThorough } from '../support/thorough.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -149,11 +150,13 @@ describe('packaged extension', () => {
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
   });
 
-  it('keeps the visible time range after a reload of the window', async () => {
-    const before = await visibleRange(await workbench.timeline());
-    await workbench.reload();
-    await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
-  });
+  // A reload is expensive. processCleanup.test.ts also restores a timeline after one.
+  if (isThorough)
+    it('keeps the visible time range after a reload of the window', async () => {
+      const before = await visibleRange(await workbench.timeline());
+      await workbench.reload();
+      await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
+    });
 
   it('Ctrl+Z goes back in the timeline, and F1 opens only the Command Palette', async () => {
     const timeline = await workbench.timeline();

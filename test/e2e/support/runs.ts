@@ -64,3 +64,11 @@ export type Line = Readonly<Record<string, unknown>> & { readonly type: string }
 export function exportLines(trace: string): readonly Line[] {
   return Array.from(exportNdjson(loadTrace(trace).trace), (line) => JSON.parse(line) as Line);
 }
+
+/** Like {@link exportLines}, but only the lines of these types. Parsing the others can take longer than recording a large trace. */
+export function exportLinesOf(trace: string, ...types: readonly string[]): readonly Line[] {
+  const isWanted = new RegExp(`^\\{"type":"(?:${types.join('|')})"`);
+  const lines: Line[] = [];
+  for (const line of exportNdjson(loadTrace(trace).trace)) if (isWanted.test(line)) lines.push(JSON.parse(line) as Line);
+  return lines;
+}

@@ -47,7 +47,8 @@ class Thread {
       const at = (): number => {
         this.timeNs += everyNs;
         this.segments.applyPolicy(this.timeNs);
-        this.segments.makeRoom(0, this.timeNs);
+        // As in the recorder, only for a full frame, because each call checks the stack.
+        if (writer.output.length > writer.output.limit) this.segments.makeRoom(0, this.timeNs);
         return this.timeNs;
       };
       at();

@@ -37,7 +37,9 @@ export interface TracedOptions {
 
 const built = mkdtempSync(join(tmpdir(), 'tracer-preload-'));
 const preload = join(built, 'preload.cjs');
-process.once('exit', () => rmSync(built, { recursive: true, force: true }));
+/** Shared by the runs, so that only the first one compiles the tracer. */
+const cache = mkdtempSync(join(tmpdir(), 'tracer-cache-'));
+for (const folder of [built, cache]) process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 
 /** Bundles the preload script and the files that it loads, as the build of the extension does. */
 function buildPreload(): string {
@@ -92,7 +94,7 @@ async function run(node: string, source: string, options: TracedOptions, sharedP
         runId: testManifest.runId,
         folder,
         preload: preloadFile,
-        cache: folder,
+        cache: copiesTracer ? folder : cache,
         origin: process.hrtime.bigint().toString(),
         level: options.level ?? 'full',
         nodeOptions: environment.NODE_OPTIONS ?? null,
