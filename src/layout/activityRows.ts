@@ -1,8 +1,9 @@
 // Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
 
+import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
 import type { LaneIndex, SpanIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
-import { activityOutcomes } from '../model/vocabulary.ts';
+import { activityOutcomes, spanKinds } from '../model/vocabulary.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import type { ThreadSpans } from './threads/threadSpans.ts';
@@ -61,12 +62,14 @@ export function hasFailed({ spans }: Trace, span: SpanIndex): boolean {
   return activityOutcomes[spans.outcome[span]] === 'failed';
 }
 
-/** The outcome of a lane's only activity, or else their number. */
+/** The outcome of a lane's only activity, or else their number. Samples say nothing about the share that has failed. */
 export function activityFacts(
   { trace, activities }: { readonly trace: Trace; readonly activities: ActivityRows },
   lane: LaneIndex,
 ): string {
   const { spans = [], failed = 0 } = activities.lanes.get(lane) ?? {};
+  const areSamples = spanKinds[trace.spans.kind[spans[0]]] === 'request' && omittedRequests(trace).count > 0;
+  if (areSamples) return failed === 0 ? t('{0} recorded', formatCount(spans.length)) : t('{0} failed', formatCount(failed));
   if (spans.length === 1) return t(activityOutcomes[trace.spans.outcome[spans[0]]]);
   return failed === 0 ? `×${formatCount(spans.length)}` : t('{0} of {1} failed', formatCount(failed), formatCount(spans.length));
 }

@@ -28,8 +28,10 @@ export class Recorder extends TaskRecorder {
   isSuppressed = false;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
   requestFlush: (isUrgent?: boolean) => void = () => {};
+  /** Called before the last record. Set by requests/requests.ts. */
+  beforeEnd: () => void = () => {};
   /**
-   * Also called after the last record. A promise may still settle while Node.js cleans up the thread,
+   * Called after the last record. A promise may still settle while Node.js cleans up the thread,
    * for example that of the flush timer. If a hook is called then, V8 throws, which aborts the process under
    * `--abort-on-uncaught-exception`.
    */
@@ -217,6 +219,7 @@ export class Recorder extends TaskRecorder {
   end(exitCode: number): void {
     if (this.#hasEnded) return;
     this.clock.read();
+    this.beforeEnd();
     this.begin();
     requireStack();
     this.#hasEnded = true;

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import { countRequests } from '../../src/viewmodel/run/activityCounts.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
@@ -133,11 +134,12 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  it('records a request that does not end, although it came when the budget was used up', async () => {
+  it('counts all requests, and records one that does not end although it came when the budget was used up', async () => {
     const { trace } = await runTraced([...watch, join(programs, 'levels/flood.mjs')], { node: path });
     expect(exportLines(trace).filter(({ type, name }) => type === 'span' && name === 'GET /hang')).toMatchObject([
       { outcome: 'unfinished' },
     ]);
+    expect(countRequests(loadTrace(trace).trace)).toBe('11,000 requests');
   });
 
   it.runIf(process.platform !== 'win32')('marks a signal that the program handles', async () => {

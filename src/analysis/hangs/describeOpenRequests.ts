@@ -13,12 +13,15 @@ import { findingId } from '../finding.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../rule.ts';
 import { isSavedEnd } from '../savedEnd.ts';
+import { isThrottledAt } from '../watchedTime.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { activityAtCreation, hasGapSinceStart, longWaitNs } from './overdue.ts';
 
 const maxRoutes = 20;
 const maxChain = 8;
 const maxSearchedEvents = 500;
+/** A throttled thread has no records of most other work, so only a call that follows the request at once is taken as its handler. */
+const maxThrottledDelayNs = 300_000;
 
 /** One finding for each route, the oldest first. O(spans). */
 export function describeOpenRequests(trace: Trace): readonly Found[] {
@@ -96,12 +99,13 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
 function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
   const { events, header, spans, tasks, threads, waits } = trace;
   const [thread, startNs] = [threads[spans.thread[request]], spans.startNs.at(request)];
+  const maxDelayNs = isThrottledAt(trace, spans.thread[request], startNs) ? maxThrottledDelayNs : longWaitNs;
   const first = countEventsBefore(trace, thread, startNs) + 1;
   for (let sequence = first; sequence <= Math.min(thread.eventCount, first + maxSearchedEvents); sequence++) {
     const event = eventAt(thread, sequence);
     const [kind, task] = [eventKinds[events.kind[event]], events.task[event]];
     const isOtherWork = kind === 'receive' || (kind === 'wake' && tasks.createdNs.at(task) < startNs);
-    if (isOtherWork || events.timeNs.at(event) - startNs > longWaitNs) break;
+    if (isOtherWork || events.timeNs.at(event) - startNs > maxDelayNs) break;
     const wait = kind === 'create' && activityAtCreation(trace, task) === request ? openWaitOf(trace, task) : -1;
     if (isAwait(trace, wait) && header.durationNs - waits.startNs.at(wait) >= longWaitNs) return wait;
   }

@@ -5,6 +5,8 @@ import { adjacentEvent, countEventsBefore, eventAt } from '../../model/threadEve
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, spanKinds, taskCodesOf } from '../../model/vocabulary.ts';
+import { isThrottledAt } from '../watchedTime.ts';
+import { throttledHandler } from './throttledHandler.ts';
 
 /** The part of a call that came before the response. */
 export interface HandlerCall {
@@ -18,11 +20,17 @@ const maxBreak = { ns: 10e6, part: 1 / 10 };
 const maxSearchedEvents = 200;
 const maxCalls = 32;
 
-/**
- * The last call first, then its callers and the hooks that ran before them. Empty unless the last one has sent the response, or the first
- * one began with the request. O(spans).
- */
+/** The last call first, then its callers and the hooks that ran before them. Empty if they are not certain. O(spans). */
 export function handlerCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
+  const { thread, startNs, endNs } = trace.spans;
+  const isThrottled = [startNs, endNs].some((times) => isThrottledAt(trace, thread[request], times.at(request)));
+  if (!isThrottled) return adjacentCalls(trace, request);
+  const task = throttledHandler(trace, request);
+  return task < 0 ? [] : [{ task, untilNs: endNs.at(request) }];
+}
+
+/** Empty unless the last call has sent the response, or the first one began with the request. */
+function adjacentCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
   const { tasks, events, spans } = trace;
   const last = lastEventOfRequest(trace, request);
   if (last < 0) return [];

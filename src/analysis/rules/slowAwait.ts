@@ -13,7 +13,7 @@ import { findLockQueues } from '../pools/lockQueues.ts';
 import { slowestWatchedLine } from '../requests/watchedLine.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 import { testsOf } from '../tests.ts';
-import { isWatched } from '../watchedTime.ts';
+import { isThrottledAt, isWatched } from '../watchedTime.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -30,7 +30,7 @@ The rule checks the slowest answered requests of each route, and tests that pass
     const isFull = trace.header.level === 'full';
     const found = [
       ...(isFull ? findLockQueues(trace) : []),
-      ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
+      ...slowActivities(trace).flatMap((alike) => findInActivities(trace, alike)),
       ...(isFull ? findInRun(trace) : []),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
@@ -50,8 +50,8 @@ function hasLongWait({ waits }: Trace): boolean {
   return false;
 }
 
-/** The slowest first. */
-function slowActivities({ spans }: Trace): readonly SpanIndex[] {
+/** Grouped by name, the slowest first. */
+function slowActivities({ spans }: Trace): readonly (readonly SpanIndex[])[] {
   const lengthOf = (span: SpanIndex): number => spans.endNs.at(span) - spans.startNs.at(span);
   // A test can fail by a timeout, so that its path leads to the runner's timer.
   const hasCompleted = (span: SpanIndex): boolean => {
@@ -62,7 +62,15 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
   for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= minNs.request) slow.push(span);
   slow.sort((a, b) => lengthOf(b) - lengthOf(a));
   const byName = Map.groupBy(slow, (span) => spans.name[span]);
-  return [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
+  const checked = [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
+  return [...Map.groupBy(checked, (span) => spans.name[span]).values()];
+}
+
+/** In a throttled thread, an unrelated call can match one request by chance, but hardly most requests of a route. */
+function findInActivities(trace: Trace, alike: readonly SpanIndex[]): readonly Found[] {
+  const found = alike.flatMap((span) => findInActivity(trace, span) ?? []);
+  const isThrottled = alike.some((span) => isThrottledAt(trace, trace.spans.thread[span], trace.spans.endNs.at(span)));
+  return isThrottled && found.length < alike.length / 2 ? [] : found;
 }
 
 function findInActivity(trace: Trace, span: SpanIndex): Found | null {

@@ -28,7 +28,9 @@ function find({ positionals: [given, ...places] }: ParsedOptions): void {
   const lines = paths.flatMap((path) => tryFind(path, id).map((text) => `${showPath(path)}: ${printable(text)}\n`));
   process.stdout.write(lines.join(''));
   if (lines.length > 0) return;
-  process.stderr.write(`No request that has ended has this trace id. Traces searched: ${paths.length}\n`);
+  process.stderr.write(
+    `No recorded request has this trace id. It is missing while a request is open, and for most fast requests under load. Traces searched: ${paths.length}\n`,
+  );
   process.exitCode = exitCodes.notFound;
 }
 

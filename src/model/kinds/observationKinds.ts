@@ -84,6 +84,8 @@ export const observationKinds = [
   'watchRequested',
   /** Only a probe, never a record: the function at the site is passed as a listener. */
   'listenerPassed',
+  /** Requests that were answered since the last of these observations, but have no activity. `object`: how many. `value`: how many of them failed. */
+  'omittedRequests',
 ] as const;
 
 export type ObservationKind = (typeof observationKinds)[number];

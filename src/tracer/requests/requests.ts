@@ -5,6 +5,7 @@ import { dataProperty } from '../messages/transferList.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
+import { OmittedRequests } from './omittedRequests.ts';
 import { RequestBudget } from './requestBudget.ts';
 import { createNameLimit, normalizePath, pathOf } from './routeNames.ts';
 import { traceIdOf } from './traceContext.ts';
@@ -20,7 +21,7 @@ export class Requests {
   readonly #recorder: Recorder;
   readonly #routes = new FrameworkRoutes();
   readonly #budget = new RequestBudget(() =>
-    this.#recorder.note('Under load, the lanes of routes show at most 100 requests per second, and slow or failed ones.'),
+    this.#recorder.note('Under load, the lanes of routes show only slow or failed requests, and samples of the others.'),
   );
   readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'));
   /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
@@ -28,6 +29,7 @@ export class Requests {
   readonly #pathName = createNameLimit();
   readonly #routeName = createNameLimit();
 
+  readonly #omitted: OmittedRequests;
   readonly #onStart: (handle: object) => void;
   #nextCheckNs = 0;
 
@@ -35,6 +37,8 @@ export class Requests {
   constructor(recorder: Recorder, onStart: (handle: object) => void) {
     this.#onStart = onStart;
     this.#recorder = recorder;
+    this.#omitted = new OmittedRequests(recorder);
+    recorder.beforeEnd = () => this.#omitted.record();
     subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
     subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
   }
@@ -49,6 +53,7 @@ export class Requests {
    * @returns whether to call it again even if the program is idle
    */
   checkOpen(): boolean {
+    this.#omitted.record();
     if (Connection.listedCount === 0) return false;
     const { clock, triggers } = this.#recorder;
     return clock.keepingReading(() => this.#checkAll(clock.read())) && triggers.savesSlowRequests;
@@ -115,7 +120,9 @@ export class Requests {
     const durationNs = endNs - open.startNs;
     const isTrigger = recorder.triggers.isSlowRequest(durationNs);
     if (hasFailed || durationNs > verySlowNs) recorder.lookCloser(hasFailed ? 'error' : 'slow request');
-    if (open.activity === undefined && !isTrigger && !((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs))) return;
+    const isKept = open.activity !== undefined || isTrigger || ((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs));
+    if (!isKept && isSent) this.#omitted.add(hasFailed);
+    if (!isKept) return;
     const name = this.#nameOf(open);
     recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent));
     if (isTrigger) recorder.triggers.onSlowRequest(durationNs, name);

@@ -83,7 +83,7 @@ export class LevelSwitch {
     const time = recorder.now();
     // Without callbacks in the records, nothing else applies the limits of the run.
     recorder.startTurn(time);
-    const load = { timeNs: time, requests: this.#requests, calls: recorder.lastTask, recordedCalls: journal.recordedCalls };
+    const load = { timeNs: time, requests: this.#requests, recordedCalls: journal.recordedCalls };
     if (this.#throttle.isOnAt(load) === journal.isThrottled) return;
     journal.isThrottled = !journal.isThrottled;
     this.#recordWatch();

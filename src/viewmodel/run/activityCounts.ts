@@ -1,5 +1,6 @@
 // Counts the tests and requests of a run.
 
+import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import { formatCount } from '../../text/format.ts';
@@ -7,14 +8,18 @@ import { t, translateCount } from '../../text/translate.ts';
 
 /** Null unless more than `minShare` of the requests failed. */
 export function describeFailedRequests(trace: Trace, minShare = 0): string | null {
-  const failed = countActivities(trace, 'request', ['failed']);
-  const total = failed + countActivities(trace, 'request', ['succeeded']);
+  const failed = countActivities(trace, 'request', ['failed']) + omittedRequests(trace).failed;
+  const total = countAnswered(trace);
   return failed > total * minShare ? t('{0} of {1} failed', formatCount(failed), translateCount(total, 'request', 'requests')) : null;
 }
 
 export function countRequests(trace: Trace): string | null {
-  const count = countActivities(trace, 'request', ['succeeded', 'failed']);
+  const count = countAnswered(trace);
   return count === 0 ? null : translateCount(count, 'request', 'requests');
+}
+
+function countAnswered(trace: Trace): number {
+  return countActivities(trace, 'request', ['succeeded', 'failed']) + omittedRequests(trace).count;
 }
 
 export function countActivities({ spans }: Trace, kind: SpanKind, outcomes: readonly ActivityOutcome[]): number {

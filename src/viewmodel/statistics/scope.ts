@@ -1,5 +1,6 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
+import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { TimeRange } from '../../model/excerpt.ts';
@@ -49,7 +50,13 @@ export function describeScope(trace: Trace, { lanes }: Scope): string | null {
 }
 
 /** Says so if sums over the trace are not those of the whole run. */
-export function caveatOf({ header }: Trace): string | null {
+export function caveatOf(trace: Trace): string | null {
+  const onRequests =
+    omittedRequests(trace).count > 0 && t('These numbers include slow or failed requests, but only samples of the others.');
+  return [onRequests, caveatOnRecords(trace)].filter(Boolean).join(' ') || null;
+}
+
+function caveatOnRecords({ header }: Trace): string | null {
   if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
   if (header.dropped + header.lost > 0 || header.hasUnreadRecords) return t('These numbers exclude the gaps in the recording.');
   return header.level !== 'full'

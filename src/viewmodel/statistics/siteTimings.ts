@@ -1,7 +1,8 @@
 // How long each async function and each await in the source took.
 
 import { selfTimes, waitLength } from '../../analysis/selfTime.ts';
-import type { SourceIndex } from '../../model/indexes.ts';
+import { isWatchedBetween } from '../../analysis/watchedTime.ts';
+import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, spanKinds, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
@@ -18,7 +19,10 @@ interface Samples {
   pending: number;
 }
 
-/** Combines all threads. Empty if a debugger has stopped the program, which makes all waits longer. O(tasks + slices + waits). */
+/**
+ * Combines all threads. Empty if a debugger has stopped the program, which makes all waits longer. Ignores calls that started at level
+ * `watch`, which records the slow ones rather than the typical ones. O(tasks + slices + waits).
+ */
 export function siteTimings(trace: Trace): readonly SiteTiming[] {
   if ([...trace.spans.kind].includes(codeOf(spanKinds, 'paused'))) return [];
   return Array.from(collectSamples(trace), ([source, { kind, runningNs, waitingNs, pending }]) => ({
@@ -35,6 +39,8 @@ export function siteTimings(trace: Trace): readonly SiteTiming[] {
 function collectSamples(trace: Trace): ReadonlyMap<SourceIndex, Samples> {
   const { tasks, waits } = trace;
   const bySource = new Map<SourceIndex, Samples>();
+  const isTypical = (task: TaskIndex): boolean =>
+    !isWatchedBetween(trace, tasks.thread[task], tasks.createdNs.at(task), tasks.createdNs.at(task));
   const add = (kind: Samples['kind'], source: SourceIndex, endNs: number, waitingNs: number, runningNs?: number): void => {
     const samples = bySource.get(source) ?? { kind, runningNs: [], waitingNs: [], pending: 0 };
     bySource.set(source, samples);
@@ -48,10 +54,11 @@ function collectSamples(trace: Trace): ReadonlyMap<SourceIndex, Samples> {
   for (let wait = 0; wait < waits.count; wait++) {
     const lengthNs = waitLength(trace, wait);
     waitingNs[waits.task[wait]] += lengthNs;
-    if (waits.source[wait] !== 0 && awaitReasons.has(waits.reason[wait])) add('await', waits.source[wait], waits.endNs.at(wait), lengthNs);
+    if (waits.source[wait] !== 0 && awaitReasons.has(waits.reason[wait]) && isTypical(waits.task[wait]))
+      add('await', waits.source[wait], waits.endNs.at(wait), lengthNs);
   }
   selfTimes(trace).forEach((runningNs, task) => {
-    if (tasks.source[task] !== 0 && functionCodes.has(tasks.kind[task]))
+    if (tasks.source[task] !== 0 && functionCodes.has(tasks.kind[task]) && isTypical(task))
       add('function', tasks.source[task], tasks.settledNs.at(task), waitingNs[task], runningNs);
   });
   return bySource;

@@ -12,7 +12,6 @@ function statesAfter(seconds: readonly Second[]): readonly boolean[] {
     throttle.isOnAt({
       timeNs: (at + 1) * 1e9,
       requests: sum('requests', at + 1),
-      calls: sum('calls', at + 1),
       recordedCalls: sum('recordedCalls', at + 1),
     }),
   );
@@ -22,15 +21,11 @@ it('starts above 2,000 requests per second, and ends below half of that', () => 
   expect(statesAfter([1900, 2100, 1100, 900].map((requests) => ({ requests })))).toEqual([false, true, true, false]);
 });
 
-it('starts with many recorded calls, and continues while there are many calls', () => {
-  expect(statesAfter([{ calls: 1e6 }, { calls: 11_000, recordedCalls: 11_000 }, { calls: 6000 }, { calls: 4000 }])).toEqual([
-    false,
-    true,
-    true,
-    false,
-  ]);
+it('starts with many recorded calls, and ends ten seconds after the last such second', () => {
+  const states = statesAfter([{ recordedCalls: 9000 }, { recordedCalls: 11_000 }, ...Array(11).fill({})]);
+  expect([states.indexOf(true), states.lastIndexOf(true)]).toEqual([1, 10]);
 });
 
 it('does not start with a burst of less than a second', () => {
-  expect(new Throttle(0).isOnAt({ timeNs: 0.5e9, requests: 1500, calls: 0, recordedCalls: 0 })).toBe(false);
+  expect(new Throttle(0).isOnAt({ timeNs: 0.5e9, requests: 1500, recordedCalls: 0 })).toBe(false);
 });

@@ -1,0 +1,105 @@
+// What readers conclude from the records of a throttled server, which are only samples.
+
+import { describe, expect, it } from 'vitest';
+import { collectFindings } from '../../../src/analysis/findings.ts';
+import { activityFacts } from '../../../src/layout/activityRows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
+import type { Trace } from '../../../src/model/trace.ts';
+import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
+import { unknownAwaited } from '../../../src/model/wire/records.ts';
+import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { describeFailedRequests } from '../../../src/viewmodel/run/activityCounts.ts';
+import { siteTimings } from '../../../src/viewmodel/statistics/siteTimings.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+
+const ms = 1e6;
+const request = codeOf(spanKinds, 'request');
+const [callOfF, awaitInF] = [1, 2];
+
+/** The trace is saved at 5 s, while the server runs. */
+function traceOf(write: (records: RecordWriter) => void): Trace {
+  const segment = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.throttleStart(1000);
+    records.turnEnd(1000);
+    write(records);
+    records.turnEnd(5000 * ms);
+  });
+  const trigger = { kind: 'command', atNs: 5000 * ms, durationNs: 0, detail: '' } as const;
+  const { ended: _ended, ...running } = testManifest;
+  return replay({ ...running, level: 'watch', trigger }, [segment]);
+}
+
+function startCall(records: RecordWriter, atMs: number): number {
+  records.promise(0);
+  records.enter(atMs * ms, callOfF);
+  records.suspend(atMs * ms, records.tasks, awaitInF, unknownAwaited);
+  records.turnEnd(atMs * ms);
+  return records.tasks;
+}
+
+function endRequest(records: RecordWriter, id: number, atMs: number, outcome: ActivityOutcome = 'succeeded'): void {
+  records.activityEnd(atMs * ms, id, request, 'GET /', 0, codeOf(activityOutcomes, outcome), 'HTTP');
+}
+
+/** Requests of 200 ms, one each second. During each, a call runs between these times. */
+function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[]): Trace {
+  return traceOf((records) =>
+    calls.forEach(([fromMs, toMs], at) => {
+      const startMs = (at + 1) * 1000;
+      records.activityStart(startMs * ms, at + 1, request, 'GET /');
+      const task = startCall(records, startMs + fromMs);
+      records.resume((startMs + toMs) * ms, task);
+      records.exit((startMs + toMs) * ms, task);
+      endRequest(records, at + 1, startMs + 200);
+    }),
+  );
+}
+
+describe('a throttled server', () => {
+  const [spanning, late, early] = [
+    [5, 199.8],
+    [15, 199.8],
+    [5, 198],
+  ] as const;
+
+  it.each([
+    ['a call that spans the request', [spanning], [2]],
+    ['a call that began later', [late], []],
+    ['a call that ended earlier', [early], []],
+    ['calls that span most requests', [spanning, late, spanning], [2]],
+    ['a call that spans one of three requests', [spanning, late, early], []],
+  ])('with %s has slow awaits at these lines', (_what, calls, lines) => {
+    expect(collectFindings(slowRequests(calls)).map(({ location }) => location?.line)).toEqual(lines);
+  });
+
+  it.each([
+    [0.1, [2]],
+    [5, []],
+  ])('relates a call that began %d ms after an open request to it at the lines %j', (delayMs, lines) => {
+    const trace = traceOf((records) => {
+      records.activityStart(1000 * ms, 1, request, 'GET /');
+      startCall(records, 1000 + delayMs);
+    });
+    const { related } = collectFindings(trace).find(({ id }) => id === 'openRequest GET /')!;
+    expect(related.map(({ location }) => location.line)).toEqual(lines);
+  });
+
+  it('counts the omitted requests in its totals, and states no share for a route', () => {
+    const trace = traceOf((records) => {
+      for (const id of [1, 2]) {
+        records.activityStart(id * ms, id, request, 'GET /');
+        endRequest(records, id, id + 0.5, id === 1 ? 'failed' : 'succeeded');
+      }
+      records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, 98, 2, '');
+    });
+    expect(describeFailedRequests(trace)).toBe('3 of 100 requests failed');
+    expect(activityFacts(new TraceIndex(trace), trace.spans.lane[[...trace.spans.kind].indexOf(request)])).toBe('1 failed');
+  });
+
+  it('has no timings for code lenses', () => {
+    expect(siteTimings(slowRequests([spanning]))).toEqual([]);
+  });
+});
