@@ -130,10 +130,12 @@ function describeParts({ processes, known, seenToEnd, live, durationNs, sampled,
     const own = sampled.of(known[thread]);
     const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
     const lastNs = Math.min(ends[thread] || durationNs, durationNs);
-    const open = [...replay.pauses.openUntil(lastNs), ...finalStall(known[thread], stalls.get(header.pid), lastNs)];
+    const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
+    const open = [...replay.pauses.openUntil(lastNs), ...stall.spans];
+    const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);
     return {
       replay,
-      endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : replay.state.nowNs,
+      endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : ranUntilNs,
       process: processOf[thread],
       complete: isComplete(known[thread]),
       spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), open),

@@ -86,3 +86,13 @@ it('at level watch, the code that ran last is not the cause of a call from a cal
   const last = trace.slices.count - 1;
   expect(findCauses(trace, { block: last, atNs: 8_500 })).toMatchObject({ end: 'unknown', block: last });
 });
+
+it('at level full, a call that blocks the event loop until its process is killed runs until then', () => {
+  const segment = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1)]);
+    records.enter(1e8, sites.f);
+  });
+  const endlessStalls = [{ pid: 1, startNs: 1e8, name: 'f', file: '/app/app.ts', line: 1 }];
+  const trace = replay({ ...testManifest, ended: { atNs: 2e9, code: null, signal: 'SIGKILL' }, endlessStalls }, [segment]);
+  expect([checkTrace(trace), trace.slices.endNs.at(trace.slices.count - 1)]).toEqual([[], 2e9]);
+});
