@@ -118,7 +118,7 @@ export class Coroutines {
   /** If the task was entered in a gap, finds out its function from `site`, which is in its body. */
   #identifyFunction(task: number, site: number): void {
     const { tasks, groups, texts } = this.#thread;
-    if (this.#enteredInGap.size === 0 || groups.list[tasks.group[task]].site !== 0) return;
+    if (this.#enteredInGap.size === 0 || task === this.#thread.root || groups.list[tasks.group[task]].site !== 0) return;
     const entered = texts.functionOf[site];
     if (entered > 0) tasks.regroup(task, groups.groupOf(tasks.kind[task], 'async function', entered));
   }

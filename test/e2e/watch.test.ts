@@ -55,7 +55,7 @@ it('a throttled thread omits short calls, says so, and records each long wait of
   const full = exportLines((await runTraced(['--level', 'full', waitsFile, '15'], { node: process.execPath })).trace);
   const traced = await runTraced([...watch, join(programs, 'levels/throttled.mjs'), '15'], { node: process.execPath });
   const { trace } = loadTrace(traced.trace);
-  expect([checkTrace(trace), trace.header.level]).toEqual([[], 'watch']);
+  expect(checkTrace(trace)).toEqual([]);
   expect(trace.header.gaps.join()).toContain('level watch has omitted most calls that took less than 10 ms');
 
   const lines = exportLines(traced.trace);

@@ -149,9 +149,16 @@ export class Journal {
     const isNewTurn = this.#count[0] !== this.#turn;
     if (isNewTurn) this.#endTurn();
     if (time > this.#dueNs) this.write();
-    if (isNewTurn || this.#startsCallback(kind, task)) this.#turns.startCallback();
+    if (isNewTurn || this.#startsCallback(kind, task)) this.#startCallback();
     if (this.#readings++ === 0) this.#firstReadingNs = time;
     else if (this.#readings === tightProbes) this.#measurePace();
+  }
+
+  /** Another callback is not part of a tight loop. */
+  #startCallback(): void {
+    this.#isTight = false;
+    this.#readings = 0;
+    this.#turns.startCallback();
   }
 
   /** Whether the event loop may have called another callback since the last probe. */

@@ -22,6 +22,7 @@ const [callOfF, awaitInF] = [1, 2];
 function traceOf(write: (records: RecordWriter) => void): Trace {
   const segment = segmentOf({}, (records) => {
     records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.watchStart(0);
     records.throttleStart(1000);
     records.turnEnd(1000);
     write(records);
@@ -99,7 +100,8 @@ describe('a throttled server', () => {
     expect(activityFacts(new TraceIndex(trace), trace.spans.lane[[...trace.spans.kind].indexOf(request)])).toBe('1 failed');
   });
 
-  it('has no timings for code lenses', () => {
-    expect(siteTimings(slowRequests([spanning]))).toEqual([]);
+  it('is at level watch, and has no timings for code lenses', () => {
+    const trace = slowRequests([spanning]);
+    expect([trace.header.level, siteTimings(trace)]).toEqual(['watch', []]);
   });
 });

@@ -96,3 +96,12 @@ it('at level full, a call that blocks the event loop until its process is killed
   const trace = replay({ ...testManifest, ended: { atNs: 2e9, code: null, signal: 'SIGKILL' }, endlessStalls }, [segment]);
   expect([checkTrace(trace), trace.slices.endNs.at(trace.slices.count - 1)]).toEqual([[], 2e9]);
 });
+
+it('the top-level code keeps its name if a damaged trace has it wait inside a function', () => {
+  const trace = traceOf((records) => {
+    records.skipTasks(1);
+    records.exit(1_000, 2);
+    records.suspend(2_000, 1, sites.awaitInG, 0);
+  });
+  expect(trace.strings[trace.tasks.name[0]]).toBe('top-level code');
+});
