@@ -5,16 +5,17 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { lookCloser } from '../../src/host/lookCloser.ts';
 import { prepareRun } from '../../src/host/prepareRun.ts';
 import { programEnvironment } from '../../src/host/programEnvironment.ts';
+import { launchVariable } from '../../src/model/launch.ts';
 import type { LevelOption } from '../../src/model/levels.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
-import { startServer, type Usage, type WarmServer } from './warmServer.ts';
+import { type Client, startServer, type Usage, type WarmServer } from './warmServer.ts';
 
 const root = join(import.meta.dirname, '../..');
 /** Two processes of the same program differ by up to 5%, so each round starts new ones. */
@@ -28,18 +29,21 @@ const settleMs = 12_000;
 const variants = ['watch', 'closer look', 'full', 'request times', 'empty hooks', '--cpu-prof', 'OpenTelemetry', 'dd-trace'] as const;
 type Variant = (typeof variants)[number];
 
-interface Server {
+interface Server extends Client {
+  /** In workloads/servers. */
+  readonly file: string;
   /** V8 compiles for about this many requests, which takes a tenth of the time until then. */
   readonly warmUpRequests: number;
-  readonly connections: number;
   readonly targets: Partial<Record<Variant, number>>;
 }
 
 const servers: Readonly<Record<string, Server>> = {
-  http: { warmUpRequests: 150_000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
-  fastify: { warmUpRequests: 150_000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
-  express: { warmUpRequests: 40_000, connections: 16, targets: {} },
-  work: { warmUpRequests: 500, connections: 1, targets: { watch: 1.15 } },
+  http: { file: 'http.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.1, 'closer look': 1.15, full: 1.3 } },
+  fastify: { file: 'fastify.mjs', warmUpRequests: 150_000, connections: 16, targets: { watch: 1.07, 'closer look': 1.15 } },
+  express: { file: 'express.mjs', warmUpRequests: 40_000, connections: 16, targets: {} },
+  // The three above are throttled at level `watch`. This one gets 500 requests per second, and V8 still compiles.
+  moderate: { file: 'express.mjs', warmUpRequests: 3000, connections: 16, pauseMs: 30, targets: {} },
+  work: { file: 'work.mjs', warmUpRequests: 500, connections: 1, targets: { watch: 1.15 } },
 };
 
 function selected<Name extends string>(names: readonly Name[]): readonly Name[] {
@@ -96,15 +100,17 @@ async function measurePair(alone: WarmServer, variant: WarmServer): Promise<Pair
 
 /** Starts new processes. @returns a pair for each variant */
 async function measureRound(name: string, folder: string, agentPort: string): Promise<readonly Pair[]> {
-  const { warmUpRequests, connections } = servers[name];
-  const program = join(import.meta.dirname, 'workloads/servers', `${name}.mjs`);
-  const running = [await startServer([program], process.env, connections)];
+  const { file, warmUpRequests } = servers[name];
+  const program = join(import.meta.dirname, 'workloads/servers', file);
+  const running = [await startServer([program], process.env, servers[name])];
   try {
     for (const variant of selected(variants)) {
       const own = mkdtempSync(join(folder, 'run-'));
       const [nodeArguments, environment] = launchOf(variant, own, agentPort);
-      const server = await startServer([...nodeArguments, program], environment, connections);
+      const server = await startServer([...nodeArguments, program], environment, servers[name]);
       running.push(variant === 'closer look' ? withLooks(server, own) : server);
+      if (launchVariable in environment && !readdirSync(own).some((each) => each.endsWith('.segment')))
+        throw new Error(`${variant} records nothing`);
     }
     for (const server of running) await server.load(warmUpRequests / 50, () => {});
     await sleep(settleMs);

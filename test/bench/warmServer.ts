@@ -15,6 +15,12 @@ export interface Usage {
   readonly responses: number;
 }
 
+export interface Client {
+  readonly connections: number;
+  /** The mean time from a response to the next request of its connection. Without it, the server is at its limit. */
+  readonly pauseMs?: number;
+}
+
 export interface WarmServer {
   /** Keeps the server busy, and calls `whileBusy` after this many responses. */
   load<T>(responses: number, whileBusy: () => Promise<T> | T): Promise<T>;
@@ -23,7 +29,11 @@ export interface WarmServer {
 }
 
 /** The program prints its port. All servers run on the same CPU, so that a change of its speed affects them alike. */
-export async function startServer(nodeArguments: readonly string[], env: NodeJS.ProcessEnv, connections: number): Promise<WarmServer> {
+export async function startServer(
+  nodeArguments: readonly string[],
+  env: NodeJS.ProcessEnv,
+  { connections, pauseMs }: Client,
+): Promise<WarmServer> {
   const child = spawn('taskset', ['--cpu-list', '0', process.execPath, ...nodeArguments], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   const exited = once(child, 'exit');
   const failure = exited.then(([code]) => Promise.reject(new Error(`${nodeArguments.join(' ')} ended with code ${code}`)));
@@ -31,7 +41,7 @@ export async function startServer(nodeArguments: readonly string[], env: NodeJS.
   let responses = 0;
   return {
     async load(count, whileBusy) {
-      const sockets = Array.from({ length: connections }, () => keepSending(Number(String(line)), () => responses++));
+      const sockets = Array.from({ length: connections }, () => keepSending(Number(String(line)), pauseMs, () => responses++));
       for (const goal = responses + count; responses < goal; ) await Promise.race([sleep(20), failure]);
       const result = await whileBusy();
       for (const socket of sockets) socket.destroy();
@@ -45,12 +55,13 @@ export async function startServer(nodeArguments: readonly string[], env: NodeJS.
   };
 }
 
-/** Opens a connection that always has one request in progress. */
-function keepSending(port: number, onResponse: () => void): Socket {
+/** Opens a connection that sends one request after the other. */
+function keepSending(port: number, pauseMs: number | undefined, onResponse: () => void): Socket {
   const socket = connect({ port, host: '127.0.0.1', noDelay: true }).on('data', (data: Buffer) => {
     if (!data.includes('HTTP/1.1 200')) return;
     onResponse();
-    socket.write(request);
+    if (pauseMs === undefined) socket.write(request);
+    else setTimeout(() => socket.destroyed || socket.write(request), pauseMs * (0.5 + Math.random()));
   });
   socket.write(request);
   return socket;

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
-import { countRequests } from '../../src/viewmodel/run/activityCounts.ts';
+import { countActivities, countRequests } from '../../src/viewmodel/run/activityCounts.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
@@ -134,12 +134,9 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  it('counts all requests, and records one that does not end although it came when the budget was used up', async () => {
-    const { trace } = await runTraced([...watch, join(programs, 'levels/flood.mjs')], { node: path });
-    expect(exportLines(trace).filter(({ type, name }) => type === 'span' && name === 'GET /hang')).toMatchObject([
-      { outcome: 'unfinished' },
-    ]);
-    expect(countRequests(loadTrace(trace).trace)).toBe('11,000 requests');
+  it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
+    const { trace } = loadTrace((await runTraced([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
+    expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['12,000 requests', 16]);
   });
 
   it.runIf(process.platform !== 'win32')('marks a signal that the program handles', async () => {

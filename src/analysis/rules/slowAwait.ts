@@ -68,9 +68,10 @@ function slowActivities({ spans }: Trace): readonly (readonly SpanIndex[])[] {
 
 /** In a throttled thread, an unrelated call can match one request by chance, but hardly most requests of a route. */
 function findInActivities(trace: Trace, alike: readonly SpanIndex[]): readonly Found[] {
-  const found = alike.flatMap((span) => findInActivity(trace, span) ?? []);
-  const isThrottled = alike.some((span) => isThrottledAt(trace, trace.spans.thread[span], trace.spans.endNs.at(span)));
-  return isThrottled && found.length < alike.length / 2 ? [] : found;
+  const throttled = alike.filter((span) => isThrottledAt(trace, trace.spans.thread[span], trace.spans.endNs.at(span)));
+  const found = new Map(alike.map((span) => [span, findInActivity(trace, span)]));
+  const isChance = throttled.filter((span) => found.get(span) !== null).length < throttled.length / 2;
+  return alike.flatMap((span) => (isChance && throttled.includes(span) ? [] : (found.get(span) ?? [])));
 }
 
 function findInActivity(trace: Trace, span: SpanIndex): Found | null {

@@ -55,20 +55,21 @@ export class Requests {
   checkOpen(): boolean {
     this.#omitted.record();
     if (Connection.listedCount === 0) return false;
-    const { clock, triggers } = this.#recorder;
-    return clock.keepingReading(() => this.#checkAll(clock.read())) && triggers.savesSlowRequests;
+    const { clock } = this.#recorder;
+    return clock.keepingReading(() => this.#checkAll(clock.read()));
   }
 
-  /** @returns whether a request may still need to be reported */
+  /** @returns whether a request may still need to be recorded or reported */
   #checkAll(nowNs: number): boolean {
     if (nowNs < this.#nextCheckNs) return true;
     this.#nextCheckNs = nowNs + Connection.listedCount * intervalPerConnectionNs;
+    const { savesSlowRequests } = this.#recorder.triggers;
     let isAnyWaiting = false;
     Connection.forEachOldest((open, handle) => {
       // The socket was closed in a way that no patch has seen.
       if (!open.exchange.socket._handle) return this.closing(handle);
       if (!open.isExplained) this.#checkAge(open, nowNs - open.startNs);
-      isAnyWaiting ||= !open.isExplained;
+      isAnyWaiting ||= open.activity === undefined || (savesSlowRequests && !open.isExplained);
     });
     return isAnyWaiting;
   }

@@ -5,6 +5,8 @@ import { failedCalls } from '../stackOverflow.ts';
 import { type EntryWriter, entryKinds } from './entryWriter.ts';
 
 export const maxEntries = 4096;
+/** Every longer wait of a recorded task has records. So has every longer call, unless the thread is throttled. */
+export const maxDroppedNs = 400_000;
 /** The code of an entry has its kind in the lowest bits, then a bit that says whether it has a time, then its site. */
 const kindMask = 15;
 const hasTime = 16;
@@ -19,7 +21,7 @@ const hasEnded = new Uint8Array(maxEntries);
 /** The positions of the entries that are kept, the last one first. */
 const kept = new Int32Array(maxEntries);
 
-/** Drops each task that starts and ends among the entries, and each wait in which no other recorded task runs. */
+/** Drops each task that starts and ends among the entries, and each short wait in which no other recorded task runs. */
 export class Entries {
   /** Tasks with a lower id have records. The others are new. */
   firstTask = 0;
@@ -53,7 +55,7 @@ export class Entries {
     try {
       while (rest > 0) {
         const at = kept[rest - 1]!;
-        if (rest > 1 && isWait(at, kept[rest - 2]!)) rest--;
+        if (rest > 1 && isShortWait(at, kept[rest - 2]!)) rest--;
         else this.#writeEntry(at, at > (rest === count ? 0 : kept[rest]! + 1));
         rest--;
       }
@@ -77,10 +79,8 @@ export class Entries {
   }
 
   #writeEntry(at: number, followsDropped: boolean): void {
-    let timed = at;
-    while ((codes[timed]! & hasTime) === 0) timed--;
     // Set first, because a new file that starts here gets this time.
-    this.#recorder.clock.time = times[timed]!;
+    this.#recorder.clock.time = times[lastTimed(at)]!;
     const kind = kindOf(codes[at]!);
     // A stack overflow may have lost the start of the task.
     if (kind !== entryKinds.turnEnd) this.#writer.skipTo(this.firstTask - 1);
@@ -92,8 +92,16 @@ export function kindOf(code: number): number {
   return code & kindMask;
 }
 
-function isWait(first: number, second: number): boolean {
+function isShortWait(first: number, second: number): boolean {
   const kind = kindOf(codes[first]!);
   if (kind !== entryKinds.suspend && kind !== entryKinds.suspendOnCall) return false;
-  return kindOf(codes[second]!) === entryKinds.resume && tasks[first] === tasks[second];
+  if (kindOf(codes[second]!) !== entryKinds.resume || tasks[first] !== tasks[second]) return false;
+  return times[lastTimed(second)]! - times[lastTimed(first)]! <= maxDroppedNs;
+}
+
+/** The position of the entry that has the time for this one. */
+function lastTimed(at: number): number {
+  let timed = at;
+  while ((codes[timed]! & hasTime) === 0) timed--;
+  return timed;
 }

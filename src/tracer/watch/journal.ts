@@ -4,12 +4,10 @@ import { throttledCallNs } from '../../model/levels.ts';
 import { currentAsyncId } from '../asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
-import { Entries, kindOf, maxEntries } from './entries.ts';
+import { Entries, kindOf, maxDroppedNs, maxEntries } from './entries.ts';
 import { EntryWriter, entryKinds } from './entryWriter.ts';
 import type { Turns } from './turns.ts';
 
-/** Entries are written at this age, so every call and every wait that lasts longer has records. */
-const maxAgeNs = 400_000;
 /** A tight loop: this many probes in one turn, with less than {@link tightNs} from each to the next on average. */
 const tightProbes = 256;
 const tightNs = 1000;
@@ -127,7 +125,7 @@ export class Journal {
   }
 
   #open(): void {
-    this.#dueNs = this.#recorder.clock.time + (this.isThrottled ? throttledCallNs : maxAgeNs);
+    this.#dueNs = this.#recorder.clock.time + (this.isThrottled ? throttledCallNs : maxDroppedNs);
     this.#recorder.requestFlush();
   }
 

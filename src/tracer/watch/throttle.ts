@@ -1,4 +1,4 @@
-// Decides when a thread at level `watch` is throttled, which bounds the time and the space that its records take.
+// Decides when a thread at level `watch` is throttled, so that its records take less time and space.
 
 const second = 1e9;
 const maxCallsPerSecond = 10_000;

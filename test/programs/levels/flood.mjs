@@ -1,19 +1,16 @@
-// Sends more requests than the tracer records, and then one that gets no response.
+// Answers more requests than the tracer records. Then the requests of all connections get no response, and the server is idle.
 import { once } from 'node:events';
 import http from 'node:http';
 import { connect } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 
-let hasArrived = false;
-const server = http.createServer(({ url }, response) => {
-  if (url === '/hang') hasArrived = true;
-  else response.end();
+const [answered, connections] = [12_000, 16];
+let received = 0;
+const server = http.createServer((_request, response) => {
+  if (++received <= answered) response.end();
+  else if (received === answered + connections) setTimeout(process.exit, 1000);
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
-const request = (path) => `GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`;
-connect(server.address().port, '127.0.0.1')
-  .resume()
-  .write(request('/').repeat(11_000) + request('/hang'));
-while (!hasArrived) await sleep(50);
-for (let round = 0; round < 20; round++) await sleep(50);
-process.exit();
+for (let count = 0; count < connections; count++) {
+  const send = () => socket.write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n');
+  const socket = connect(server.address().port, '127.0.0.1', send).on('data', send);
+}

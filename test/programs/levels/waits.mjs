@@ -7,8 +7,8 @@ import { isMainThread, Worker } from 'node:worker_threads';
 const waitMs = Number(process.argv[2] ?? 4);
 /** The timer starts when the caller has suspended, so that a busy machine can't shorten the wait. */
 const pause = () => Promise.resolve().then(() => sleep(waitMs));
-function spin() {
-  for (const start = performance.now(); performance.now() - start < waitMs; );
+function spin(ms = waitMs) {
+  for (const start = performance.now(); performance.now() - start < ms; );
 }
 async function leaf() {
   await pause(); // long
@@ -67,6 +67,7 @@ async function main() {
   for (let round = 0; round < 3; round++) {
     await Promise.all([iterates(), caller(), catches(), awaitsSomethingElse()]); // long
     await waitsWithinTurn(); // long
+    await Promise.resolve(2).then(spin); // long
   }
   await afterTightLoop(); // long
 }

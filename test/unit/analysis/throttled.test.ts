@@ -46,10 +46,11 @@ function endRequest(records: RecordWriter, id: number, atMs: number, outcome: Ac
 }
 
 /** Requests of 200 ms, one each second. During each, a call runs between these times. */
-function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[]): Trace {
+function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[], throttledCount = calls.length): Trace {
   return traceOf((records) =>
     calls.forEach(([fromMs, toMs], at) => {
       const startMs = (at + 1) * 1000;
+      if (at === throttledCount) records.watchStart((startMs - 1) * ms);
       records.activityStart(startMs * ms, at + 1, request, 'GET /');
       const task = startCall(records, startMs + fromMs);
       records.resume((startMs + toMs) * ms, task);
@@ -74,6 +75,10 @@ describe('a throttled server', () => {
     ['a call that spans one of three requests', [spanning, late, early], []],
   ])('with %s has slow awaits at these lines', (_what, calls, lines) => {
     expect(collectFindings(slowRequests(calls)).map(({ location }) => location?.line)).toEqual(lines);
+  });
+
+  it('keeps the slow await of a request that came when it was not throttled', () => {
+    expect(collectFindings(slowRequests([late, late, spanning], 2)).map(({ location }) => location?.line)).toEqual([2]);
   });
 
   it.each([
