@@ -8,7 +8,7 @@ import { Entries, kindOf, maxDroppedNs, maxEntries } from './entries.ts';
 import { EntryWriter, entryKinds } from './entryWriter.ts';
 import type { Turns } from './turns.ts';
 
-/** A tight loop: this many probes in one turn, with less than {@link tightNs} from each to the next on average. */
+/** A tight loop: this many probes in one callback, with less than {@link tightNs} from each to the next on average. */
 const tightProbes = 256;
 const tightNs = 1000;
 /** In a tight loop, tasks without records read the clock only once in this many probes. */

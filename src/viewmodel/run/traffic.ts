@@ -9,7 +9,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { Traffic, TrafficLink } from '../../protocol/runStory.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
-import { type Party, routesOf } from './routes.ts';
+import { type Party, routesOf } from './messageRoutes.ts';
 
 interface Flow {
   readonly from: Party;
