@@ -9,6 +9,7 @@ import { type Transport, transports, type UnmatchedReason, unmatchedReasons } fr
 import { type FunctionSummary, functionSummaries } from './functionSummary.ts';
 import { type MachineUse, machineUse } from './machineUse.ts';
 import { type NeverSettled, neverSettled } from './neverSettled.ts';
+import { recordedTime } from './recordedTime.ts';
 import { threadName } from './threadNames.ts';
 
 export type { FunctionSummary } from './functionSummary.ts';
@@ -60,6 +61,8 @@ export interface ThreadSummary {
   readonly runningNs: Nanoseconds;
   /** Within the excerpt. */
   readonly lifetimeNs: Nanoseconds;
+  /** The lifetime without gaps. */
+  readonly recordedNs: Nanoseconds;
   readonly exitCode: number | null;
 }
 
@@ -130,6 +133,7 @@ function threadSummaries(totals: RunTotals): readonly ThreadSummary[] {
     lifetimeNs:
       (Number.isNaN(thread.endNs) ? totals.header.durationNs : thread.endNs) -
       Math.max(thread.startNs, totals.header.excerpt?.fromNs ?? thread.startNs),
+    recordedNs: recordedTime(totals, [index]),
     exitCode: thread.exitCode,
   }));
 }

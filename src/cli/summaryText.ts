@@ -86,10 +86,12 @@ function exitText({ ended, durationNs }: Summary, colors: Colors): string {
 }
 
 function threadSection(threads: readonly ThreadSummary[], style: TextStyle): readonly string[] {
+  const hasGaps = threads.some(({ recordedNs, lifetimeNs }) => recordedNs < lifetimeNs);
   const columns: Column[] = [
     { title: 'Threads', align: 'left', cut: 'end' },
     { title: 'pid', align: 'right' },
     { title: 'lifetime', align: 'right' },
+    ...(hasGaps ? [{ title: 'recorded', align: 'right' } as const] : []),
     { title: 'running', align: 'right' },
     { title: '', align: 'right' },
   ];
@@ -97,8 +99,9 @@ function threadSection(threads: readonly ThreadSummary[], style: TextStyle): rea
     printable(thread.name),
     String(thread.pid),
     formatDuration(thread.lifetimeNs),
+    ...(hasGaps ? [formatDuration(thread.recordedNs)] : []),
     formatDuration(thread.runningNs),
-    formatPercent(thread.lifetimeNs > 0 ? thread.runningNs / thread.lifetimeNs : 0),
+    formatPercent(thread.recordedNs > 0 ? thread.runningNs / thread.recordedNs : 0),
   ]);
   return section(columns, rows, maxThreadRows, style);
 }

@@ -6,6 +6,7 @@
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
 import type { CounterTable } from './counters.ts';
+import type { TimeRange } from './excerpt.ts';
 import type {
   Column,
   EventIndex,
@@ -29,7 +30,7 @@ import type { EndlessStall } from './stackSamples.ts';
 import type { Times } from './times.ts';
 import type { Trigger } from './triggers.ts';
 import type { Nanoseconds } from './units.ts';
-import type { LaneKind } from './vocabulary.ts';
+import type { GapReason, LaneKind } from './vocabulary.ts';
 
 export interface Trace {
   readonly header: TraceHeader;
@@ -143,7 +144,13 @@ export interface Thread {
   readonly lost: number;
   /** Whether the thread has no gaps: all its records are known up to its end or, in a live trace, up to now. */
   readonly complete: boolean;
+  /** In order of time. The last one ends at infinity if recording was not resumed. */
+  readonly gaps: readonly ThreadGap[];
   readonly writeMode: WriteMode;
+}
+
+export interface ThreadGap extends TimeRange {
+  readonly reason: GapReason;
 }
 
 export interface TaskTable {

@@ -164,6 +164,7 @@ function describeThreads(
     isFinished: replay.isFinished && !isDetached(manifest.ended),
     lost: replay.ended?.lost ?? 0,
     complete: parts[thread].complete,
+    gaps: replay.gaps.list,
     writeMode: header.writeMode,
   }));
 }

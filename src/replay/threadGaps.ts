@@ -1,5 +1,6 @@
 // The gaps in the records of one thread: their reasons, times and numbers of missing records.
 
+import type { ThreadGap } from '../model/trace.ts';
 import { type GapReason, gapReasons } from '../model/vocabulary.ts';
 import type { Checkpoint } from '../model/wire/records.ts';
 
@@ -49,6 +50,7 @@ export class ThreadGaps {
   /** Number of records that the thread had created at the last checkpoint, including missing ones. */
   #position = 0;
   readonly #unexplained: GapReason;
+  readonly #ended: ThreadGap[] = [];
 
   /** @param unexplained - the reason for missing records if the thread has not recorded one */
   constructor(unexplained: GapReason) {
@@ -57,6 +59,11 @@ export class ThreadGaps {
 
   get hasAny(): boolean {
     return this.byReason.size > 0 || this.open !== null;
+  }
+
+  /** See `Thread.gaps`. */
+  get list(): readonly ThreadGap[] {
+    return this.#ended.concat(this.open === null ? [] : { ...this.open, toNs: Infinity });
   }
 
   /** Number of records that were dropped on purpose. */
@@ -85,6 +92,7 @@ export class ThreadGaps {
     const fromNs = this.open?.fromNs ?? lastNs;
     this.open = null;
     if (records <= 0) return null;
+    this.#ended.push({ reason, fromNs, toNs: timeNs });
     const known = this.byReason.get(reason);
     if (known === undefined) this.byReason.set(reason, { reason, gaps: 1, records, fromNs, toNs: timeNs });
     else {

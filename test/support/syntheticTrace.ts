@@ -233,6 +233,7 @@ function threadsOf(recording: Recording, processes: number, lanes: readonly Lane
     isFinished: true,
     lost: 0,
     complete: true,
+    gaps: [],
     writeMode: 'buffered',
   }));
 }

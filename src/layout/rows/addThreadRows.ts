@@ -1,14 +1,14 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
+import { recordedTime } from '../../analysis/recordedTime.ts';
 import { familyName, threadFile, threadName } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
+import { busyTimeOf } from '../threads/busyTime.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
-import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { weightUntil } from '../tracks/track.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
 import type { ViewHeight } from './rowLayout.ts';
@@ -65,18 +65,10 @@ function roleOf(trace: Trace, thread: ThreadIndex): string {
   return file === null || file === threadName(trace, thread) ? t('worker') : `${t('worker')} · ${file}`;
 }
 
-/** The share of their lives in which the threads ran. It is a lower bound if not everything was recorded. */
+/** The share of their recorded time in which the threads ran. It is a lower bound at level `watch`. */
 function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
   const { trace } = index;
-  let ranNs = 0;
-  let livedNs = 0;
-  for (const thread of threads) {
-    const { from, to } = lifeOf(trace, thread);
-    ranNs += weightUntil(index.trackOfThread(thread), to) - weightUntil(index.trackOfThread(thread), from);
-    livedNs += to - from;
-  }
-  const share = ranNs / (livedNs || 1);
-  const hasGaps = trace.header.dropped + trace.header.lost > 0 && threads.some((thread) => !trace.threads[thread].complete);
-  const isExact = trace.header.level === 'full' && !hasGaps;
-  return isExact ? formatPercent(share) : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
+  const busyNs = threads.reduce((sum, thread) => sum + busyTimeOf(index, thread), 0);
+  const share = busyNs / (threads.reduce((sum, thread) => sum + recordedTime(trace, [thread]), 0) || 1);
+  return trace.header.level === 'full' ? formatPercent(share) : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
 }

@@ -1,10 +1,12 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
+import { recordedTime } from '../../analysis/recordedTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
+import { busyTimeOf } from '../../layout/threads/busyTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { totalWeight } from '../../layout/tracks/track.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
@@ -58,11 +60,10 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
   const { trace } = index;
   const { startNs, endNs, pid, threadId, exitCode, lost, complete, eventCount } = trace.threads[thread];
   const alive = (Number.isNaN(endNs) ? trace.header.durationNs : endNs) - startNs;
-  const ran = totalWeight(index.trackOfThread(thread));
   return [
     { name: 'pid', value: [{ text: `${pid} · ${t('thread {0}', String(threadId))}` }] },
     { name: t('lifetime'), value: [{ text: t('{0}, starting at {1}', formatDuration(alive), formatInstant(startNs)) }] },
-    { name: t('ran'), value: [{ text: t('{0}, {1} of its lifetime', formatDuration(ran), formatPercent(alive > 0 ? ran / alive : 0)) }] },
+    { name: t('ran'), value: [{ text: describeBusyTime(index, thread, alive) }] },
     ...osThreadFacts(index, thread),
     ...levelFacts(index, thread),
     { name: t('events'), value: [{ text: formatCount(eventCount) }] },
@@ -70,6 +71,14 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
     ...(lost > 0 ? [{ name: t('lost records'), value: [{ text: formatCount(lost) }] }] : []),
     ...(complete ? [] : [{ name: t('end'), value: [{ text: t('not recorded') }] }]),
   ];
+}
+
+function describeBusyTime(index: TraceIndex, thread: ThreadIndex, lifetimeNs: Nanoseconds): string {
+  const [busyNs, recordedNs] = [busyTimeOf(index, thread), recordedTime(index.trace, [thread])];
+  const [time, share] = [formatDuration(busyNs), formatPercent(recordedNs > 0 ? busyNs / recordedNs : 0)];
+  return recordedNs < lifetimeNs
+    ? t('{0}, {1} of the {2} that were recorded', time, share, formatDuration(recordedNs))
+    : t('{0}, {1} of its lifetime', time, share);
 }
 
 const maxLevels = 10;

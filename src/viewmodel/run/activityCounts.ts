@@ -1,9 +1,10 @@
 // Counts the tests and requests of a run.
 
+import { recordedTime } from '../../analysis/recordedTime.ts';
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
-import { formatCount } from '../../text/format.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 
 /** Null unless more than `minShare` of the requests failed. */
@@ -16,6 +17,16 @@ export function describeFailedRequests(trace: Trace, minShare = 0): string | nul
 export function countRequests(trace: Trace): string | null {
   const count = countAnswered(trace);
   return count === 0 ? null : translateCount(count, 'request', 'requests');
+}
+
+/** The time that the number of activities refers to. Null if that is the whole run. */
+export function describeCountedTime(trace: Trace, kind: SpanKind): string | null {
+  const { header, spans, threads } = trace;
+  const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spanKinds[spans.kind[span]] === kind);
+  const own = [...new Set(activities.map((span) => spans.thread[span]))];
+  // Dropped records can also be those of whole threads.
+  const isPartial = header.dropped > 0 || own.some((thread) => threads[thread].gaps.length > 0);
+  return isPartial ? formatDuration(recordedTime(trace, own)) : null;
 }
 
 function countAnswered(trace: Trace): number {

@@ -12,7 +12,7 @@ import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { describeEnd, hasRunFailed, uncaughtError, wasStopped } from '../overview.ts';
-import { countActivities, countRequests, describeFailedRequests } from './activityCounts.ts';
+import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
 import { totalTime } from './steps.ts';
 
 const errorRules = ['uncaught-exception', 'unhandled-rejection'];
@@ -35,9 +35,16 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   const duration = formatDuration(durationNs);
   if (wasStopped(ended)) return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
   const passed = countActivities(trace, 'test', ['succeeded']);
-  if (passed > 0) return t('{0} in {1}', translateCount(passed, 'test passed', 'tests passed'), duration);
+  if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
   return describeBug(findings, duration) ?? requests ?? explainDuration(duration, durationNs, parts);
+}
+
+function describePassed(trace: Trace, tests: string): string {
+  const time = describeCountedTime(trace, 'test');
+  return time === null
+    ? t('{0} in {1}', tests, formatDuration(trace.header.durationNs))
+    : t('{0} in the {1} that were recorded', tests, time);
 }
 
 /** A wrong result matters more than where the time went. */
@@ -73,7 +80,8 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
 function describeProgress(trace: Trace): string {
   const tests = countActivities(trace, 'test', ['succeeded', 'failed']);
   const work = tests > 0 ? translateCount(tests, 'test', 'tests') : countRequests(trace);
-  return work === null ? t('The run so far') : t('{0} so far', work);
+  if (work === null) return t('The run so far');
+  return describeCountedTime(trace, tests > 0 ? 'test' : 'request') === null ? t('{0} so far', work) : t('At least {0} so far', work);
 }
 
 /** The critical path of a server or a hang leads to an arbitrary moment. */
@@ -89,7 +97,12 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
 function describeRequests(trace: Trace): string | null {
   const requests = countRequests(trace);
   if (requests === null) return null;
-  return describeFailedRequests(trace, minFailedShare) ?? t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
+  const time = describeCountedTime(trace, 'request');
+  const handled =
+    time === null
+      ? t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs))
+      : t('Handled {0} in the {1} that were recorded', requests, time);
+  return describeFailedRequests(trace, minFailedShare) ?? handled;
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */
