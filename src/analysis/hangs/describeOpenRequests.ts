@@ -5,8 +5,8 @@ import type { SpanIndex, WaitIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import { openWaitOf } from '../../model/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
-import { translatableText } from '../../model/translatableText.ts';
+import type { ThreadGap, Trace } from '../../model/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { findingId } from '../finding.ts';
@@ -15,7 +15,7 @@ import { capitalizedFunctionName, type Found } from '../rule.ts';
 import { isSavedEnd } from '../savedEnd.ts';
 import { isThrottledAt } from '../watchedTime.ts';
 import { nameOfTask } from './describeWaits.ts';
-import { activityAtCreation, hasGapSinceStart, longWaitNs } from './overdue.ts';
+import { activityAtCreation, longWaitNs } from './overdue.ts';
 
 const maxRoutes = 20;
 const maxChain = 8;
@@ -47,18 +47,22 @@ function isLongOpen(trace: Trace, span: SpanIndex, blockedSince: ReadonlyMap<num
   return Math.min(endNs, blockedSince.get(thread.pid) ?? endNs) - spans.startNs.at(span) >= longWaitNs;
 }
 
+function hasGapSinceStart({ spans, threads }: Trace, span: SpanIndex): boolean {
+  return (threads[spans.thread[span]].gaps.at(-1)?.toNs ?? 0) > spans.startNs.at(span);
+}
+
 function endOf({ header, spans }: Trace, span: SpanIndex): Nanoseconds {
   return Number.isNaN(spans.endNs.at(span)) ? header.durationNs : spans.endNs.at(span);
 }
 
 function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
-  const { spans, strings } = trace;
+  const { spans, strings, threads } = trace;
   const [oldest] = alike;
   const route = strings[spans.name[oldest]];
   const [ns, count] = [endOf(trace, oldest) - spans.startNs.at(oldest), alike.length];
-  const hasGap = hasGapSinceStart(trace, oldest);
+  const gaps = threads[spans.thread[oldest]].gaps.filter(({ toNs }) => toNs > spans.startNs.at(oldest));
   return {
-    ...describeWaits(trace, oldest, hasGap ? [] : chainOf(trace, waitOfHandler(trace, oldest))),
+    ...describeWaits(trace, oldest, gaps.length > 0 ? [] : chainOf(trace, waitOfHandler(trace, oldest))),
     id: findingId('openRequest', null, route),
     severity: 'information',
     count,
@@ -66,13 +70,17 @@ function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
       count === 1
         ? translatableText('{0} was still open after {1}.', route, { ns })
         : translatableText('{2} requests to {0} were still open, the oldest after {1}.', route, { ns }, { count }),
-    ...(hasGap && {
-      suggestion: translatableText(
-        'The line at which it waits is unknown, because records are missing since its start. To get the line, record with --save-on slow-request=5s or a longer --keep.',
-      ),
-    }),
+    ...(gaps.length > 0 && { suggestion: explainGaps(gaps) }),
     evidence: alike.map((index) => ({ kind: 'span', index })),
   };
+}
+
+function explainGaps(gaps: readonly ThreadGap[]): TranslatableText {
+  return gaps.every(({ reason }) => reason === 'expired')
+    ? translatableText(
+        'The line at which it waits is unknown, because records are missing since its start. To get the line, record with --save-on slow-request=5s or a longer --keep.',
+      )
+    : translatableText('The line at which it waits is unknown, because the recording has a gap after its start.');
 }
 
 /** At level `watch`, other callbacks can run without a record. A call may then belong to other work, so only its time is stated. */

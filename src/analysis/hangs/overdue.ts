@@ -13,7 +13,6 @@ interface ThreadSpans {
   readonly activities: SpanIndex[];
   /** The end of the last pause in a debugger, or of the last gap. */
   resumedNs: Nanoseconds;
-  gapEndNs: Nanoseconds;
   /** The end of the last test that timed out. */
   timedOutNs: Nanoseconds;
 }
@@ -25,12 +24,11 @@ const testTimeout = /test timed out|exceeded timeout of|timeout of \d+ ?ms excee
 
 const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
   const { spans, threads } = trace;
-  const found = threads.map((): ThreadSpans => ({ activities: [], resumedNs: 0, gapEndNs: 0, timedOutNs: 0 }));
+  const found = threads.map((): ThreadSpans => ({ activities: [], resumedNs: 0, timedOutNs: 0 }));
   for (let span = 0; span < spans.count; span++) {
     const own = found[spans.thread[span]];
     const kind = spanKinds[spans.kind[span]];
     if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span));
-    if (kind === 'gap') own.gapEndNs = Math.max(own.gapEndNs, spans.endNs.at(span));
     if (kind === 'test' || kind === 'request') own.activities.push(span);
     if (hasTimedOut(trace, span)) own.timedOutNs = Math.max(own.timedOutNs, spans.endNs.at(span));
   }
@@ -70,11 +68,6 @@ export function activityAtCreation(trace: Trace, task: TaskIndex): SpanIndex {
   return span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function'
     ? -1
     : span;
-}
-
-/** Whether records of the span's thread are missing after its start. */
-export function hasGapSinceStart(trace: Trace, span: SpanIndex): boolean {
-  return trace.spans.startNs.at(span) < spansByThread(trace)[trace.spans.thread[span]].gapEndNs;
 }
 
 /** The start of the first test or request of a thread that never ended; infinite if all did. */
