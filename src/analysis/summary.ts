@@ -11,6 +11,7 @@ import { type MachineUse, machineUse } from './machineUse.ts';
 import { type NeverSettled, neverSettled } from './neverSettled.ts';
 import { recordedTime } from './recordedTime.ts';
 import { threadName } from './threadNames.ts';
+import { unrecordedTime } from './unrecordedWork.ts';
 
 export type { FunctionSummary } from './functionSummary.ts';
 export type { MachineUse } from './machineUse.ts';
@@ -58,6 +59,7 @@ export interface ThreadSummary {
   readonly name: string;
   readonly pid: number;
   readonly threadId: number;
+  /** At level `watch`, it includes the calls without records. */
   readonly runningNs: Nanoseconds;
   /** Within the excerpt. */
   readonly lifetimeNs: Nanoseconds;
@@ -129,7 +131,7 @@ function threadSummaries(totals: RunTotals): readonly ThreadSummary[] {
     name: threadName(totals, index),
     pid: thread.pid,
     threadId: thread.threadId,
-    runningNs: totals.runningNs[index],
+    runningNs: totals.runningNs[index] + unrecordedTime(thread, totals.header.excerpt?.fromNs ?? 0, Infinity),
     lifetimeNs:
       (Number.isNaN(thread.endNs) ? totals.header.durationNs : thread.endNs) -
       Math.max(thread.startNs, totals.header.excerpt?.fromNs ?? thread.startNs),

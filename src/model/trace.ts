@@ -146,7 +146,17 @@ export interface Thread {
   readonly complete: boolean;
   /** In order of time. The last one ends at infinity if recording was not resumed. */
   readonly gaps: readonly ThreadGap[];
+  /** In order of time, without overlaps. Only for times at level `watch`. */
+  readonly unrecordedWork: readonly UnrecordedWork[];
   readonly writeMode: WriteMode;
+}
+
+/** The time between two samples of the event loop utilization, in which the thread was busier than its slices show. */
+export interface UnrecordedWork extends TimeRange {
+  /** The busy time outside of slices. */
+  readonly ns: Nanoseconds;
+  /** Its share of the time in which no task was on the stack. */
+  readonly share: number;
 }
 
 export interface ThreadGap extends TimeRange {

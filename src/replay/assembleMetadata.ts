@@ -165,6 +165,7 @@ function describeThreads(
     lost: replay.ended?.lost ?? 0,
     complete: parts[thread].complete,
     gaps: replay.gaps.list,
+    unrecordedWork: replay.utilization.unrecorded.slice(),
     writeMode: header.writeMode,
   }));
 }

@@ -58,6 +58,10 @@ export class SegmentCounters {
     this.#defined = series;
   }
 
+  kindOf(id: number): CounterKind | undefined {
+    return this.#byId[id]?.kind;
+  }
+
   sample(time: number, id: number, value: number): void {
     const series = this.#byId[id];
     if (series == null || !Number.isNaN(series.endNs)) return;

@@ -1,5 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
+import { counterScale } from '../model/counters.ts';
 import { observationKinds } from '../model/kinds/observationKinds.ts';
 import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../model/launch.ts';
 import type { SamplerDescription } from '../model/machine.ts';
@@ -14,6 +15,7 @@ import { eventCode, outcomeCode, taskCode } from './codes.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
 import { Levels, throttledNote } from './levels.ts';
+import { LoopUtilization } from './loopUtilization.ts';
 import { broadcastName } from './matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from './matching/messageOperationsBuilder.ts';
 import { Pauses } from './pauses.ts';
@@ -79,6 +81,7 @@ export class ThreadReplay implements Records {
   readonly gaps: ThreadGaps;
   readonly pauses: Pauses;
   readonly levels: Levels;
+  readonly utilization: LoopUtilization;
   /** Maximum size of the records that are lost if the thread is killed. */
   bufferBytes = 0;
   /** Set if the thread closed its segment properly. */
@@ -122,6 +125,7 @@ export class ThreadReplay implements Records {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
     const state = new ThreadTasks(rows);
     this.levels = new Levels(level, rows.texts);
+    this.utilization = new LoopUtilization(state);
     this.#ids = new ThreadTexts(rows.texts);
     this.#observations = rows.observations;
     this.budget = rows.budget;
@@ -395,6 +399,7 @@ export class ThreadReplay implements Records {
     this.activities.skipGap(state.nowNs, time);
     this.pauses.end(state.nowNs);
     state.suspendAll();
+    this.utilization.restart(time);
     this.#settling.reaction = 0;
     this.#settling.forget();
     this.#aborts.forget();
@@ -632,12 +637,15 @@ export class ThreadReplay implements Records {
 
   series(time: number, kind: number, pid: number, osThread: number, name: string): void {
     this.state.nowNs = time;
+    // Each file of a thread repeats the definitions.
+    if (this.counters.series.length === 0) this.utilization.restart(time);
     this.counters.define(time, kind, pid, osThread, name);
   }
 
   sample(time: number, series: number, value: number): void {
     this.state.nowNs = time;
     this.counters.sample(time, series, value);
+    if (this.counters.kindOf(series) === 'eventLoop') this.utilization.sample(value * counterScale.part, this.levels.isWatching);
   }
 
   seriesEnd(time: number, series: number): void {

@@ -43,6 +43,9 @@ export class ThreadTasks {
   #sleepingTask = -1;
   /** Depth of the stack at which a debugger has paused the thread; otherwise −1. */
   #pausedDepth = -1;
+  /** When the stack last stopped being empty, and for how long it had not been empty before. */
+  #occupiedSinceNs = 0;
+  #occupiedBeforeNs = 0;
   /** The task of the top-level code; −1 before the thread's header. */
   root = -1;
 
@@ -54,6 +57,11 @@ export class ThreadTasks {
     this.slices = rows.slices;
     this.waits = rows.waits;
     this.stack = new TaskStack(rows.tasks);
+  }
+
+  /** Total time so far in which a task was on the stack, running or asleep. */
+  get occupiedNs(): number {
+    return this.#occupiedBeforeNs + (this.stack.depth > 0 ? this.nowNs - this.#occupiedSinceNs : 0);
   }
 
   /** Replaces the rows outside of the tables. */
@@ -83,6 +91,7 @@ export class ThreadTasks {
   /** Pushes a task onto the stack and starts a slice. `event`: the event that starts it. */
   push(task: number, event: number): void {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
+    if (this.stack.depth === 0) this.#occupiedSinceNs = this.nowNs;
     const slice = this.#startSlice(task, this.stack.depth);
     this.stack.push({ task, slice, event, forAwaitSite: -1, lastAwaited: 0, awaitCandidates: none });
   }
@@ -220,6 +229,7 @@ export class ThreadTasks {
   /** Removes the top frame from the stack and ends its slice at the current time. */
   pop(): StackFrame | undefined {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
+    if (this.stack.depth === 1) this.#occupiedBeforeNs = this.occupiedNs;
     const frame = this.stack.pop();
     if (frame !== undefined) this.slices.end(frame.slice, this.nowNs);
     // A function that the debugger has called returns.

@@ -1,7 +1,8 @@
 // The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
+import { busyTimeBetween } from '../layout/threads/busyTime.ts';
+import { lifeOf } from '../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { totalWeight, weightUntil } from '../layout/tracks/track.ts';
 import { runDuration } from '../model/excerpt.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
 import { workStartOf } from './run/workStart.ts';
@@ -17,16 +18,12 @@ function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
   const stepNs = Math.max(1, runDuration(header)) / columns;
   const busy = new Map<number, Float32Array>();
   threads.forEach((thread, at) => {
-    const total = totalWeight(index.trackOfThread(at));
-    if (total === 0) return;
     const process = lanes[thread.lane].parent;
     const values = busy.get(process) ?? new Float32Array(columns);
     busy.set(process, values);
-    for (let column = 0, before = 0; column < columns && before < total; column++) {
-      const until = weightUntil(index.trackOfThread(at), (column + 1) * stepNs);
-      values[column] += (until - before) / stepNs;
-      before = until;
-    }
+    const endNs = lifeOf(index.trace, at).to;
+    for (let column = Math.floor(Math.max(0, thread.startNs) / stepNs); column < columns && column * stepNs < endNs; column++)
+      values[column] += busyTimeBetween(index, at, column * stepNs, (column + 1) * stepNs) / stepNs;
   });
   const idle = new Float32Array(columns);
   return laneOrder

@@ -234,6 +234,7 @@ function threadsOf(recording: Recording, processes: number, lanes: readonly Lane
     lost: 0,
     complete: true,
     gaps: [],
+    unrecordedWork: [],
     writeMode: 'buffered',
   }));
 }

@@ -1,5 +1,6 @@
 // How long a thread was busy.
 
+import { unrecordedTime } from '../../analysis/unrecordedWork.ts';
 import type { ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -9,5 +10,11 @@ import { lifeOf } from './threadLives.ts';
 /** Within the part of the run that is loaded. */
 export function busyTimeOf(index: TraceIndex, thread: ThreadIndex): Nanoseconds {
   const { from, to } = lifeOf(index.trace, thread);
-  return weightUntil(index.trackOfThread(thread), to) - weightUntil(index.trackOfThread(thread), from);
+  return busyTimeBetween(index, thread, from, to);
+}
+
+/** The time of its slices and, at level `watch`, of the calls without records. */
+export function busyTimeBetween(index: TraceIndex, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+  const track = index.trackOfThread(thread);
+  return weightUntil(track, toNs) - weightUntil(track, fromNs) + unrecordedTime(index.trace.threads[thread], fromNs, toNs);
 }

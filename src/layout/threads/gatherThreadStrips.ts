@@ -1,17 +1,19 @@
 // Collects the strips of threads and bands for a tile.
 
+import { unrecordedWorkIn } from '../../analysis/unrecordedWork.ts';
 import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import { IntegerColumn } from '../../model/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn } from '../columns.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
+import { PixelGrid } from '../tiles/pixelGrid.ts';
 import { offsetIn, type TileWindow } from '../tiles/tileWindow.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { Track } from '../tracks/track.ts';
 import { walkTrack } from '../tracks/walkTrack.ts';
 import { labelSlices } from './labelSlices.ts';
 import { sumTracks } from './sumTracks.ts';
-import type { BusyColumns, Interval, ThreadStrip } from './threadGeometry.ts';
+import type { BusyColumns, Interval, ShareColumns, ThreadStrip } from './threadGeometry.ts';
 import { lifeOf, maxAlive, mergeLives } from './threadLives.ts';
 
 /** O(threads in the window's rows × pixels). */
@@ -34,8 +36,24 @@ function gatherStrip(index: TraceIndex, threads: readonly ThreadIndex[], window:
     lives: inTile(mergeLives(lives, window.stepNs)),
     busy: gatherColumns(index, busyTracks, capacity, window),
     user: gatherColumns(index, userTracks, capacity, window),
+    unrecorded: gatherUnrecorded(index, threads, capacity, window),
     labels: capacity === 1 ? inTile(threads.flatMap((thread) => labelSlices(index, thread, window))) : [],
   };
+}
+
+function gatherUnrecorded({ trace }: TraceIndex, threads: readonly ThreadIndex[], capacity: number, window: TileWindow): ShareColumns {
+  const [from, to, share] = [new FloatColumn(), new FloatColumn(), new FloatColumn()];
+  const samples = threads.flatMap((thread) => unrecordedWorkIn(trace.threads[thread], window.fromNs, window.toNs));
+  if (samples.length > 0) {
+    const grid = new PixelGrid(window);
+    for (const work of samples) grid.addShare(work.fromNs, work.toNs, work.share / capacity);
+    grid.visitStrips((fromNs, toNs, busyNs) => {
+      from.push(offsetIn(window, fromNs));
+      to.push(offsetIn(window, toNs));
+      share.push(busyNs / (toNs - fromNs));
+    });
+  }
+  return { from: from.take(), to: to.take(), share: share.take() };
 }
 
 function gatherColumns(index: TraceIndex, tracks: readonly Track[], capacity: number, window: TileWindow): BusyColumns {

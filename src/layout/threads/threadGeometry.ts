@@ -6,11 +6,14 @@ export interface Interval {
 }
 
 /** Intervals in order of time that don't overlap. */
-export interface BusyColumns {
+export interface ShareColumns {
   readonly from: Float32Array;
   readonly to: Float32Array;
   /** The fraction of the interval in which code ran. */
   readonly share: Float32Array;
+}
+
+export interface BusyColumns extends ShareColumns {
   /** The longest slice in the interval, which a click selects. */
   readonly slice: Uint32Array;
 }
@@ -30,6 +33,8 @@ export interface ThreadStrip {
   readonly busy: BusyColumns;
   /** The part of `busy` in which user code was on the stack. */
   readonly user: BusyColumns;
+  /** At level `watch`: the share of the time outside of `busy` in which calls without records ran. */
+  readonly unrecorded: ShareColumns;
   readonly labels: readonly SliceLabel[];
 }
 

@@ -33,6 +33,11 @@ export class PixelGrid {
     });
   }
 
+  /** For time that belongs to no item. */
+  addShare(from: Nanoseconds, to: Nanoseconds, share: number): void {
+    this.#add(from, to, share * (to - from), 0, 0, 1);
+  }
+
   /** Each cell of `finer` must be within one cell of this grid. */
   addGrid(finer: PixelGrid): void {
     const step = finer.#window.stepNs;

@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
-import type { BusyColumns, Interval, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
+import type { Interval, ShareColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
 import { countBefore } from '../../../src/model/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { fillColumns } from '../fillColumns.ts';
@@ -63,7 +63,7 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
 }
 
 /** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
-function sharesByPixel({ from, to, share }: BusyColumns, { fromNs, nsPerPixel }: Scale, shares: Float32Array): Float32Array {
+function sharesByPixel({ from, to, share }: ShareColumns, { fromNs, nsPerPixel }: Scale, shares: Float32Array): Float32Array {
   shares.fill(0);
   const end = countBefore(from.length, (i) => from[i] <= fromNs + shares.length * nsPerPixel);
   for (let i = countBefore(end, (each) => to[each] < fromNs); i < end; i++) {
@@ -86,6 +86,11 @@ function fillHeights(heights: Uint8Array, shares: Float32Array, fullHeight: numb
   }
 }
 
+/** `shares`: of the room above `heights`. */
+function stackOn(heights: Uint8Array, shares: Float32Array, fullHeight: number): Uint8Array {
+  return heights.map((height, x) => height + Math.round(Math.min(1, shares[x]) * (fullHeight - height)));
+}
+
 /** Lowers or raises the columns that are hidden to their left neighbor, so that they need no rectangles of their own. */
 function levelHidden(heights: Uint8Array, inFront: Uint8Array): Uint8Array {
   for (let x = 1; x < heights.length; x++) if (heights[x] <= inFront[x]) heights[x] = heights[x - 1] <= inFront[x] ? heights[x - 1] : 0;
@@ -97,6 +102,10 @@ function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares
   const bottom = barTopOf(scale, strip.row) + fullHeight;
   fillHeights(busy, sharesByPixel(strip.busy, scale, shares), fullHeight);
   fillHeights(user, sharesByPixel(strip.user, scale, shares), fullHeight);
+  if (strip.unrecorded.from.length > 0) {
+    ctx.fillStyle = theme.hues[strip.hue].calling;
+    fillColumns(ctx, stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight), bottom);
+  }
   ctx.fillStyle = theme.hues[grayHue].fill;
   fillColumns(ctx, levelHidden(busy, user), bottom);
   ctx.fillStyle = theme.hues[strip.hue].fill;

@@ -32,6 +32,10 @@ function threadEntries(): readonly LegendEntry[] {
   return [
     { meaning: t('A thread: the higher a column, the busier it was. Threads of one file share a color.'), threads: [strip(shares)] },
     { meaning: t('Gray: Node.js, libraries, and untraced callbacks that they call.'), threads: [strip(shares, [0, 0, 0.5, 0])] },
+    {
+      meaning: t('Pale: busy with calls that level watch did not record, as a mean over 100 ms or more.'),
+      threads: [strip([0, 0.25, 0, 0.5, 0, 0], undefined, [0.5, 1, 0.75])],
+    },
     { meaning: t('Loading modules, including their top-level code.'), threads: [loading] },
     { meaning: t('Event loop blocked: nothing else could run on this thread.'), ...span('stall', blocked) },
     { meaning: t('Garbage collection.'), ...span('gc', blocked) },

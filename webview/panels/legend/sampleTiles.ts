@@ -46,8 +46,16 @@ export function wait(ready: 0 | 1): Partial<Tile> {
 }
 
 /** The shares are those of consecutive columns. */
-export function strip(busy: readonly number[] = [], user: readonly number[] = busy): ThreadStrip {
-  return { row: 0, hue: 0, lives: [{ from: 10, to: 90 }], busy: columns(busy), user: columns(user), labels: [] };
+export function strip(busy: readonly number[] = [], user: readonly number[] = busy, unrecorded: readonly number[] = []): ThreadStrip {
+  return {
+    row: 0,
+    hue: 0,
+    lives: [{ from: 10, to: 90 }],
+    busy: columns(busy),
+    user: columns(user),
+    unrecorded: columns(unrecorded),
+    labels: [],
+  };
 }
 
 function columns(shares: readonly number[]): BusyColumns {
