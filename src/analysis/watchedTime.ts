@@ -5,8 +5,10 @@ import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
 import { throttledName } from '../model/levels.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { spanKinds } from '../model/vocabulary.ts';
-import { oncePerTrace } from './oncePerTrace.ts';
+import { activityOutcomes } from '../model/vocabulary.ts';
+import { spansByThread } from './spansByThread.ts';
+
+const watchSpansOf = spansByThread('watch');
 
 /** Whether any part of a span lacks full detail. O(spans) once per trace, then O(log spans), like the other functions. */
 export function isWatched(trace: Trace, span: SpanIndex): boolean {
@@ -18,9 +20,12 @@ export function isWatchedBetween(trace: Trace, thread: ThreadIndex, fromNs: Nano
   return lastWatchSpan(trace, thread, fromNs, toNs) >= 0;
 }
 
-export function isThrottledAt(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): boolean {
-  const span = lastWatchSpan(trace, thread, atNs, atNs);
-  return span >= 0 && trace.strings[trace.spans.name[span]] === throttledName;
+/** Whether the short calls around the arrival of a request, or around its response, are missing. */
+export function isThrottled(trace: Trace, request: SpanIndex): boolean {
+  const { thread, startNs, endNs, name, outcome } = trace.spans;
+  const times = activityOutcomes[outcome[request]] === 'unfinished' ? [startNs] : [startNs, endNs];
+  const levels = times.map((time) => lastWatchSpan(trace, thread[request], time.at(request), time.at(request)));
+  return levels.some((level) => level >= 0 && trace.strings[name[level]] === throttledName);
 }
 
 /** The last one that overlaps the interval; −1 if there is none. */
@@ -30,10 +35,3 @@ function lastWatchSpan(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, t
   const last = own[countBefore(own.length, (at) => !(startNs.at(own[at]) >= toNs)) - 1];
   return last === undefined || endNs.at(last) <= fromNs ? -1 : last;
 }
-
-/** By thread, in order of time. */
-const watchSpansOf = oncePerTrace(({ threads, spans }) => {
-  const found = threads.map((): SpanIndex[] => []);
-  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'watch') found[spans.thread[span]].push(span);
-  return found.map((own) => own.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b)));
-});

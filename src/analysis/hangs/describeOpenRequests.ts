@@ -4,24 +4,20 @@
 import type { SpanIndex, WaitIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import { openWaitOf } from '../../model/taskHistory.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { ThreadGap, Trace } from '../../model/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activityOutcomes, eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { findingId } from '../finding.ts';
 import { relatedAt } from '../relatedAt.ts';
+import { tasksAfterArrival } from '../requests/handlerCalls.ts';
 import { capitalizedFunctionName, type Found } from '../rule.ts';
 import { isSavedEnd } from '../savedEnd.ts';
-import { isThrottledAt } from '../watchedTime.ts';
 import { nameOfTask } from './describeWaits.ts';
-import { activityAtCreation, longWaitNs } from './overdue.ts';
+import { longWaitNs } from './overdue.ts';
 
 const maxRoutes = 20;
 const maxChain = 8;
-const maxSearchedEvents = 500;
-/** A throttled thread has no records of most other work, so only a call that follows the request at once is taken as its handler. */
-const maxThrottledDelayNs = 300_000;
 
 /** One finding for each route, the oldest first. O(spans). */
 export function describeOpenRequests(trace: Trace): readonly Found[] {
@@ -100,24 +96,11 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
   return { name: nameOf(chain[0]), location: sourceLocation(trace, waits.source[chain[0]]), related: chain.slice(1).flatMap(related) };
 }
 
-/**
- * The long open wait of the first async function that was called after the start of the request and has one; −1 if there is none. Nothing
- * else may have arrived or resumed in between.
- */
+/** The long open wait of the first async function that was called for the request and has one; −1 if there is none. */
 function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
-  const { events, header, spans, tasks, threads, waits } = trace;
-  const [thread, startNs] = [threads[spans.thread[request]], spans.startNs.at(request)];
-  const maxDelayNs = isThrottledAt(trace, spans.thread[request], startNs) ? maxThrottledDelayNs : longWaitNs;
-  const first = countEventsBefore(trace, thread, startNs) + 1;
-  for (let sequence = first; sequence <= Math.min(thread.eventCount, first + maxSearchedEvents); sequence++) {
-    const event = eventAt(thread, sequence);
-    const [kind, task] = [eventKinds[events.kind[event]], events.task[event]];
-    const isOtherWork = kind === 'receive' || (kind === 'wake' && tasks.createdNs.at(task) < startNs);
-    if (isOtherWork || events.timeNs.at(event) - startNs > maxDelayNs) break;
-    const wait = kind === 'create' && activityAtCreation(trace, task) === request ? openWaitOf(trace, task) : -1;
-    if (isAwait(trace, wait) && header.durationNs - waits.startNs.at(wait) >= longWaitNs) return wait;
-  }
-  return -1;
+  const isLong = (wait: WaitIndex): boolean => trace.header.durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
+  const open = Array.from(tasksAfterArrival(trace, request), (task) => openWaitOf(trace, task));
+  return open.find((wait) => isAwait(trace, wait) && isLong(wait)) ?? -1;
 }
 
 /** The wait and those of the functions that it awaits, the innermost first. */

@@ -1,16 +1,14 @@
 // Decides whether a wait at the end of a run had lasted too long to be merely in progress.
 
-import { countBefore } from '../../model/binarySearch.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { activitiesOf, activityAtCreation } from '../requests/adjacentWork.ts';
 
 interface ThreadSpans {
-  /** Tests and requests, by start. */
-  readonly activities: SpanIndex[];
   /** The end of the last pause in a debugger, or of the last gap. */
   resumedNs: Nanoseconds;
   /** The end of the last test that timed out. */
@@ -24,15 +22,13 @@ const testTimeout = /test timed out|exceeded timeout of|timeout of \d+ ?ms excee
 
 const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
   const { spans, threads } = trace;
-  const found = threads.map((): ThreadSpans => ({ activities: [], resumedNs: 0, timedOutNs: 0 }));
+  const found = threads.map((): ThreadSpans => ({ resumedNs: 0, timedOutNs: 0 }));
   for (let span = 0; span < spans.count; span++) {
     const own = found[spans.thread[span]];
     const kind = spanKinds[spans.kind[span]];
     if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span));
-    if (kind === 'test' || kind === 'request') own.activities.push(span);
     if (hasTimedOut(trace, span)) own.timedOutNs = Math.max(own.timedOutNs, spans.endNs.at(span));
   }
-  for (const { activities } of found) activities.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
   return found;
 });
 
@@ -58,21 +54,9 @@ export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unf
   return activityOutcomes[trace.spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
 }
 
-/** The last test or request that started before the task, if it was still open and no async function has called the task; else −1. */
-export function activityAtCreation(trace: Trace, task: TaskIndex): SpanIndex {
-  const { tasks, spans } = trace;
-  const { activities } = spansByThread(trace)[tasks.thread[task]];
-  if (activities.length === 0) return -1;
-  const createdNs = tasks.createdNs.at(task);
-  const span = activities[countBefore(activities.length, (at) => spans.startNs.at(activities[at]) <= createdNs) - 1];
-  return span === undefined || spans.endNs.at(span) < createdNs || taskKinds[tasks.kind[tasks.parent[task]]] === 'async function'
-    ? -1
-    : span;
-}
-
 /** The start of the first test or request of a thread that never ended; infinite if all did. */
 export function unfinishedSince(trace: Trace, thread: ThreadIndex): Nanoseconds {
-  const span = spansByThread(trace)[thread].activities.find((each) => activityOutcomes[trace.spans.outcome[each]] === 'unfinished');
+  const span = activitiesOf(trace)[thread].find((each) => activityOutcomes[trace.spans.outcome[each]] === 'unfinished');
   return span === undefined ? Number.POSITIVE_INFINITY : trace.spans.startNs.at(span);
 }
 

@@ -4,29 +4,41 @@ import type { EventIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
 import { adjacentEvent, countEventsBefore, eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { eventKinds, spanKinds, taskCodesOf } from '../../model/vocabulary.ts';
-import { isThrottledAt } from '../watchedTime.ts';
-import { throttledHandler } from './throttledHandler.ts';
+import { eventKinds, spanKinds } from '../../model/vocabulary.ts';
+import { isThrottled } from '../watchedTime.ts';
+import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
+import { excludesChance, spanningCall } from './spanningCall.ts';
 
 /** The part of a call that came before the response. */
 export interface HandlerCall {
   readonly task: TaskIndex;
   readonly untilNs: Nanoseconds;
+  readonly mayBeChance?: boolean;
 }
 
-const functionCodes = taskCodesOf('function');
 /** Code without records, such as a framework, may take this long between two steps: a time, or a part of the request. */
 const maxBreak = { ns: 10e6, part: 1 / 10 };
-const maxSearchedEvents = 200;
+/** Between a request without a response and its call. A throttled thread has no records of most other work in between. */
+const maxDelayNs = { throttled: 300_000, other: 1e9 };
 const maxCalls = 32;
 
-/** The last call first, then its callers and the hooks that ran before them. Empty if they are not certain. O(spans). */
+/** Of an answered request: the last call first, then its callers and the hooks that ran before them. Empty if none fits. O(spans). */
 export function handlerCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[] {
-  const { thread, startNs, endNs } = trace.spans;
-  const isThrottled = [startNs, endNs].some((times) => isThrottledAt(trace, thread[request], times.at(request)));
-  if (!isThrottled) return adjacentCalls(trace, request);
-  const task = throttledHandler(trace, request);
-  return task < 0 ? [] : [{ task, untilNs: endNs.at(request) }];
+  if (!isThrottled(trace, request)) return adjacentCalls(trace, request);
+  const task = spanningCall(trace, request);
+  return task < 0 ? [] : [{ task, untilNs: trace.spans.endNs.at(request), mayBeChance: !excludesChance(trace, request, task) }];
+}
+
+/** Of a request without a response: the tasks that were created after it arrived, before anything else arrived or resumed. */
+export function* tasksAfterArrival(trace: Trace, request: SpanIndex): Generator<TaskIndex> {
+  const { events, spans, tasks, threads } = trace;
+  const [thread, startNs] = [threads[spans.thread[request]], spans.startNs.at(request)];
+  const untilNs = startNs + maxDelayNs[isThrottled(trace, request) ? 'throttled' : 'other'];
+  for (const event of eventsFrom(trace, eventAt(thread, countEventsBefore(trace, thread, startNs) + 1), 1)) {
+    const [kind, task] = [eventKinds[events.kind[event]], events.task[event]];
+    if (kind === 'receive' || (kind === 'wake' && tasks.createdNs.at(task) < startNs) || events.timeNs.at(event) > untilNs) return;
+    if (kind === 'create' && activityAtCreation(trace, task) === request) yield task;
+  }
 }
 
 /** Empty unless the last call has sent the response, or the first one began with the request. */
@@ -35,7 +47,7 @@ function adjacentCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[]
   const last = lastEventOfRequest(trace, request);
   if (last < 0) return [];
   const startNs = spans.startNs.at(request);
-  const isOwn = (task: TaskIndex): boolean => task >= 0 && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= startNs;
+  const isOwn = (task: TaskIndex): boolean => isCall(trace, task) && tasks.createdNs.at(task) >= startNs;
   const calls: HandlerCall[] = [];
   for (let call = { task: events.task[last], untilNs: events.timeNs.at(last) }; isOwn(call.task) && calls.length < maxCalls; ) {
     calls.push(call);
@@ -58,39 +70,34 @@ function adjacentCalls(trace: Trace, request: SpanIndex): readonly HandlerCall[]
 
 /** The last event of an async function, if the end of the request followed it directly; otherwise −1. O(spans). */
 export function lastEventOfRequest(trace: Trace, request: SpanIndex): EventIndex {
-  const { events, spans, threads } = trace;
-  const [thread, startNs, endNs] = [threads[spans.thread[request]], spans.startNs.at(request), spans.endNs.at(request)];
-  const last = findWorkUpTo(trace, eventAt(thread, Math.max(1, countEventsBefore(trace, thread, endNs + 1))), startNs);
+  const { events, spans } = trace;
+  const [startNs, endNs] = [spans.startNs.at(request), spans.endNs.at(request)];
+  const last = findWorkUpTo(trace, eventAtEnd(trace, request), startNs);
   if (last < 0 || events.timeNs.at(last) <= startNs || eventKinds[events.kind[last]] === 'receive') return -1;
   return followsDirectly(trace, request, events.timeNs.at(last), endNs) ? last : -1;
 }
 
 /** Searches backwards for a receive, an event of an async function, or any event up to `sinceNs`. −1 if there is none nearby. */
 function findWorkUpTo(trace: Trace, last: EventIndex, sinceNs: Nanoseconds): EventIndex {
-  const { events, tasks } = trace;
-  for (let event = last, searched = 0; event >= 0 && searched < maxSearchedEvents; event = adjacentEvent(trace, event, -1), searched++) {
-    const isWork = eventKinds[events.kind[event]] === 'receive' || functionCodes.has(tasks.kind[events.task[event]]);
-    if (isWork || events.timeNs.at(event) <= sinceNs) return event;
-  }
-  return -1;
+  const { kind, task, timeNs } = trace.events;
+  const isWork = (event: EventIndex): boolean => eventKinds[kind[event]] === 'receive' || isCall(trace, task[event]);
+  return eventsFrom(trace, last, -1).find((event) => isWork(event) || timeNs.at(event) <= sinceNs) ?? -1;
 }
 
 /** Whether the interval is short, and no other request starts or ends in it. */
-function followsDirectly({ spans }: Trace, request: SpanIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+function followsDirectly(trace: Trace, request: SpanIndex, fromNs: Nanoseconds, toNs: Nanoseconds): boolean {
+  const { spans } = trace;
   if (toNs - fromNs > Math.max(maxBreak.ns, (spans.endNs.at(request) - spans.startNs.at(request)) * maxBreak.part)) return false;
   const isBetween = (atNs: Nanoseconds): boolean => atNs >= fromNs && atNs <= toNs;
-  for (let span = 0; span < spans.count; span++) {
-    const isOther = span !== request && spans.thread[span] === spans.thread[request] && spanKinds[spans.kind[span]] === 'request';
-    if (isOther && (isBetween(spans.startNs.at(span)) || isBetween(spans.endNs.at(span)))) return false;
-  }
-  return true;
+  const others = activitiesOf(trace)[spans.thread[request]].filter((span) => span !== request && spanKinds[spans.kind[span]] === 'request');
+  return !others.some((span) => isBetween(spans.startNs.at(span)) || isBetween(spans.endNs.at(span)));
 }
 
 /** Whether the task of `last` has sent a response with the request's status since it last resumed. */
 function hasSentResponse(trace: Trace, request: SpanIndex, last: EventIndex): boolean {
   const { events, spans, strings } = trace;
   const start = `${strings[spans.detail[request]].replace('HTTP ', '')} for `;
-  for (let event = last, searched = 0; event >= 0 && searched < maxSearchedEvents; event = adjacentEvent(trace, event, -1), searched++) {
+  for (const event of eventsFrom(trace, last, -1)) {
     const kind = eventKinds[events.kind[event]];
     if (kind === 'wake' || events.task[event] !== events.task[last]) break;
     if (kind === 'send' && strings[events.name[event]].startsWith(start))

@@ -7,16 +7,16 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../model/vocabulary.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
 import { dominantLine, type SlowLine, withoutWrappers } from '../path/slowestLine.ts';
-import { handlerCalls } from './handlerCalls.ts';
+import type { HandlerCall } from './handlerCalls.ts';
 
 const maxWaits = 500;
 
-/** Null if the calls of the request are not certain, or if stalls explain most of the wait. O(spans). */
-export function slowestWatchedLine(trace: Trace, request: SpanIndex, minNs: Nanoseconds): SlowLine | null {
+/** Null if there is none, or if stalls explain most of the wait. O(spans). */
+export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly HandlerCall[], minNs: Nanoseconds): SlowLine | null {
   const fromNs = trace.spans.startNs.at(request);
   const found: SlowLine[] = [];
   const budget = { waits: maxWaits };
-  for (const { task, untilNs } of handlerCalls(trace, request)) found.push(...innermostWaits(trace, task, fromNs, untilNs, null, budget));
+  for (const { task, untilNs } of calls) found.push(...innermostWaits(trace, task, fromNs, untilNs, null, budget));
   const line = dominantLine(trace, found, minNs);
   if (line === null) return null;
   const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);

@@ -10,10 +10,11 @@ import { criticalPath } from '../path/criticalPath.ts';
 import { type SlowLine, slowestLine } from '../path/slowestLine.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../path/whatIf.ts';
 import { findLockQueues } from '../pools/lockQueues.ts';
+import { handlerCalls } from '../requests/handlerCalls.ts';
 import { slowestWatchedLine } from '../requests/watchedLine.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
 import { testsOf } from '../tests.ts';
-import { isThrottledAt, isWatched } from '../watchedTime.ts';
+import { isWatched } from '../watchedTime.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -22,7 +23,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. There, it ignores waits that stalls explain, but not those on a thread that was busy with many short callbacks.`,
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. If a call of a throttled thread may match by chance, the finding has no line. At that level, it ignores waits that stalls explain, but not those on a thread that was busy with many short callbacks.`,
   severity: 'information',
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
@@ -30,7 +31,7 @@ The rule checks the slowest answered requests of each route, and tests that pass
     const isFull = trace.header.level === 'full';
     const found = [
       ...(isFull ? findLockQueues(trace) : []),
-      ...slowActivities(trace).flatMap((alike) => findInActivities(trace, alike)),
+      ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
       ...(isFull ? findInRun(trace) : []),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
@@ -50,8 +51,8 @@ function hasLongWait({ waits }: Trace): boolean {
   return false;
 }
 
-/** Grouped by name, the slowest first. */
-function slowActivities({ spans }: Trace): readonly (readonly SpanIndex[])[] {
+/** The slowest of each name. */
+function slowActivities({ spans }: Trace): readonly SpanIndex[] {
   const lengthOf = (span: SpanIndex): number => spans.endNs.at(span) - spans.startNs.at(span);
   // A test can fail by a timeout, so that its path leads to the runner's timer.
   const hasCompleted = (span: SpanIndex): boolean => {
@@ -62,31 +63,36 @@ function slowActivities({ spans }: Trace): readonly (readonly SpanIndex[])[] {
   for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= minNs.request) slow.push(span);
   slow.sort((a, b) => lengthOf(b) - lengthOf(a));
   const byName = Map.groupBy(slow, (span) => spans.name[span]);
-  const checked = [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
-  return [...Map.groupBy(checked, (span) => spans.name[span]).values()];
-}
-
-/** In a throttled thread, an unrelated call can match one request by chance, but hardly most requests of a route. */
-function findInActivities(trace: Trace, alike: readonly SpanIndex[]): readonly Found[] {
-  const throttled = alike.filter((span) => isThrottledAt(trace, trace.spans.thread[span], trace.spans.endNs.at(span)));
-  const found = new Map(alike.map((span) => [span, findInActivity(trace, span)]));
-  const isChance = throttled.filter((span) => found.get(span) !== null).length < throttled.length / 2;
-  return alike.flatMap((span) => (isChance && throttled.includes(span) ? [] : (found.get(span) ?? [])));
+  return [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
 }
 
 function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const { spans, strings } = trace;
   const isTest = spanKinds[spans.kind[span]] === 'test';
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
-  if (isWatched(trace, span)) {
-    const watched = isTest ? null : slowestWatchedLine(trace, span, Math.max(ns / 2, minNs.request));
-    return watched && findingOf(trace, watched, strings[spans.name[span]], ns);
-  }
+  if (isWatched(trace, span)) return isTest ? null : findInWatchedRequest(trace, span, ns);
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? minNs.test : minNs.request));
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;
   const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
   return findingOf(trace, line, subject, ns);
+}
+
+function findInWatchedRequest(trace: Trace, request: SpanIndex, ns: number): Found | null {
+  const [route, calls] = [trace.strings[trace.spans.name[request]], handlerCalls(trace, request)];
+  const line = slowestWatchedLine(trace, request, calls, Math.max(ns / 2, minNs.request));
+  if (line === null || !calls[0].mayBeChance) return line && findingOf(trace, line, route, ns);
+  return {
+    id: findingId('slowAwait', null, route),
+    severity: 'information',
+    name: '',
+    location: null,
+    count: 1,
+    message: translatableText('{0} took {1}, but the line at which it waited is unknown, because its thread was throttled.', route, { ns }),
+    suggestion: translatableText('To get the line, repeat the request during a closer look, or under less load.'),
+    related: [],
+    evidence: [{ kind: 'span', index: request }],
+  };
 }
 
 function findInRun(trace: Trace): readonly Found[] {

@@ -10,6 +10,7 @@ import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../..
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { describeFailedRequests } from '../../../src/viewmodel/run/activityCounts.ts';
 import { siteTimings } from '../../../src/viewmodel/statistics/siteTimings.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
@@ -41,6 +42,11 @@ function startCall(records: RecordWriter, atMs: number): number {
   return records.tasks;
 }
 
+function endCall(records: RecordWriter, task: number, atMs: number): void {
+  records.resume(atMs * ms, task);
+  records.exit(atMs * ms, task);
+}
+
 function endRequest(records: RecordWriter, id: number, atMs: number, outcome: ActivityOutcome = 'succeeded'): void {
   records.activityEnd(atMs * ms, id, request, 'GET /', 0, codeOf(activityOutcomes, outcome), 'HTTP');
 }
@@ -52,12 +58,25 @@ function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[
       const startMs = (at + 1) * 1000;
       if (at === throttledCount) records.watchStart((startMs - 1) * ms);
       records.activityStart(startMs * ms, at + 1, request, 'GET /');
-      const task = startCall(records, startMs + fromMs);
-      records.resume((startMs + toMs) * ms, task);
-      records.exit((startMs + toMs) * ms, task);
+      endCall(records, startCall(records, startMs + fromMs), startMs + toMs);
       endRequest(records, at + 1, startMs + 200);
     }),
   );
+}
+
+/** As {@link slowRequests}. A call spans each, while another long call runs. `otherRoute` has a request right before the first call. */
+function requestsWithRival(count: number, otherRoute?: string): Trace {
+  return traceOf((records) => {
+    for (let id = 1; id <= count; id++) {
+      const startMs = id * 1000;
+      records.activityStart(startMs * ms, id, request, 'GET /');
+      if (otherRoute !== undefined) records.activityStart((startMs + 4) * ms, count + id, request, otherRoute);
+      const [spanning, rival] = [startCall(records, startMs + 5), startCall(records, startMs + 20)];
+      endCall(records, rival, startMs + 190);
+      endCall(records, spanning, startMs + 199.8);
+      endRequest(records, id, startMs + 200);
+    }
+  });
 }
 
 describe('a throttled server', () => {
@@ -72,9 +91,21 @@ describe('a throttled server', () => {
     ['a call that began later', [late], []],
     ['a call that ended earlier', [early], []],
     ['calls that span most requests', [spanning, late, spanning], [2]],
-    ['a call that spans one of three requests', [spanning, late, early], []],
+    ['a call that spans one of three requests', [spanning, late, early], [undefined]],
   ])('with %s has slow awaits at these lines', (_what, calls, lines) => {
     expect(collectFindings(slowRequests(calls)).map(({ location }) => location?.line)).toEqual(lines);
+  });
+
+  it.each([
+    [1, 'GET / took 200 ms, but the line at which it waited is unknown, because its thread was throttled.'],
+    [2, 'GET / took 200 ms, but the line at which it waited is unknown, because its thread was throttled.'],
+    [3, 'GET / took 200 ms, of which f waited 195 ms at app.ts:2.'],
+  ])('with other long calls during %d slow requests reports "%s"', (count, text) => {
+    expect(collectFindings(requestsWithRival(count)).map(({ message }) => translateText(message))).toEqual([text]);
+  });
+
+  it('does not take a call that followed a request to another route', () => {
+    expect(collectFindings(requestsWithRival(3, 'GET /other')).filter(({ rule }) => rule === 'slow-await')).toEqual([]);
   });
 
   it('keeps the slow await of a request that came when it was not throttled', () => {
