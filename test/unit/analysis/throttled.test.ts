@@ -11,7 +11,11 @@ import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { describeSpan } from '../../../src/viewmodel/detail/describeSpan.ts';
 import { describeFailedRequests } from '../../../src/viewmodel/run/activityCounts.ts';
+import { findMatches } from '../../../src/viewmodel/search/findMatches.ts';
+import { parseQuery, type Query } from '../../../src/viewmodel/search/parseQuery.ts';
+import { caveatOf } from '../../../src/viewmodel/statistics/scope.ts';
 import { siteTimings } from '../../../src/viewmodel/statistics/siteTimings.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
@@ -134,6 +138,22 @@ describe('a throttled server', () => {
     });
     expect(describeFailedRequests(trace)).toBe('3 of 100 requests failed');
     expect(activityFacts(new TraceIndex(trace), trace.spans.lane[[...trace.spans.kind].indexOf(request)])).toBe('1 failed');
+  });
+
+  it('says in its statistics that they have only samples, if requests were omitted', () => {
+    const omitting = traceOf((records) => records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, 98, 0, ''));
+    const onLevel = 'These numbers exclude short calls and promise callbacks, which are recorded only at the full level.';
+    expect(caveatOf(omitting)).toBe(`These numbers include slow or failed requests, but only samples of the others. ${onLevel}`);
+    expect(caveatOf(traceOf(() => undefined))).toBe(onLevel);
+  });
+
+  it('has a span that a search for "throttled" finds, and whose details say what was recorded', () => {
+    const index = new TraceIndex(traceOf(() => undefined));
+    const found = findMatches(index, parseQuery('throttled') as Query).flatMap(({ items }) => [...items]);
+    const text = 'because of heavy load, only slow or failed requests, calls of over 10.0 ms, and samples of the rest';
+    expect(found.map((span) => describeSpan(index, span))).toMatchObject([
+      { title: 'level watch, throttled', facts: expect.arrayContaining([{ name: 'recorded', value: [{ text }] }]) },
+    ]);
   });
 
   it('is at level watch, and has no timings for code lenses', () => {
