@@ -32,28 +32,20 @@ typedef struct {
   ino_t inode;
 } File;
 
-/** A mapped window of a file. `address` is NULL after it was unmapped. */
-typedef struct {
-  void *address;
-  size_t length;
-} Window;
-
 static napi_value fail(napi_env env, const char *what, int error) {
   napi_throw_error(env, what, strerror(error));
   return NULL;
 }
 
-static void release(Window *window) {
-  if (window->address != NULL) munmap(window->address, window->length);
-  window->address = NULL;
+/** Memory that belongs to no file, and that takes no space until it is used. `address`: the pages to replace, or NULL. */
+static void *map_nothing(void *address, size_t length) {
+  return mmap(address, length, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANON | MAP_NORESERVE | (address == NULL ? 0 : MAP_FIXED), -1, 0);
 }
 
 /** Called when the ArrayBuffer is garbage collected or its thread ends, including by terminate(). */
-static void finalize(napi_env env, void *data, void *hint) {
+static void finalize(napi_env env, void *address, void *length) {
   (void)env;
-  (void)data;
-  release(hint);
-  free(hint);
+  munmap(address, (size_t)length);
 }
 
 #ifndef __APPLE__
@@ -107,16 +99,19 @@ static int populate(void *address, size_t length) {
   return 0;
 }
 
-/** Allocates the disk space of the window and maps it. Returns an errno, or 0 on success. */
-static int map_window(int file, off_t start, Window *window) {
-  int error = preallocate(file, start, (off_t)window->length);
+/** Allocates disk space, and maps it at `address`. Returns an errno, or 0 on success. Tries elsewhere first, so that a failure changes nothing. */
+static int map_window(void *address, int file, off_t start, size_t length) {
+  int error = preallocate(file, start, (off_t)length);
   if (error != 0) return error;
-  void *address = mmap(NULL, window->length, PROT_READ | PROT_WRITE, MAP_SHARED, file, start);
-  if (address == MAP_FAILED) return errno;
-  window->address = address;
-  error = populate(window->address, window->length);
-  if (error != 0) release(window);
-  return error;
+  void *pages = mmap(NULL, length, PROT_READ | PROT_WRITE, MAP_SHARED, file, start);
+  if (pages == MAP_FAILED) return errno;
+  error = populate(pages, length);
+#ifdef __linux__
+  if (error == 0 && mremap(pages, length, length, MREMAP_MAYMOVE | MREMAP_FIXED, address) != MAP_FAILED) return 0;
+#endif
+  munmap(pages, length);
+  if (error != 0) return error;
+  return mmap(address, length, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, file, start) == MAP_FAILED ? errno : 0;
 }
 
 /**
@@ -203,55 +198,50 @@ static napi_value close_segment(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-/**
- * map(descriptor: number, start: number, length: number): ArrayBuffer. `start` and `length` are multiples of the page size.
- * Throws an error with the system's error text.
- */
-static napi_value map(napi_env env, napi_callback_info info) {
-  size_t count = 3;
-  napi_value arguments[3];
-  int32_t file;
-  int64_t start, length;
-  if (napi_get_cb_info(env, info, &count, arguments, NULL, NULL) != napi_ok || count < 3 ||
-      napi_get_value_int32(env, arguments[0], &file) != napi_ok ||
-      napi_get_value_int64(env, arguments[1], &start) != napi_ok || napi_get_value_int64(env, arguments[2], &length) != napi_ok ||
-      start < 0 || length <= 0) {
-    return fail(env, "map", EINVAL);
+/** reserve(length: number): ArrayBuffer. `length` is a multiple of the page size. Throws an error with the system's error text. */
+static napi_value reserve(napi_env env, napi_callback_info info) {
+  size_t count = 1;
+  napi_value argument, buffer;
+  int64_t length;
+  if (napi_get_cb_info(env, info, &count, &argument, NULL, NULL) != napi_ok || napi_get_value_int64(env, argument, &length) != napi_ok) {
+    return fail(env, "reserve", EINVAL);
   }
-  Window *window = calloc(1, sizeof *window);
-  if (window == NULL) return fail(env, "map", ENOMEM);
-  window->length = (size_t)length;
-  int error = map_window(file, (off_t)start, window);
-  napi_value buffer;
-  if (error == 0 && napi_create_external_arraybuffer(env, window->address, window->length, finalize, window, &buffer) == napi_ok) {
-    // The buffer now owns the window, and frees it in `finalize`.
-    return napi_wrap(env, buffer, window, NULL, NULL, NULL) == napi_ok ? buffer : fail(env, "map", ENOTSUP);
-  }
-  release(window);
-  free(window);
-  return fail(env, "map", error == 0 ? ENOTSUP : error);
+  void *address = map_nothing(NULL, (size_t)length);
+  if (address == MAP_FAILED) return fail(env, "reserve", errno);
+  if (napi_create_external_arraybuffer(env, address, (size_t)length, finalize, (void *)(size_t)length, &buffer) == napi_ok) return buffer;
+  munmap(address, (size_t)length);
+  return fail(env, "reserve", ENOTSUP);
 }
 
 /**
- * unmap(buffer: ArrayBuffer): detaches the buffer, so that scripts can't access the pages any more, and unmaps them immediately.
- * Node.js would call the finalizer only in a later turn of the event loop, which may never come.
+ * map(memory: ArrayBuffer, descriptor: number, start: number, length: number). `memory` is a result of `reserve`. `start` and `length`
+ * are multiples of the page size. Throws an error with the system's error text.
  */
+static napi_value map(napi_env env, napi_callback_info info) {
+  size_t count = 4, capacity;
+  napi_value arguments[4];
+  void *address;
+  int32_t file;
+  int64_t start, length;
+  if (napi_get_cb_info(env, info, &count, arguments, NULL, NULL) != napi_ok ||
+      napi_get_arraybuffer_info(env, arguments[0], &address, &capacity) != napi_ok ||
+      napi_get_value_int32(env, arguments[1], &file) != napi_ok || napi_get_value_int64(env, arguments[2], &start) != napi_ok ||
+      napi_get_value_int64(env, arguments[3], &length) != napi_ok || start < 0 || length <= 0 || (size_t)length > capacity) {
+    return fail(env, "map", EINVAL);
+  }
+  int error = map_window(address, file, (off_t)start, (size_t)length);
+  return error == 0 ? NULL : fail(env, "map", error);
+}
+
+/** unmap(memory: ArrayBuffer): releases the file. Afterwards, stores into `memory` have no effect on it. */
 static napi_value unmap(napi_env env, napi_callback_info info) {
-  size_t count = 1;
-  napi_value buffer;
-  Window *window;
-  if (napi_get_cb_info(env, info, &count, &buffer, NULL, NULL) != napi_ok || count < 1 ||
-      napi_unwrap(env, buffer, (void **)&window) != napi_ok || window->address == NULL) {
-    return fail(env, "unmap", EINVAL);
+  size_t count = 1, capacity;
+  napi_value memory;
+  void *address;
+  if (napi_get_cb_info(env, info, &count, &memory, NULL, NULL) == napi_ok &&
+      napi_get_arraybuffer_info(env, memory, &address, &capacity) == napi_ok) {
+    map_nothing(address, capacity);
   }
-  Window copy = *window;
-  // Detaching may call the finalizer, which frees `window`.
-  window->address = NULL;
-  if (napi_detach_arraybuffer(env, buffer) != napi_ok) {
-    window->address = copy.address;
-    return fail(env, "unmap", EINVAL);
-  }
-  release(&copy);
   return NULL;
 }
 
@@ -272,6 +262,7 @@ NAPI_MODULE_INIT() {
   }
   export_function(env, exports, "open", open_segment);
   export_function(env, exports, "close", close_segment);
+  export_function(env, exports, "reserve", reserve);
   export_function(env, exports, "map", map);
   export_function(env, exports, "unmap", unmap);
   export_function(env, exports, "countTurns", count_turns);

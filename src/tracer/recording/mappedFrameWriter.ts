@@ -8,47 +8,44 @@
 
 import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/segment.ts';
 import type { ByteWriter } from '../../model/wire/byteWriter.ts';
+import { type FileWindow, maxWindowBytes } from './fileWindow.ts';
 import { type FrameWriter, frameBytes, reserveBytes } from './frameWriter.ts';
-import type { Mapping } from './mapping.ts';
 import { reservedFileBytes, type SegmentFile } from './segmentFile.ts';
 
 /** A multiple of every platform's page size. */
 const pageBytes = 65536;
 const firstWindowBytes = 4 * pageBytes;
-const maxWindowBytes = 64 * pageBytes;
 
 export class MappedFrameWriter implements FrameWriter {
   readonly bufferBytes = 0;
   readonly hasUnwritten = false;
   readonly #output: ByteWriter;
   readonly #file: SegmentFile;
-  readonly #mapping: Mapping;
+  readonly #window: FileWindow;
   /** Offset of the window in the file. */
   #windowStart: number;
-  #window: ArrayBuffer;
   #windowBytes = firstWindowBytes;
 
   /** Continues the file after its last frame. @throws Error if the file can't be mapped */
-  constructor(output: ByteWriter, file: SegmentFile, mapping: Mapping) {
+  constructor(output: ByteWriter, file: SegmentFile, window: FileWindow) {
     this.#output = output;
     this.#file = file;
-    this.#mapping = mapping;
+    this.#window = window;
     const at = file.end % pageBytes;
     this.#windowStart = file.end - at;
-    this.#window = mapping.map(file.open(), this.#windowStart, firstWindowBytes);
-    this.#useWindow();
+    this.#use(window.map(file.open(), this.#windowStart, firstWindowBytes));
     if (file.end === 0) output.bytes.set(segmentHeader());
     this.#beginFrame(file.end === 0 ? segmentHeaderBytes : at);
   }
 
-  #useWindow(): void {
+  #use(bytes: Uint8Array): void {
     // The launcher reads the file during writing. x86 keeps the order of stores; other CPUs need atomic stores for it.
-    this.#output.writeInto(new Uint8Array(this.#window), process.arch === 'x64' ? 'ordered' : 'unordered');
+    this.#output.writeInto(bytes, process.arch === 'x64' ? 'ordered' : 'unordered');
   }
 
   /** Offset in the window after which no frame may end. */
   get #windowEnd(): number {
-    return this.#window.byteLength - reservedFileBytes;
+    return this.#output.bytes.length - reservedFileBytes;
   }
 
   #beginFrame(at: number, needed = 0): void {
@@ -75,18 +72,15 @@ export class MappedFrameWriter implements FrameWriter {
     const windowBytes = Math.min(this.#windowBytes * 4, maxWindowBytes);
     const neededEnd = at - pageStart + needed + reserveBytes + reservedFileBytes;
     const length = Math.max(windowBytes, Math.ceil(neededEnd / pageBytes) * pageBytes);
-    const previous = this.#window;
     try {
-      this.#window = this.#mapping.map(this.#file.open(), this.#windowStart + pageStart, length);
+      this.#use(this.#window.map(this.#file.open(), this.#windowStart + pageStart, length));
     } catch {
       // The reserved space has room for a last record, in which the caller reports the change.
       this.#beginFrame(at);
       return false;
     }
-    this.#mapping.unmap(previous);
     this.#windowStart += pageStart;
     this.#windowBytes = windowBytes;
-    this.#useWindow();
     this.#beginFrame(at - pageStart, needed);
     return true;
   }
@@ -98,7 +92,7 @@ export class MappedFrameWriter implements FrameWriter {
   close(): boolean {
     const output = this.#output;
     this.#file.end = this.#windowStart + (output.isEmpty ? output.frameAt : output.closeFrame());
-    this.#mapping.unmap(this.#window);
+    this.#window.unmap();
     this.#file.release();
     return true;
   }

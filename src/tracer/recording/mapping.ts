@@ -9,10 +9,12 @@ import type { Descriptors } from './openSegment.ts';
  * those of the program's files stay the same, and are closed when the thread ends.
  */
 export interface Mapping extends Descriptors {
-  /** Maps a window of the file, which grows as needed. `start` and `length` are multiples of 64 KiB. */
-  map(descriptor: number, start: number, length: number): ArrayBuffer;
-  /** Unmaps the pages and detaches the buffer. */
-  unmap(window: ArrayBuffer): void;
+  /** Returns address space for {@link map}. All lengths and offsets are multiples of 64 KiB. */
+  reserve(length: number): ArrayBuffer;
+  /** Maps a part of the file, which grows as needed, at the start of `memory`. If that fails, `memory` is unchanged. */
+  map(memory: ArrayBuffer, descriptor: number, start: number, length: number): void;
+  /** Replaces the pages of the file by zeros. */
+  unmap(memory: ArrayBuffer): void;
 }
 
 /** See `src/native/watchdog.c`. */

@@ -6,6 +6,7 @@ import { codeOf, type GapReason, gapReasons } from '../../model/vocabulary.ts';
 import { requireStack } from '../stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';
+import { FileWindow } from './fileWindow.ts';
 import { type FrameWriter, frameBytes } from './frameWriter.ts';
 import { LossReporter } from './lossReporter.ts';
 import { MappedFrameWriter } from './mappedFrameWriter.ts';
@@ -30,6 +31,7 @@ export class SegmentWriter {
   readonly writer: ResumableWriter = new ResumableWriter();
   readonly #location: SegmentLocation;
   readonly #mapping: Mapping | undefined;
+  readonly #window: FileWindow | undefined;
   readonly #shared: WorkerSegment | undefined;
   readonly #policy: RecordingPolicy;
   readonly #losses: LossReporter = new LossReporter(this.writer);
@@ -56,6 +58,7 @@ export class SegmentWriter {
   constructor(location: SegmentLocation, limits: RecordingLimits, mapping?: Mapping, shared?: WorkerSegment) {
     this.#location = location;
     this.#mapping = mapping;
+    this.#window = mapping && new FileWindow(mapping);
     this.#shared = shared;
     this.#policy = new RecordingPolicy(location.folder, limits);
     this.#file = this.#createFile(0);
@@ -151,9 +154,9 @@ export class SegmentWriter {
 
   #createFrames(): FrameWriter {
     const { output } = this.writer;
-    if (this.#mapping !== undefined) {
+    if (this.#window !== undefined) {
       try {
-        return new MappedFrameWriter(output, this.#file, this.#mapping);
+        return new MappedFrameWriter(output, this.#file, this.#window);
       } catch {
         // The disk is full, or its file system does not support mapping.
         this.#file.release();

@@ -30,31 +30,27 @@ function recorderIn(own: string, limits: RecordingLimits = noLimits, mapping?: M
   );
 }
 
-/** A simulated memory mapping that writes each window to the file when another one is mapped or it is unmapped. Allows `windows` windows. */
+/** A simulated memory mapping that writes each window to the file when it is replaced or unmapped. Allows `windows` windows. */
 function simulatedMapping(windows: number): Mapping {
-  const mapped = new Map<ArrayBuffer, { readonly file: number; readonly start: number }>();
-  const writeBack = (window: ArrayBuffer): void => {
-    const { file, start } = mapped.get(window)!;
-    writeSync(file, new Uint8Array(window), 0, window.byteLength, start);
+  const writeBacks = new Map<ArrayBuffer, () => void>();
+  const unmap = (memory: ArrayBuffer): void => {
+    writeBacks.get(memory)?.();
+    writeBacks.delete(memory);
+    new Uint8Array(memory).fill(0);
   };
   let rest = windows;
   return {
     open: (path, flags) => openSync(path, flags),
     close: closeSync,
-    map(file, start, length) {
+    reserve: (length) => new ArrayBuffer(length),
+    map(memory, file, start, length) {
       if (rest-- <= 0) throw new Error('ENOSPC');
-      for (const window of mapped.keys()) writeBack(window);
+      unmap(memory);
       ftruncateSync(file, start + length);
-      const window = new ArrayBuffer(length);
-      readSync(file, new Uint8Array(window), 0, length, start);
-      mapped.set(window, { file, start });
-      return window;
+      readSync(file, new Uint8Array(memory), 0, length, start);
+      writeBacks.set(memory, () => writeSync(file, new Uint8Array(memory), 0, length, start));
     },
-    unmap(window) {
-      writeBack(window);
-      mapped.delete(window);
-      structuredClone(window, { transfer: [window] });
-    },
+    unmap,
   };
 }
 
