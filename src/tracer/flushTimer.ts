@@ -8,6 +8,8 @@ import type { Recorder } from './recorder.ts';
 const delayMs = 14;
 /** At level `watch`, if records go straight to the file. Each run of the timer takes about 0.1 ms. */
 const watchDelayMs = 101;
+/** After a longer pause, the timer runs early. Otherwise the next sample of the utilization would spread much work over the pause. */
+const maxPauseNs = 300e6;
 
 // Captured at startup, because the program may replace them.
 const { notify, waitAsync } = Atomics;
@@ -34,6 +36,7 @@ export interface FlushDependencies {
  */
 export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramHooks }: FlushDependencies): NodeJS.Timeout {
   let isArmed = true;
+  let lastRunNs = 0;
   const onTimeout = (): void => {
     let isNeeded = false;
     // Guarded, because it calls Node.js functions that depend on what the program may have replaced.
@@ -42,6 +45,7 @@ export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramH
     });
     isArmed = isNeeded || recorder.hasUnwritten;
     recorder.flush();
+    lastRunNs = recorder.clock.time;
     // More records are likely to follow.
     if (isArmed) start();
   };
@@ -56,7 +60,8 @@ export function startFlushTimer(recorder: Recorder, { afterActivity, hasProgramH
   // Captured at startup, because the program may replace the method of the prototype.
   const refresh = timeout.refresh.bind(timeout);
   const start = (): void => {
-    const waitMs = recorder.journal !== undefined && recorder.bufferBytes === 0 ? watchDelayMs : delayMs;
+    const canWait = recorder.journal !== undefined && recorder.bufferBytes === 0 && recorder.clock.time - lastRunNs < maxPauseNs;
+    const waitMs = canWait ? watchDelayMs : delayMs;
     if (cell === undefined || hasProgramHooks()) refresh();
     else recorder.withoutRecording(() => Reflect.apply(then, waitAsync(cell, 0, 0, waitMs).value, [onTimeout]));
   };

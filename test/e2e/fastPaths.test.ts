@@ -25,4 +25,13 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     const { stdout } = await runTraced(['--level', level, '--', path, '--expose-gc', '--allow-natives-syntax', file], { node: path });
     expect(new Set(stdout.match(/(?<=DefineKeyedOwnPropertyInLiteral )[A-Z]+/g))).toEqual(new Set(['MONOMORPHIC']));
   });
+
+  it('recording through several windows of the file detaches no ArrayBuffer', async () => {
+    const file = join(makeFolder(), 'awaits.mjs');
+    // At a normal end, Node.js detaches the buffer.
+    writeFileSync(file, 'for (let count = 0; count < 100_000; count++) await count;\nprocess.exit();');
+    const { stdout } = await runTraced(['--level', 'full', '--', path, '--trace-protector-invalidation', file], { node: path });
+    expect(stdout).toContain('protector cell PromiseHook');
+    expect(stdout).not.toContain('protector cell ArrayBufferDetaching');
+  });
 });

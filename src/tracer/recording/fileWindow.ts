@@ -5,7 +5,7 @@
 
 import type { Mapping } from './mapping.ts';
 
-export const maxWindowBytes = 4 << 20;
+export const maxWindowBytes: number = 4 << 20;
 
 export class FileWindow {
   readonly #mapping: Mapping;
@@ -21,7 +21,8 @@ export class FileWindow {
    */
   map(descriptor: number, start: number, length: number): Uint8Array {
     const previous = this.#memory;
-    const memory = previous !== undefined && length <= previous.byteLength ? previous : this.#mapping.reserve(Math.max(length, maxWindowBytes));
+    const memory =
+      previous !== undefined && length <= previous.byteLength ? previous : this.#mapping.reserve(Math.max(length, maxWindowBytes));
     this.#mapping.map(memory, descriptor, start, length);
     if (memory !== previous) this.unmap();
     this.#memory = memory;

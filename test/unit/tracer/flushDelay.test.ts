@@ -1,0 +1,33 @@
+// How long the flush timer waits at level `watch`.
+
+import { expect, it, vi } from 'vitest';
+import type { Recorder } from '../../../src/tracer/recorder.ts';
+
+// Before the import, which captures it.
+const waitAsync = vi.spyOn(Atomics, 'waitAsync');
+const { startFlushTimer } = await import('../../../src/tracer/flushTimer.ts');
+
+/** Starts the timer of a thread that was last active at time 0, and waits for its first run. */
+async function idleThread(): Promise<Recorder> {
+  const parts = { clock: { time: 0 }, journal: {}, bufferBytes: 0, hasUnwritten: false, flush: vi.fn() };
+  const recorder = { ...parts, withoutRecording: (body: () => unknown) => body() } as unknown as Recorder;
+  startFlushTimer(recorder, { afterActivity: () => false, hasProgramHooks: () => false });
+  await vi.waitUntil(() => parts.flush.mock.calls.length > 0, { timeout: 10_000 });
+  return recorder;
+}
+
+it.each([
+  [100, 101],
+  [1000, 14],
+])('after a pause of %d ms, the flush timer waits %d ms', async (pauseMs, waitMs) => {
+  const recorder = await idleThread();
+  recorder.clock.time = pauseMs * 1e6;
+  recorder.requestFlush();
+  expect(waitAsync.mock.lastCall?.[3]).toBe(waitMs);
+});
+
+it('an urgent flush, as for a closer look, ends the wait of the flush timer', async () => {
+  const recorder = await idleThread();
+  recorder.requestFlush(true);
+  expect(await waitAsync.mock.results.at(-1)!.value.value).toBe('ok');
+});
