@@ -24,6 +24,8 @@ export interface SampledSeries {
 /** Ignores records with an unknown series id or counter kind. O(1) per record. */
 export class SegmentCounters {
   readonly series: SampledSeries[] = [];
+  /** The end of the last gap. A rate that is sampled after it says nothing about the time before. */
+  resumedNs = 0;
   /** By series id; null if the kind is unknown. */
   readonly #byId: (SampledSeries | null)[] = [null];
   #defined = 0;
@@ -65,6 +67,7 @@ export class SegmentCounters {
   sample(time: number, id: number, value: number): void {
     const series = this.#byId[id];
     if (series == null || !Number.isNaN(series.endNs)) return;
+    if (isRate(series.kind) && series.lastNs < this.resumedNs && this.resumedNs < time) this.sample(this.resumedNs, id, 0);
     const fromNs = isRate(series.kind) ? series.lastNs : time;
     series.lastNs = time;
     // A value that does not change needs no new step.

@@ -399,6 +399,7 @@ export class ThreadReplay implements Records {
     this.activities.skipGap(state.nowNs, time);
     this.pauses.end(state.nowNs);
     state.suspendAll();
+    this.counters.resumedNs = time;
     this.utilization.restart(time);
     this.#settling.reaction = 0;
     this.#settling.forget();

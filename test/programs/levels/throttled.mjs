@@ -10,7 +10,8 @@ const load = setInterval(() => {
   for (; calls < (performance.now() - startMs) * 30; calls++) short();
 }, 1);
 
-await sleep(2500);
+// In steps, because the tracer needs several turns of the event loop to notice the load, and a busy machine has few.
+for (let step = 0; step < 35; step++) await sleep(100);
 const callsBefore = calls;
 performance.mark('measured');
 await import('./waits.mjs');

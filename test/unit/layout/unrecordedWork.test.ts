@@ -55,6 +55,11 @@ it.each([
   expect(summarize(totalsOf(manifest, [segmentWith(utilization, write)])).threads[0].runningNs).toBe(runningMs * ms);
 });
 
+it('the first utilization after a gap holds only from the end of the gap', () => {
+  const { counters } = replay(manifest, [segmentWith(1, gap)]);
+  expect(counters.fromNs.at(counters.value.indexOf(1))).toBe(1600 * ms);
+});
+
 describe('a thread that was busy for 600 ms, and has a slice for 200 ms of it', () => {
   const index = new TraceIndex(replay(manifest, [segmentWith(0.6, call)]));
   const layout = layoutRows(index, defaultRowOptions);

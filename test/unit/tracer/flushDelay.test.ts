@@ -1,11 +1,12 @@
 // How long the flush timer waits at level `watch`.
 
-import { expect, it, vi } from 'vitest';
+import { afterAll, expect, it, vi } from 'vitest';
 import type { Recorder } from '../../../src/tracer/recorder.ts';
 
 // Before the import, which captures it.
 const waitAsync = vi.spyOn(Atomics, 'waitAsync');
 const { startFlushTimer } = await import('../../../src/tracer/flushTimer.ts');
+afterAll(() => waitAsync.mockRestore());
 
 /** Starts the timer of a thread that was last active at time 0, and waits for its first run. */
 async function idleThread(): Promise<Recorder> {
