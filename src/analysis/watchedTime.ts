@@ -28,6 +28,10 @@ export function isThrottled(trace: Trace, request: SpanIndex): boolean {
   return levels.some((level) => level >= 0 && trace.strings[name[level]] === throttledName);
 }
 
+export function wasAnyThreadThrottled(trace: Trace): boolean {
+  return watchSpansOf(trace).some((own) => own.some((span) => trace.strings[trace.spans.name[span]] === throttledName));
+}
+
 /** The last one that overlaps the interval; −1 if there is none. */
 function lastWatchSpan(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): SpanIndex {
   const { startNs, endNs } = trace.spans;

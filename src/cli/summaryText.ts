@@ -1,14 +1,6 @@
 // Formats the summary of a run for a terminal.
 
-import type {
-  FunctionSummary,
-  MachineUse,
-  NeverSettled,
-  StallSummary,
-  Summary,
-  ThreadSummary,
-  TransportSummary,
-} from '../analysis/summary.ts';
+import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../analysis/summary.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
 import { isDetached } from '../model/launch.ts';
 import type { TraceLevel } from '../model/levels.ts';
@@ -36,7 +28,7 @@ const maxPending = 8;
 export function summaryLines(summary: Summary, style: TextStyle): readonly string[] {
   return [
     ...overviewLines(summary, style),
-    ...threadSection(summary.threads, style),
+    ...threadSection(summary, style),
     ...machineSection(summary.machine, style),
     ...functionSection('Tasks by function', summary.functions.filter(isFunction), maxFunctions, style),
     ...functionSection(
@@ -85,7 +77,7 @@ function exitText({ ended, durationNs }: Summary, colors: Colors): string {
   return `${colors[ended.code === 0 || isDetached(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
 }
 
-function threadSection(threads: readonly ThreadSummary[], style: TextStyle): readonly string[] {
+function threadSection({ threads, level }: Summary, style: TextStyle): readonly string[] {
   const hasGaps = threads.some(({ recordedNs, lifetimeNs }) => recordedNs < lifetimeNs);
   const columns: Column[] = [
     { title: 'Threads', align: 'left', cut: 'end' },
@@ -100,7 +92,7 @@ function threadSection(threads: readonly ThreadSummary[], style: TextStyle): rea
     String(thread.pid),
     formatDuration(thread.lifetimeNs),
     ...(hasGaps ? [formatDuration(thread.recordedNs)] : []),
-    formatDuration(thread.runningNs),
+    `${level === 'full' ? '' : '≥ '}${formatDuration(thread.runningNs)}`,
     formatPercent(thread.recordedNs > 0 ? thread.runningNs / thread.recordedNs : 0),
   ]);
   return section(columns, rows, maxThreadRows, style);

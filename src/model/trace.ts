@@ -151,7 +151,7 @@ export interface Thread {
   readonly writeMode: WriteMode;
 }
 
-/** The time between two samples of the event loop utilization, in which the thread was busier than its slices show. */
+/** A time between two samples of the event loop utilization, in which the thread was busier than its slices show. */
 export interface UnrecordedWork extends TimeRange {
   /** The busy time outside of slices. */
   readonly ns: Nanoseconds;

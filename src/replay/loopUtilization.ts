@@ -1,5 +1,6 @@
 // Finds the busy time that has no slices at level `watch`, from the samples of the event loop utilization.
 
+import type { TimeRange } from '../model/excerpt.ts';
 import type { UnrecordedWork } from '../model/trace.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
@@ -8,10 +9,13 @@ const minIntervalNs = 50e6;
 
 export class LoopUtilization {
   readonly unrecorded: UnrecordedWork[] = [];
+  /** Whether the thread was at level `watch` at any time since the last sample. */
+  wasWatching = false;
   readonly #thread: ThreadTasks;
   #fromNs = 0;
   #occupiedNs = 0;
-  #wasWatching = false;
+  /** The longest one since the last sample. */
+  #stall: TimeRange = { fromNs: 0, toNs: 0 };
 
   constructor(thread: ThreadTasks) {
     this.#thread = thread;
@@ -21,6 +25,12 @@ export class LoopUtilization {
   restart(nowNs: number): void {
     this.#fromNs = nowNs;
     this.#occupiedNs = this.#thread.occupiedNs;
+    this.#stall = { fromNs: nowNs, toNs: nowNs };
+  }
+
+  addStall(startNs: number, endNs: number): void {
+    const stall = { fromNs: Math.max(this.#fromNs, startNs), toNs: Math.min(this.#thread.nowNs, endNs) };
+    if (lengthOf(stall) > lengthOf(this.#stall)) this.#stall = stall;
   }
 
   /** `utilization`: the mean since the previous sample. It also counts `Atomics.wait`, which is part of the occupied time. */
@@ -28,9 +38,27 @@ export class LoopUtilization {
     const [fromNs, toNs] = [this.#fromNs, this.#thread.nowNs];
     const occupiedNs = this.#thread.occupiedNs - this.#occupiedNs;
     const ns = Math.min(1, utilization) * (toNs - fromNs) - occupiedNs;
-    if ((isWatching || this.#wasWatching) && ns > 0 && toNs - fromNs >= minIntervalNs)
-      this.unrecorded.push({ fromNs, toNs, ns, share: ns / (toNs - fromNs - occupiedNs) });
-    this.#wasWatching = isWatching;
+    if (this.wasWatching && ns > 0 && toNs - fromNs >= minIntervalNs) this.#distribute(ns, occupiedNs, toNs);
+    this.wasWatching = isWatching;
     this.restart(toNs);
   }
+
+  /** A stall that the occupied time can't explain gets its part. The rest is spread evenly. */
+  #distribute(ns: number, occupiedNs: number, toNs: number): void {
+    const [fromNs, stall] = [this.#fromNs, this.#stall];
+    const stallNs = Math.min(ns, lengthOf(stall) - occupiedNs);
+    if (stallNs < minIntervalNs) return this.#add({ fromNs, toNs }, ns, ns / (toNs - fromNs - occupiedNs));
+    const share = (ns - stallNs) / (toNs - fromNs - lengthOf(stall));
+    this.#add({ fromNs, toNs: stall.fromNs }, share * (stall.fromNs - fromNs), share);
+    this.#add(stall, stallNs, stallNs / lengthOf(stall));
+    this.#add({ fromNs: stall.toNs, toNs }, share * (toNs - stall.toNs), share);
+  }
+
+  #add(range: TimeRange, ns: number, share: number): void {
+    if (ns > 0 && lengthOf(range) > 0) this.unrecorded.push({ ...range, ns, share });
+  }
+}
+
+function lengthOf({ fromNs, toNs }: TimeRange): number {
+  return toNs - fromNs;
 }

@@ -538,6 +538,7 @@ export class ThreadReplay implements Records {
       return;
     }
     this.#lastStallNs = endNs;
+    this.utilization.addStall(startNs, endNs);
     this.#stalls.add(span, time, this.header?.threadId !== 0);
   }
 
@@ -610,6 +611,7 @@ export class ThreadReplay implements Records {
     if (!isWatching) this.state.suspendIterations();
     this.state.nowNs = time;
     this.levels.startWatch(time, isThrottled, this.records);
+    this.utilization.wasWatching = true;
     if (isWatching) return;
     this.#coroutines.startWatch();
     this.#resources.startWatch();

@@ -32,6 +32,8 @@ export class LoopCounters {
   constructor(recorder: Recorder, platform: NodeJS.Platform) {
     this.#recorder = recorder;
     this.#lastNs = recorder.clock.time;
+    // The first sample must not include the time before the tracer was attached.
+    this.#eventLoopUtilization();
     this.#series = [
       ['eventLoop', () => this.#eventLoopUtilization()],
       ['heap', () => getHeapStatistics().used_heap_size],

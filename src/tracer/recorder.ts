@@ -28,7 +28,7 @@ export class Recorder extends TaskRecorder {
   isSuppressed = false;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
   requestFlush: (isUrgent?: boolean) => void = () => {};
-  /** Called before the last record. Set by requests/requests.ts. */
+  /** Called before the last record. */
   beforeEnd: () => void = () => {};
   /**
    * Called after the last record. A promise may still settle while Node.js cleans up the thread,

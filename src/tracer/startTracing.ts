@@ -171,6 +171,11 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
   const stacks = attempt('stacks', () =>
     installStacks({ contract, recorder, resources, stallDetector, loading, obstacles, watchdog: mapping }),
   );
+  recorder.beforeEnd = () => {
+    requests?.end();
+    // At level `watch`, only this sample shows the work of the last callbacks.
+    if (recorder.journal !== undefined) guarded(() => counters?.sample());
+  };
   syncBuiltinESMExports();
   // Flushed immediately, so that the trace contains the thread even if it is killed soon.
   recorder.flush();

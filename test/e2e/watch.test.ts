@@ -113,6 +113,13 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
   });
 
+  it('has the busy time of a last callback without async functions', async () => {
+    const file = join(makeFolder(), 'spins.cjs');
+    writeFileSync(file, 'setTimeout(() => {\n  for (const start = Date.now(); Date.now() - start < 300; );\n}, 50);');
+    const { threads } = await startDirectly(path, file, { level: 'watch' }).trace;
+    expect(threads[0].unrecordedWork.reduce((sum, { ns }) => sum + ns, 0)).toBeGreaterThan(200e6);
+  });
+
   it('writes nothing for a turn in which all calls are short', async () => {
     const file = join(makeFolder(), 'turns.mjs');
     writeFileSync(file, 'let rest = 20_000;\nasync function step() {\n  if (--rest > 0) setImmediate(step);\n}\nstep();');

@@ -33,7 +33,10 @@ export function spanningCall(trace: Trace, request: SpanIndex): TaskIndex {
   return calls.length > 0 && calls.every((call) => tasks.source[call] === tasks.source[calls[0]]) ? calls[0] : -1;
 }
 
-/** Whether calls of the same function span half of the route's slow requests, and either enough of them or without a rival. O(tasks). */
+/**
+ * Whether calls of the same function span half of the route's slow requests, and `call` has no rival. If enough requests agree, rivals are
+ * allowed, unless the function has more long calls than there are slow requests: it could then match any request. O(tasks + spans).
+ */
 export function excludesChance(trace: Trace, request: SpanIndex, call: TaskIndex): boolean {
   const { spans, tasks } = trace;
   const lengthOf = (span: SpanIndex): number =>
@@ -45,17 +48,23 @@ export function excludesChance(trace: Trace, request: SpanIndex, call: TaskIndex
     .slice(0, maxComparedRequests - 1);
   const agreeing = [call, ...others.map((span) => spanningCall(trace, span))].filter((each) => tasks.source[each] === tasks.source[call]);
   if (agreeing.length < (others.length + 1) / 2) return false;
-  return new Set(agreeing).size >= minAgreeingRequests || !hasRival(trace, call, lengthOf(request));
+  const rivals = rivalsOf(trace, call, lengthOf(request));
+  if (new Set(agreeing).size < minAgreeingRequests) return rivals.length === 0;
+  const isNear = (span: SpanIndex): boolean =>
+    Math.abs(spans.startNs.at(span) - tasks.createdNs.at(call)) < lengthOf(request) + throttledCallNs;
+  const slow = activitiesOf(trace)[spans.thread[request]].filter((span) => isNear(span) && lengthOf(span) >= lengthOf(request) / 2);
+  return rivals.filter((rival) => tasks.source[rival] === tasks.source[call]).length < slow.length;
 }
 
-/** Whether another outermost call began at about the same time and took about as long, so that it could have matched as well. */
-function hasRival(trace: Trace, call: TaskIndex, lengthNs: number): boolean {
+/** The other outermost calls that began at about the same time and took about as long, so that they could have matched as well. */
+function rivalsOf(trace: Trace, call: TaskIndex, lengthNs: number): readonly TaskIndex[] {
   const { count, createdNs, thread } = trace.tasks;
+  const rivals: TaskIndex[] = [];
   for (let task = 0; task < count; task++) {
     const isNear = task !== call && thread[task] === thread[call] && Math.abs(createdNs.at(task) - createdNs.at(call)) < lengthNs;
-    if (isNear && outermostCall(trace, task) === task && taskEnd(trace, task) - createdNs.at(task) >= lengthNs / 2) return true;
+    if (isNear && outermostCall(trace, task) === task && taskEnd(trace, task) - createdNs.at(task) >= lengthNs / 2) rivals.push(task);
   }
-  return false;
+  return rivals;
 }
 
 /** −1 unless `task` is the call of an async function. */

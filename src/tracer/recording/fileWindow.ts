@@ -21,8 +21,8 @@ export class FileWindow {
    */
   map(descriptor: number, start: number, length: number): Uint8Array {
     const previous = this.#memory;
-    const memory =
-      previous !== undefined && length <= previous.byteLength ? previous : this.#mapping.reserve(Math.max(length, maxWindowBytes));
+    const capacity = Math.max(length, maxWindowBytes);
+    const memory = previous?.byteLength === capacity ? previous : this.#mapping.reserve(capacity);
     this.#mapping.map(memory, descriptor, start, length);
     if (memory !== previous) this.unmap();
     this.#memory = memory;

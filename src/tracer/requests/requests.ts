@@ -38,9 +38,13 @@ export class Requests {
     this.#onStart = onStart;
     this.#recorder = recorder;
     this.#omitted = new OmittedRequests(recorder);
-    recorder.beforeEnd = () => this.#omitted.record();
     subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
     subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
+  }
+
+  /** To be called before the last record of the thread. */
+  end(): void {
+    this.#omitted.record();
   }
 
   /** To be called when the handle of a socket is closed. */

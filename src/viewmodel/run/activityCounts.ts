@@ -19,14 +19,20 @@ export function countRequests(trace: Trace): string | null {
   return count === 0 ? null : translateCount(count, 'request', 'requests');
 }
 
+export interface CountedTime {
+  readonly time: string;
+  /** False if there are several threads: each has gaps of its own, so activities may be missing within that time. */
+  readonly isExact: boolean;
+}
+
 /** The time that the number of activities refers to. Null if that is the whole run. */
-export function describeCountedTime(trace: Trace, kind: SpanKind): string | null {
+export function describeCountedTime(trace: Trace, kind: SpanKind): CountedTime | null {
   const { header, spans, threads } = trace;
   const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spanKinds[spans.kind[span]] === kind);
   const own = [...new Set(activities.map((span) => spans.thread[span]))];
   // Dropped records can also be those of whole threads.
   const isPartial = header.dropped > 0 || own.some((thread) => threads[thread].gaps.length > 0);
-  return isPartial ? formatDuration(recordedTime(trace, own)) : null;
+  return isPartial ? { time: formatDuration(recordedTime(trace, own)), isExact: own.length === 1 } : null;
 }
 
 function countAnswered(trace: Trace): number {

@@ -41,10 +41,9 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
 }
 
 function describePassed(trace: Trace, tests: string): string {
-  const time = describeCountedTime(trace, 'test');
-  return time === null
-    ? t('{0} in {1}', tests, formatDuration(trace.header.durationNs))
-    : t('{0} in the {1} that were recorded', tests, time);
+  const counted = describeCountedTime(trace, 'test');
+  if (counted === null) return t('{0} in {1}', tests, formatDuration(trace.header.durationNs));
+  return counted.isExact ? t('{0} in the {1} that were recorded', tests, counted.time) : t('At least {0} in {1}', tests, counted.time);
 }
 
 /** A wrong result matters more than where the time went. */
@@ -96,13 +95,15 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
 
 function describeRequests(trace: Trace): string | null {
   const requests = countRequests(trace);
-  if (requests === null) return null;
-  const time = describeCountedTime(trace, 'request');
-  const handled =
-    time === null
-      ? t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs))
-      : t('Handled {0} in the {1} that were recorded', requests, time);
-  return describeFailedRequests(trace, minFailedShare) ?? handled;
+  return requests === null ? null : (describeFailedRequests(trace, minFailedShare) ?? describeHandled(trace, requests));
+}
+
+function describeHandled(trace: Trace, requests: string): string {
+  const counted = describeCountedTime(trace, 'request');
+  if (counted === null) return t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
+  return counted.isExact
+    ? t('Handled {0} in the {1} that were recorded', requests, counted.time)
+    : t('Handled at least {0} in {1}', requests, counted.time);
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */

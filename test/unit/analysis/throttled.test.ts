@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings.ts';
+import { endsArbitrarily } from '../../../src/analysis/path/endsArbitrarily.ts';
 import { activityFacts } from '../../../src/layout/activityRows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
@@ -21,12 +22,12 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const ms = 1e6;
 const request = codeOf(spanKinds, 'request');
-const [callOfF, awaitInF] = [1, 2];
+const [callOfF, awaitInF, callOfG] = [1, 2, 3];
 
 /** The trace is saved at 5 s, while the server runs. */
 function traceOf(write: (records: RecordWriter) => void): Trace {
   const segment = segmentOf({}, (records) => {
-    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2), site('async function', 'g', 3)]);
     records.watchStart(0);
     records.throttleStart(1000);
     records.turnEnd(1000);
@@ -38,9 +39,9 @@ function traceOf(write: (records: RecordWriter) => void): Trace {
   return replay({ ...running, level: 'watch', trigger }, [segment]);
 }
 
-function startCall(records: RecordWriter, atMs: number): number {
+function startCall(records: RecordWriter, atMs: number, callSite = callOfF): number {
   records.promise(0);
-  records.enter(atMs * ms, callOfF);
+  records.enter(atMs * ms, callSite);
   records.suspend(atMs * ms, records.tasks, awaitInF, unknownAwaited);
   records.turnEnd(atMs * ms);
   return records.tasks;
@@ -69,13 +70,13 @@ function slowRequests(calls: readonly (readonly [fromMs: number, toMs: number])[
 }
 
 /** As {@link slowRequests}. A call spans each, while another long call runs. `otherRoute` has a request right before the first call. */
-function requestsWithRival(count: number, otherRoute?: string): Trace {
+function requestsWithRival(count: number, otherRoute?: string, rivalSite = callOfG): Trace {
   return traceOf((records) => {
     for (let id = 1; id <= count; id++) {
       const startMs = id * 1000;
       records.activityStart(startMs * ms, id, request, 'GET /');
       if (otherRoute !== undefined) records.activityStart((startMs + 4) * ms, count + id, request, otherRoute);
-      const [spanning, rival] = [startCall(records, startMs + 5), startCall(records, startMs + 20)];
+      const [spanning, rival] = [startCall(records, startMs + 5), startCall(records, startMs + 20, rivalSite)];
       endCall(records, rival, startMs + 190);
       endCall(records, spanning, startMs + 199.8);
       endRequest(records, id, startMs + 200);
@@ -106,6 +107,16 @@ describe('a throttled server', () => {
     [3, 'GET / took 200 ms, of which f waited 195 ms at app.ts:2.'],
   ])('with other long calls during %d slow requests reports "%s"', (count, text) => {
     expect(collectFindings(requestsWithRival(count)).map(({ message }) => translateText(message))).toEqual([text]);
+  });
+
+  it('names no line of a function that has more long calls than there are slow requests', () => {
+    expect(collectFindings(requestsWithRival(3, undefined, callOfF)).map(({ location }) => location)).toEqual([null]);
+  });
+
+  it('has no critical path', () => {
+    const trace = slowRequests([spanning]);
+    const { trigger: _trigger, ...header } = trace.header;
+    expect(endsArbitrarily({ ...trace, header })).toBe(true);
   });
 
   it('does not take a call that followed a request to another route', () => {

@@ -6,7 +6,7 @@ import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { counterScale } from '../../../src/model/counters.ts';
-import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
+import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
@@ -53,6 +53,27 @@ it.each([
   ['a gap, which does not count', 1, gap, 400],
 ])('the summary has the running time of a second with %s', (_what, utilization, write, runningMs) => {
   expect(summarize(totalsOf(manifest, [segmentWith(utilization, write)])).threads[0].runningNs).toBe(runningMs * ms);
+});
+
+it('a stall in a callback without records is busy time at its own place', () => {
+  const stall = (records: RecordWriter): void => records.span(1900 * ms, codeOf(spanKinds, 'stall'), 400 * ms, 400 * ms, '');
+  const { unrecordedWork } = replay(manifest, [segmentWith(0.46, stall)]).threads[0];
+  expect(unrecordedWork.map(({ fromNs, toNs, share }) => `${fromNs / ms}–${toNs / ms}: ${share.toFixed(1)}`)).toEqual([
+    '1000–1500: 0.1',
+    '1500–1900: 1.0',
+    '1900–2000: 0.1',
+  ]);
+});
+
+it('the busy time at level watch counts if a closer look starts before the first sample', () => {
+  const segment = segmentOf({}, (records) => {
+    records.series(0, codeOf(counterKinds, 'eventLoop'), 0, 0, '');
+    records.watchStart(0);
+    records.turnEnd(0);
+    records.lookStart(1000 * ms, 0);
+    records.sample(1000 * ms, 1, 0.5 / counterScale.part);
+  });
+  expect(summarize(totalsOf(manifest, [segment])).threads[0].runningNs).toBe(500 * ms);
 });
 
 it('the first utilization after a gap holds only from the end of the gap', () => {

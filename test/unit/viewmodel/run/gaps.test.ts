@@ -55,6 +55,15 @@ describe('the headline', () => {
     expect(headlineOf(trace, [], [])).toBe(headline);
   });
 
+  it('gives a lower bound if several threads have served requests, because their gaps differ', () => {
+    const main = segmentOf({}, (records) => addActivity(records, 'request', 1));
+    const worker = segmentOf({ threadId: 1 }, (records) => {
+      addActivity(records, 'request', 1);
+      records.gapStart(3 * second, codeOf(gapReasons, 'rate'));
+    });
+    expect(headlineOf(replay({ ...testManifest, ...stopped }, [main, worker]), [], [])).toBe('Handled at least 2 requests in 10.0 s');
+  });
+
   it('does not count the time of a pause that lasts until the end', () => {
     const segment = segmentOf({}, (records) => {
       addActivity(records, 'request', 1);
