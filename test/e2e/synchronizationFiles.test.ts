@@ -32,7 +32,7 @@ function marksIn(lines: readonly Line[]): readonly FileMark[] {
     .map(({ thread, mark, name }) => ({ thread: threads.get(thread)!, mark: String(mark), path: String(name) }));
 }
 
-describe.each(nodes)('file marks under Node $version', ({ path }) => {
+describe.each(nodes)('file marks under Node $version', ({ path, version }) => {
   it('each change of a watched file has a mark', async () => {
     const traced = await record(['watches.mjs'], { node: path, cwd: folder });
     expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
@@ -53,8 +53,10 @@ describe.each(nodes)('file marks under Node $version', ({ path }) => {
       expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
       const expectedMarks = readPrintedMarks(traced.stdout);
       expect(Object.keys(byThread(expectedMarks))).toHaveLength(3);
-      // Level `watch` does not see the callbacks of asynchronous renames.
-      const isRecorded = (mark: unknown): boolean => level === 'full' || !/renamed (?:later|by promise)/.test(JSON.stringify(mark));
+      // Level `watch` does not see the callbacks of asynchronous renames, nor those of the jobs for whole files in Node 26.
+      const unseen =
+        version === '26' ? /renamed (?:later|by promise)|(?:called|promised|appended)\.txt|link/ : /renamed (?:later|by promise)/;
+      const isRecorded = (mark: unknown): boolean => level === 'full' || !unseen.test(JSON.stringify(mark));
       expect(byThread(marksIn(exportLines(traced.trace)).filter(isRecorded))).toEqual(byThread(expectedMarks.filter(isRecorded)));
     },
   );
