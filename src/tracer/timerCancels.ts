@@ -13,11 +13,14 @@ interface TimerInternals {
  * @param timeout - any timeout; the methods of its prototype that cancel timers are patched too
  */
 export function installTimerCancels(recorder: Recorder, timeout: object, registerPatch: RegisterPatch): void {
-  const record = (timer: unknown): void =>
+  const record = (timer: unknown): void => {
+    // At level `watch`, timers have no records, and any record would write the journal.
+    if (recorder.journal !== undefined) return;
     guarded(() => {
       const id = asyncIdOf(timer);
       if (id > 0) recorder.begin().asyncCancel(recorder.now(), id);
     });
+  };
   const timers = process.getBuiltinModule('node:timers');
   for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate'] as const) {
     const isShared = timers[name] === globalThis[name];

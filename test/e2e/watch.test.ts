@@ -120,9 +120,13 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(threads[0].unrecordedWork.reduce((sum, { ns }) => sum + ns, 0)).toBeGreaterThan(200e6);
   });
 
-  it('writes nothing for a turn in which all calls are short', async () => {
+  it.each([
+    ['nothing else', ''],
+    ['clearTimeout', 'clearTimeout(setTimeout(() => {}, 1000));'],
+    ['abort', 'new AbortController().abort();'],
+  ])('writes nothing for a turn that has short calls and %s', async (_what, statement) => {
     const file = join(makeFolder(), 'turns.mjs');
-    writeFileSync(file, 'let rest = 20_000;\nasync function step() {\n  if (--rest > 0) setImmediate(step);\n}\nstep();');
+    writeFileSync(file, `let rest = 20_000;\nasync function step() {\n  ${statement}\n  if (--rest > 0) setImmediate(step);\n}\nstep();`);
     const { header } = await startDirectly(path, file, { level: 'watch' }).trace;
     expect(header.records).toBeLessThan(10_000);
   });

@@ -13,11 +13,15 @@ export type Originals = WeakMap<object, object>;
 
 export function installFunctionText(files: LoadedSources, originals: Originals, prototype: object = Function.prototype): void {
   const registerPatch = (replacement: object, original: object): void => void originals.set(replacement, original);
+  /** Restoring a text takes time in proportion to its whole file. At most one entry for each instrumented function. */
+  const restored = new Map<string, string>();
   replaceFunction(prototype, 'toString', registerPatch, (native) => ({
     apply(_target, self: unknown, args: unknown[]) {
       const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
       const text: unknown = Reflect.apply(native, shown, args);
-      return typeof text === 'string' && text.includes(probePrefix) ? originalText(text, files) : text;
+      if (typeof text !== 'string' || !text.includes(probePrefix)) return text;
+      if (!restored.has(text)) restored.set(text, originalText(text, files));
+      return restored.get(text);
     },
   }));
 }

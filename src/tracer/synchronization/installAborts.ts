@@ -21,6 +21,8 @@ export function installAborts(recorder: Recorder, resources: AsyncResources, reg
   const signalOf = getterOf<AbortSignal>(AbortController.prototype, 'signal');
   const isAborted = getterOf<boolean>(AbortSignal.prototype, 'aborted');
   const begin = (controller: unknown): boolean => {
+    // Not at level `watch`: reading the stack takes longer than a request, and each `pipeline` calls `abort`.
+    if (recorder.journal !== undefined) return false;
     if (Reflect.apply(isAborted, Reflect.apply(signalOf, controller, []), []) || isNodeInternal()) return false;
     recorder.begin().abort(recorder.now());
     return true;
