@@ -62,10 +62,10 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
     expect(causes).toEqual(aborts.map((name) => (name === 'passed on' ? 'in a listener' : null)));
   });
 
-  it('level watch records all aborts but that of the timeout, and the program behaves the same when traced', async () => {
+  it('level watch records no aborts, and the program behaves the same when traced', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
     const { trace, ...traced } = await runTraced(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
-    expect(abortsIn(exportLines(trace))).toHaveLength(readPrinted(untraced.stdout).aborts.length - 1);
+    expect(abortsIn(exportLines(trace))).toEqual([]);
   });
 });

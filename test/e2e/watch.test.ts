@@ -42,7 +42,8 @@ function longWaits(lines: readonly Line[]): readonly string[] {
   const byId = new Map(lines.map((line) => [line.id, line]));
   const nameOf = (task: unknown): unknown => (String(byId.get(task)?.kind).startsWith('async function') ? byId.get(task)!.name : '-');
   const texts = lines.flatMap(({ type, source, task, reason, awaited, startNs, endNs }) => {
-    const line = (source as { line: number } | null)?.line ?? 0;
+    const place = source as { file: string; line: number } | null;
+    const line = place?.file.endsWith('waits.mjs') ? place.line : 0;
     if (type !== 'wait' || !longLines.has(line) || !String(reason).endsWith('await') || Number(endNs) - Number(startNs) < 500_000)
       return [];
     const caller = byId.get(task)!.kind === 'async function' ? nameOf(byId.get(task)!.parent) : '-';
