@@ -54,7 +54,7 @@ interface SummaryCounts {
   readonly records: number;
 }
 
-export interface ThreadSummary {
+interface ThreadSummary {
   /** `server.ts ▸ main thread` */
   readonly name: string;
   readonly pid: number;
