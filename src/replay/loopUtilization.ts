@@ -14,7 +14,7 @@ export class LoopUtilization {
   readonly #thread: ThreadTasks;
   #fromNs = 0;
   #occupiedNs = 0;
-  /** The longest one since the last sample. */
+  /** The longest stall since the last sample. */
   #stall: TimeRange = { fromNs: 0, toNs: 0 };
 
   constructor(thread: ThreadTasks) {

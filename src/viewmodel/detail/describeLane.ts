@@ -75,7 +75,8 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
 
 function describeBusyTime(index: TraceIndex, thread: ThreadIndex, lifetimeNs: Nanoseconds): string {
   const [busyNs, recordedNs] = [busyTimeOf(index, thread), recordedTime(index.trace, [thread])];
-  const [time, share] = [formatDuration(busyNs), formatPercent(recordedNs > 0 ? busyNs / recordedNs : 0)];
+  const time = `${index.trace.header.level === 'full' ? '' : '≥ '}${formatDuration(busyNs)}`;
+  const share = formatPercent(recordedNs > 0 ? busyNs / recordedNs : 0);
   return recordedNs < lifetimeNs
     ? t('{0}, {1} of the {2} that were recorded', time, share, formatDuration(recordedNs))
     : t('{0}, {1} of its lifetime', time, share);

@@ -10,6 +10,7 @@ import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.t
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
+import { describeLane } from '../../../src/viewmodel/detail/describeLane.ts';
 import { minimapOf } from '../../../src/viewmodel/minimap.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
@@ -94,5 +95,12 @@ describe('a thread that was busy for 600 ms, and has a slice for 200 ms of it', 
     const [{ unrecorded }] = layoutTile(index, layout, { fromNs: 0, toNs: 2000 * ms, firstRow: 0, endRow: 3, nsPerPixel: ms }).threads;
     const filledNs = unrecorded.share.reduce((sum, share, at) => sum + share * (unrecorded.to[at] - unrecorded.from[at]), 0);
     expect([unrecorded.from[0] / 1e9, filledNs / 1e9]).toEqual([expect.closeTo(1), expect.closeTo(0.5)]);
+  });
+
+  it('has a lower bound of its running time in its details', () => {
+    expect(describeLane(index, index.trace.threads[0].lane).facts).toContainEqual({
+      name: 'ran',
+      value: [{ text: '≥ 600 ms, 30% of its lifetime' }],
+    });
   });
 });
