@@ -7,6 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
+import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { lookCloser } from '../../src/host/lookCloser.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace.ts';
@@ -62,6 +63,17 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
     const findings = collectFindings(await serve(path, (get) => get('/block')));
     expect(findings.map(({ rule, name }) => `${rule} ${name}`)).toContain('event-loop-blocked handle');
   });
+});
+
+it('the critical path has no wait for a callback that was scheduled at level watch and runs in a closer look', async () => {
+  const file = join(makeFolder(), 'timers.cjs');
+  writeFileSync(
+    file,
+    'setTimeout(() => {\n  for (const start = Date.now(); Date.now() - start < 250; );\n  setTimeout(() => {}, 300);\n}, 50);',
+  );
+  const trace = await startDirectly(nodes[0].path, file, { level: 'watch' }).trace;
+  expect(trace.header.level).toBe('mixed');
+  expect([...criticalPath(trace)].filter(({ what, name }) => what === 'waited' && name === 'callback')).toEqual([]);
 });
 
 const stacksAfterStall = `

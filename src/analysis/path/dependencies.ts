@@ -5,6 +5,7 @@ import { aggregateOfWait } from '../../model/taskHistory.ts';
 import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
+import { isWatchedBetween } from '../watchedTime.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
 import { endOfPreviousCommand, guessCause, type PresumedCause, presumedCauses } from './presumedCauses.ts';
@@ -45,6 +46,7 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
     add(eventKinds[events.kind[arrival]] === 'join' ? 'waited' : 'message', pointOfEvent(trace, events.cause[arrival]), arrival);
   const hasCause = found.some(({ what }) => what !== 'waited') || (wait >= 0 && waits.readyNs.at(wait) <= waits.startNs.at(wait));
   const since: PresumedCause | null = (hasCause ? null : causeOfUnknownHandle(trace, block)) ?? startOfWait(trace, block);
+  if (!hasCause && isScheduledAtWatch(trace, block, since)) return found;
   // The code in which the wait began is more than a guess.
   for (const point of hasCause ? [] : presumedCauses(trace, block, wait))
     add('waited', point?.isGuess && point.block === since?.block ? { ...point, isGuess: since.isGuess === true } : point, -1, true);
@@ -66,10 +68,19 @@ function startsBefore(trace: Trace, a: SliceIndex, b: SliceIndex): boolean {
 
 /** The wait of a handle whose creation was not recorded, such as the IPC channel of a child process, has no start. */
 function causeOfUnknownHandle(trace: Trace, block: SliceIndex): PresumedCause | null {
-  const { slices, tasks } = trace;
-  const [task, startNs] = [slices.task[block], slices.startNs.at(block)];
-  const isUnknown = taskKinds[tasks.kind[task]] === 'io' && tasks.parent[task] < 0 && tasks.createdNs.at(task) === startNs;
-  return isUnknown ? guessCause(trace, pointOfThread(trace, tasks.thread[task], startNs), startNs) : null;
+  const startNs = trace.slices.startNs.at(block);
+  return hasUnknownHandle(trace, block) ? guessCause(trace, pointOfThread(trace, threadOfSlice(trace, block), startNs), startNs) : null;
+}
+
+/** Such a callback can be of any kind, and the code before it has no records. */
+function isScheduledAtWatch(trace: Trace, block: SliceIndex, since: Point | null): boolean {
+  const startNs = trace.slices.startNs.at(block);
+  return hasUnknownHandle(trace, block) && isWatchedBetween(trace, threadOfSlice(trace, block), since?.atNs ?? 0, startNs);
+}
+
+function hasUnknownHandle({ slices, tasks }: Trace, block: SliceIndex): boolean {
+  const task = slices.task[block];
+  return taskKinds[tasks.kind[task]] === 'io' && tasks.parent[task] < 0 && tasks.createdNs.at(task) === slices.startNs.at(block);
 }
 
 /** Where the task of a block was suspended or created. */
