@@ -1,6 +1,6 @@
 // Builds dist/: the command line, the bundles that run inside a traced program, the extension and the timeline page.
 
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
 import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
@@ -15,6 +15,7 @@ const bundles = {
   tracer: 'src/tracer/startTracing.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
+  compile: 'src/compile/compile.ts',
   enter: 'src/host/auto/enter.ts',
   startOwnRun: 'src/host/auto/startOwnRun.ts',
   adoptMain: 'src/host/auto/adoptMain.ts',
@@ -26,6 +27,9 @@ const bundles = {
   compareWorker: 'src/extension/compare/compareWorker.ts',
   terminalMain: 'src/extension/terminal/terminalMain.ts',
 };
+
+/** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. Its frames are in no stack of a program. */
+const compilerOptions = { define: { 'process.browser': 'true' }, minifyIdentifiers: true };
 
 async function buildForNode(name, entry) {
   const result = await build({
@@ -47,6 +51,7 @@ async function buildForNode(name, entry) {
     legalComments: 'inline',
     metafile: true,
     logLevel: 'warning',
+    ...(name === 'compile' && compilerOptions),
   });
   await writeFile(`build/meta/${name}.json`, JSON.stringify(result.metafile));
 }
@@ -60,22 +65,22 @@ async function hideFromExcerpts(bundle) {
   await writeFile(bundle, `${code}/* node-do-not-add-exception-line */\n`);
 }
 
-const transformer = 'dist/transform.cjs';
-const previousTransformer = 'build/previousTransform.cjs';
+/** The tracer identifies these files by their modification time. Keeping an unchanged file keeps the cache of their results valid. */
+const versionedFiles = ['transform.cjs', 'compile.cjs', 'lib.es5.d.ts'];
 
-/** The tracer identifies the transformer by its modification time. Keeping an unchanged file keeps the cache of instrumented source valid. */
-async function keepUnchangedTransformer() {
-  const previous = await readFile(previousTransformer).catch(() => null);
-  if (previous?.equals(await readFile(transformer))) await rename(previousTransformer, transformer);
+async function keepIfUnchanged(name) {
+  const previous = await readFile(`build/previous-${name}`).catch(() => null);
+  if (previous?.equals(await readFile(`dist/${name}`))) await rename(`build/previous-${name}`, `dist/${name}`);
 }
 
 await mkdir('build/meta', { recursive: true });
-// There is none before the first build.
-await rename(transformer, previousTransformer).catch(() => {});
+// There are none before the first build.
+await Promise.allSettled(versionedFiles.map((name) => rename(`dist/${name}`, `build/previous-${name}`)));
 await rm('dist', { recursive: true, force: true });
 await Promise.all(Object.entries(bundles).map(([name, entry]) => buildForNode(name, entry)));
 await hideFromExcerpts('dist/tracer.cjs');
-await keepUnchangedTransformer();
+await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
+await Promise.all(versionedFiles.map(keepIfUnchanged));
 await buildTimeline();
 await buildTimelineForEditor();
 packTemplates();

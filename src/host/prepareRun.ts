@@ -9,7 +9,9 @@ import { pauseRecording } from './pauseAndResume.ts';
 import { writeManifest } from './runFolder.ts';
 import { rememberRun } from './runHistory.ts';
 
-export interface RecordingOptions extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>, Pick<LaunchContract, 'isDebugged'> {
+export interface RecordingOptions
+  extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
+    Pick<LaunchContract, 'isDebugged' | 'replacesTool'> {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
   /** Default: `mapped`, or `buffered` where that is not supported. */
@@ -54,6 +56,7 @@ export function prepareRun(
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
+    ...(options.replacesTool === true ? { replacesTool: true } : {}),
   };
   rememberRun(contract.cache, manifest);
   return { manifest, contract };

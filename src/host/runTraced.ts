@@ -101,7 +101,8 @@ async function start(
   [file, args, environment]: CommandLine,
 ): Promise<{ manifest: RunManifest; program: RunningProgram }> {
   try {
-    const { manifest, contract } = prepareRun(paths.folder, request, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
+    const options = { ...request, replacesTool: request.kind === 'program' };
+    const { manifest, contract } = prepareRun(paths.folder, options, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
     return { manifest, program: await spawnProgram(file, args, request, env) };
   } catch (error) {

@@ -18,6 +18,13 @@ export interface Instrumentation {
   readonly sites: readonly Site[];
   /** Ordered by `at`. Edits at the same offset are in the order in which their texts are inserted. */
   readonly edits: readonly Edit[];
+  /** The async functions that got no probes. */
+  readonly skipped?: readonly SkippedFunction[];
+}
+
+export interface SkippedFunction extends Pick<Site, 'name' | 'line' | 'column'> {
+  /** Completes a sentence after "because". */
+  readonly reason: string;
 }
 
 /** Returns the instrumented source. The site with index `i` gets the id `firstSite + i`. O(source). */

@@ -49,6 +49,11 @@ export interface LaunchContract {
   /** Whether the program runs under a debugger. */
   readonly isDebugged?: boolean;
   /**
+   * Set if the user has named a file, not a command. The tracer then runs TypeScript as tsx, ts-node or tsc would. Otherwise it only adds
+   * what Node.js would refuse.
+   */
+  readonly replacesTool?: boolean;
+  /**
    * Operating system names of the pipes that connect the program's stdio to processes outside the run. Set by the first process of the
    * run.
    */

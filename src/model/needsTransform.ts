@@ -12,6 +12,7 @@ const tasks = new RegExp(
     String.raw`\(['"](?:message|data|connection)['"],|\bcreateServer\(|\.onmessage\b`,
     String.raw`\.emit\(['"]|, ?_?(?:res|response|reply)[,:)]|\b(?:Transform|Writable)\b`,
     String.raw`[pP]ool\.connect\b|\bwatch\(`,
+    '__awaiter|__async|[aA]sync(?:To)?Generator|async_(?:to_)?generator',
     String.raw`\bnew${trivia}Promise\b`,
     String.raw`\bPromise${trivia}\??\.`,
   ].join('|'),
@@ -38,12 +39,16 @@ const notErasable = new RegExp(
 /** Decorators and auto-accessors, which no version of Node.js runs. Does not match the tags of doc comments. */
 const decorator = /(?:^|[(,;}=]|\{\s|\b(?:export|default|static|abstract|public|private|protected)\s)[ \t]*@[\w$(]|\baccessor\s+[\w$#['"]/m;
 
+export function mayHaveDecorators(source: string): boolean {
+  return decorator.test(source);
+}
+
 /**
  * Returns false only if the transformer would leave the source unchanged. May return true for such a source too.
  * @param typescript - whether Node.js will strip the types, so that non-erasable syntax must be compiled first
  */
 export function needsTransform(source: string, typescript: boolean): boolean {
-  if (tasks.test(source) || decorator.test(source)) return true;
+  if (tasks.test(source)) return true;
   return typescript && (notErasable.test(source) || mayHaveParameterProperties(source));
 }
 

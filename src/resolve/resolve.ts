@@ -1,8 +1,14 @@
 // Resolves specifiers like TypeScript: `paths` of tsconfig.json, `./x.js` for x.ts, no extension. The entry point of the resolver's bundle.
 
 import { statSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
-import { createPathsMatcher, getTsconfig, type TsConfigJsonResolved, type TsConfigResult } from 'get-tsconfig';
+import { isBuiltin } from 'node:module';
+import { dirname, extname, isAbsolute, join, relative, resolve } from 'node:path';
+import { createPathsMatcher } from 'get-tsconfig';
+import type { ImportTarget, ModuleFormat } from '../model/typeScript.ts';
+import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
+import { configOf } from './project.ts';
+
+export { findOwnCommand, projectOf } from './project.ts';
 
 /** Extensions that an import may omit. As in TypeScript, `.mts`, `.cts`, `.mjs` and `.cjs` are always required. */
 const extensions = ['.ts', '.tsx', '.js', '.jsx', '.json'];
@@ -17,39 +23,69 @@ const sourceExtensions: Readonly<Record<string, readonly string[]>> = {
 /**
  * Resolves a specifier that Node.js could not resolve.
  * @param folder - the folder of the importing file
- * @returns the absolute path of a file, or null if there is none
+ * @returns the absolute path of a file; null if there is none, or if it is a file of a package that Node.js finds too
  */
-export function resolveAsTypeScript(specifier: string, folder: string): string | null {
-  for (const candidate of candidates(specifier, folder)) {
-    const file = findFile(candidate);
+export function resolveAsTypeScript(specifier: string, folder: string, condition: Condition = 'import'): string | null {
+  if (isPath(specifier)) return findFile(resolve(folder, specifier));
+  return findFirst(matchPaths(specifier, folder), findFile) ?? resolveInPackage(specifier, folder, condition);
+}
+
+/** `type` of the nearest package.json; null if it has none. */
+export function packageTypeOf(folder: string): ModuleFormat | null {
+  const type = nearestPackage(folder)?.manifest.type;
+  return type === 'module' || type === 'commonjs' ? type : null;
+}
+
+export function describeImport(specifier: string, folder: string): ImportTarget {
+  if (isBuiltin(specifier)) return { kind: 'other' };
+  const path = resolveAsTypeScript(specifier, folder);
+  if (path !== null && !/[\\/]node_modules[\\/]/.test(path)) return { kind: 'file', path, isExact: path === resolve(folder, specifier) };
+  const required = isPath(specifier) ? null : findPackageTargets(specifier, folder, 'require');
+  if (required === null) return { kind: 'other' };
+  const [entry] = required.paths;
+  if (entry === undefined) return { kind: 'package', format: 'importOnly' };
+  if (specifier.startsWith('#')) return { kind: 'file', path: entry, isExact: true };
+  const isModule = entry.endsWith('.mjs') || (!entry.endsWith('.cjs') && packageTypeOf(dirname(entry)) === 'module');
+  return { kind: 'package', format: isModule ? 'module' : 'commonjs' };
+}
+
+function isPath(specifier: string): boolean {
+  return /^\.{1,2}(?:\/|$)/.test(specifier) || isAbsolute(specifier);
+}
+
+const matchers = new Map<string, ((specifier: string) => string[]) | null>();
+
+function matchPaths(specifier: string, folder: string): readonly string[] {
+  const config = configOf(folder);
+  if (config === null) return [];
+  if (!matchers.has(config.path)) matchers.set(config.path, createPathsMatcher(config));
+  return matchers.get(config.path)?.(specifier) ?? [];
+}
+
+function resolveInPackage(specifier: string, folder: string, condition: Condition): string | null {
+  const targets = findPackageTargets(specifier, folder, condition);
+  if (targets === null || targets.paths.some(isFile)) return null;
+  const file = findFirst(targets.paths, (path) => findFile(path) ?? findSourceOfOutput(path, targets.owner.folder));
+  return targets.isLenient && /\.js(?:on)?$/.test(file ?? '') ? null : file;
+}
+
+/** Maps a file in `outDir` that is not built to its source. */
+function findSourceOfOutput(path: string, packageFolder: string): string | null {
+  const found = configOf(packageFolder);
+  const { outDir, rootDir } = found?.config.compilerOptions ?? {};
+  if (found === null || outDir === undefined) return null;
+  const base = dirname(found.path);
+  const inside = relative(resolve(base, outDir), path);
+  if (inside.startsWith('..')) return null;
+  return findFirst(rootDir === undefined ? ['src', '.'] : [rootDir], (root) => findFile(resolve(base, root, inside)));
+}
+
+function findFirst(candidates: readonly string[], find: (candidate: string) => string | null): string | null {
+  for (const candidate of candidates) {
+    const file = find(candidate);
     if (file !== null) return file;
   }
   return null;
-}
-
-/** The compiler options of the nearest tsconfig.json, including those inherited by `extends`; empty if there is no tsconfig.json. */
-export function compilerOptionsFor(file: string): NonNullable<TsConfigJsonResolved['compilerOptions']> {
-  return nearestConfig(join(file, '..')).config?.config.compilerOptions ?? {};
-}
-
-function candidates(specifier: string, folder: string): readonly string[] {
-  if (/^\.{1,2}(?:\/|$)|^\//.test(specifier)) return [resolve(folder, specifier)];
-  return nearestConfig(folder).match?.(specifier) ?? [];
-}
-
-interface NearestConfig {
-  readonly config: TsConfigResult | null;
-  readonly match: ((specifier: string) => string[]) | null;
-}
-const configs = new Map<string, NearestConfig>();
-
-function nearestConfig(folder: string): NearestConfig {
-  const known = configs.get(folder);
-  if (known !== undefined) return known;
-  const config = getTsconfig(folder);
-  const found = { config, match: config === null ? null : createPathsMatcher(config) };
-  configs.set(folder, found);
-  return found;
 }
 
 function findFile(path: string): string | null {
@@ -62,5 +98,10 @@ function findFile(path: string): string | null {
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  try {
+    return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  } catch {
+    // A part of the path is a file.
+    return false;
+  }
 }

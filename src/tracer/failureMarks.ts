@@ -12,6 +12,8 @@ import type { Recorder } from './recorder.ts';
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
   /** Called before the last record of a thread that has run out of work. */
   beforeEnd(): void;
+  /** Called for an uncaught exception or a fatal rejection, before the program's listeners. */
+  onFailure(error: unknown): void;
   /** Returns where an error was created, and then the callers; empty if unknown. */
   placesOf(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[];
 }
@@ -44,6 +46,7 @@ export function installFailureMarks(
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {
     guarded(() => recordFailure(args[1] === true ? 'unhandledRejection' : 'uncaughtException', args[0]));
+    guarded(() => handlers.onFailure(args[0]));
     prepareForFatalException(recorder);
     const isHandled = proceed();
     // The `exit` listeners have been called, and no more user code will run.

@@ -85,5 +85,28 @@ export function createSharedProbes(
 
 /** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */
 export function installProbes(probes: Probes, v: ((code: string) => string) | undefined): void {
-  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v }) });
+  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes) }) });
+}
+
+type StateMachine = Required<Pick<Iterator<unknown, unknown, unknown>, 'next' | 'throw'>>;
+
+/** `D` wraps the state machine of an async function that was compiled to ES5: see transform/stateMachines.ts. */
+function createDriver(probes: Probes): (task: number, machine: StateMachine) => StateMachine {
+  return (task, machine) => {
+    let hasStarted = false;
+    const step = (method: keyof StateMachine, value: unknown): IteratorResult<unknown> => {
+      if (hasStarted) probes.r(task, value);
+      hasStarted = true;
+      let result: IteratorResult<unknown> | undefined;
+      try {
+        result = machine[method](value);
+        if (result.done === true) probes.t(task, result.value);
+        return result;
+      } finally {
+        if (result === undefined) probes.c(task);
+        if (result?.done ?? result === undefined) probes.x(task);
+      }
+    };
+    return { next: (value) => step('next', value), throw: (error) => step('throw', error) };
+  };
 }

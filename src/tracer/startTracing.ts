@@ -2,7 +2,7 @@
 
 import { readlinkSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import type { LaunchContract, ThreadHeader } from '../model/launch.ts';
 import { maskText } from '../model/secrets.ts';
@@ -202,18 +202,18 @@ function createFailureHandlers(loading: Loading | undefined, obstacles: Obstacle
     needsIdleEvent: () => loading?.unsettled.hasSuspended === true,
     onIdle: () => loading?.unsettled.print(),
     onUnhandledRejection: (reason) => loading?.rejectionReported(reason),
+    onFailure: (error) => loading?.explainFailure(error),
     placesOf: (error, recordsMessages, count) => loading?.places?.find(error, recordsMessages, count) ?? [],
   };
 }
 
 function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchContract, scope: ModuleScope): Loading {
-  const bundles = dirname(contract.preload);
   return installLoading({
-    transformer: join(bundles, 'transform.cjs'),
-    resolver: join(bundles, 'resolve.cjs'),
-    scheduler: join(bundles, 'scheduler.cjs'),
+    bundles: dirname(contract.preload),
     cache: contract.cache,
     isDebugged: contract.isDebugged === true,
+    replacesTool: contract.replacesTool === true,
+    isAttached: contract.attached?.program === process.pid,
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);
       levels?.addSites(first, sites);

@@ -1,6 +1,6 @@
 // Collects the edits and sites of one file during the walk.
 
-import type { Edit, Instrumentation } from '../model/edits.ts';
+import type { Edit, Instrumentation, SkippedFunction } from '../model/edits.ts';
 import { codeOf, type SiteKind, siteKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
 
@@ -13,6 +13,7 @@ export class EditList {
   readonly #source: string;
   readonly #edits: Edit[] = [];
   readonly #sites: Site[] = [];
+  readonly #skipped: SkippedFunction[] = [];
 
   constructor(source: string) {
     this.#source = source;
@@ -22,6 +23,11 @@ export class EditList {
   site(kind: SiteKind, name: string, at: Position, callee?: string): number {
     const { line, column } = at.loc.start;
     return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...(callee !== undefined && { callee }) }) - 1;
+  }
+
+  /** Reports an async function that gets no probes. */
+  skip(name: string, { loc: { start } }: Position, reason: string): void {
+    this.#skipped.push({ name, line: start.line, column: start.column + 1, reason });
   }
 
   /** Each `\0` in `text` is a placeholder for the number of the next of `sites`. */
@@ -50,7 +56,7 @@ export class EditList {
       if (last?.at === edit.at) edits[edits.length - 1] = mergeEdits(last, edit);
       else edits.push(edit);
     }
-    return { sites: this.#sites, edits };
+    return { sites: this.#sites, edits, ...(this.#skipped.length > 0 && { skipped: this.#skipped }) };
   }
 }
 

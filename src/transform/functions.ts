@@ -12,6 +12,7 @@ import { hasAwaitUsing } from './disposal.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { functionName } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
+import { probeStateMachine } from './stateMachines.ts';
 import { type FunctionParts, is, type Node, type NodeOf } from './syntax.ts';
 import { plainScope, type Scope, taskScope, type Walk } from './walk.ts';
 
@@ -28,9 +29,21 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   // A probe would move the debugger's stop in `() => bus.emit(…)` to another column.
   if (!walk.isDebugged) planEmitProbe(node.body, walk);
   if (!walk.isDebugged || is(node.body, 'BlockStatement')) planObstacleProbe(node, parent, walk);
-  if (!node.async || !canBeBlock(node.body) || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
+  if (walk.compiled.generators.has(node) && !walk.isLibrary(node))
+    walk.edits.skip(
+      functionName(node, parent, scope.className, walk.source),
+      node,
+      'it is an async generator compiled for a target before ES2018',
+    );
+  if (!node.async || walk.isLibrary(node)) return walk.visit(node.body, node, inner);
   const name = functionName(node, parent, scope.className, walk.source);
+  if (!canBeBlock(node.body)) {
+    walk.edits.skip(name, node, 'it declares the name of an inner function twice');
+    return walk.visit(node.body, node, inner);
+  }
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);
+  const machine = walk.compiled.restored.get(node);
+  if (machine) return probeStateMachine(node.body, machine, name, site, walk);
   const task = taskScope(name, node.generator);
   if (walk.isDebugged) return wrapDebuggedBody(node, node.body, site, task, walk);
   if (!node.generator) findInstantProbes(node.body, node, walk.knownFunctions, walk.instantProbes);

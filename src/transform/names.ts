@@ -76,8 +76,10 @@ export function lastSegment(node: Node): NamedPart | null {
 function targetName(target: Node): string {
   const node = unwrap(target);
   if (is(node, 'Identifier')) return node.name;
-  if (is(node, 'MemberExpression') && !node.computed) return keyName(node.property, false, '');
-  return anonymous;
+  if (!is(node, 'MemberExpression') || node.computed) return anonymous;
+  const { object } = node;
+  const isMethod = is(object, 'MemberExpression') && lastSegment(object)?.name === 'prototype';
+  return memberName((isMethod && lastSegment(object.object)?.name) || '', keyName(node.property, false, ''));
 }
 
 function keyName(key: Node, computed: boolean, source: string): string {

@@ -12,8 +12,8 @@ import { openProbe, type Scope, type Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
 export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope: Scope, walk: Walk): void {
-  // Vite turns each static import into such an `await`, which is not in the user's source.
-  const isImport = walk.source.startsWith('__vite_ssr_import__(', node.argument.start);
+  // Vite and jiti turn each static import into such an `await`, which is not in the user's source.
+  const isImport = ['__vite_ssr_import__(', 'jitiImport('].some((call) => walk.source.startsWith(call, node.argument.start));
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const call = unwrap(node.argument);
   const site = walk.edits.site('await', scope.name, node, is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined);

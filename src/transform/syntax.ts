@@ -103,6 +103,7 @@ interface Syntax {
   LabeledStatement: { readonly label: Node; readonly body: Node };
   LogicalExpression: { readonly left: Node; readonly right: Node; readonly operator: string };
   MemberExpression: MemberParts;
+  MetaProperty: { readonly meta: NodeOf<'Identifier'> };
   NewExpression: CallParts;
   NullLiteral: object;
   NumericLiteral: { readonly value: number };

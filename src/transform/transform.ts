@@ -5,6 +5,8 @@ import { needsTransform } from '../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
+import { restoreAsyncFunctions } from './compiledAsync.ts';
+import { findCompilerHelpers } from './compilerHelpers.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
@@ -24,7 +26,7 @@ import { moduleScope, type Walk } from './walk.ts';
 import { planWatchProbes } from './watchCalls.ts';
 
 export { findTest } from './findTest.ts';
-export { type CompiledJsx, compileJsx } from './jsx.ts';
+export { findModuleFacts } from './moduleFacts.ts';
 
 export interface TransformRequest {
   readonly source: string;
@@ -34,15 +36,12 @@ export interface TransformRequest {
   readonly format: SourceFormat;
   /** Node.js will strip the types of the result, so syntax that can't be stripped (such as enums) is rewritten. */
   readonly typescript: boolean;
+  /** Whether a TypeScript import is removed if none of its names is used as a value. Otherwise only the names are. */
+  readonly removesUnusedImports?: boolean | undefined;
   /** Whether to insert slower probes that don't change where a debugger stops. */
   readonly isDebugged?: boolean;
   /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */
   readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
-}
-
-export interface Transformed extends Instrumentation {
-  /** The file uses decorators or auto-accessors, which Node.js can't run without a compiler. */
-  readonly decorators: boolean;
 }
 
 /**
@@ -50,13 +49,16 @@ export interface Transformed extends Instrumentation {
  * @returns null if the file needs no edits
  * @throws SyntaxError if the source does not parse. Then run it unchanged, so that Node.js reports the error.
  */
-export function transform({ source, fileName, format, typescript, isLibraryAt, isDebugged = false }: TransformRequest): Transformed | null {
+export function transform(request: TransformRequest): Instrumentation | null {
+  const { source, fileName, format, typescript, removesUnusedImports = false, isLibraryAt, isDebugged = false } = request;
   if (!needsTransform(source, typescript)) return null;
   const program = parse(source, fileName, format);
-  const usedFeatures = { decorators: false };
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
-  const isLibrary = ({ loc: { start } }: Node): boolean => isLibraryAt?.(start.line, start.column + 1) === true;
-  const walk = createWalk(program, { source, isLibrary, desugar: typescript, isModule, isDebugged }, usedFeatures);
+  const helpers = findCompilerHelpers(program, source);
+  const compiled = restoreAsyncFunctions(program, helpers);
+  const isLibrary = (node: Node): boolean =>
+    helpers?.contains(node) === true || isLibraryAt?.(node.loc.start.line, node.loc.start.column + 1) === true;
+  const walk = createWalk(program, { source, compiled, isLibrary, desugar: typescript, isModule, isDebugged });
   const flows = findFlows(program, isLibrary);
   addAccessProbes(flows, walk);
   addContextProbes(flows, walk);
@@ -64,10 +66,9 @@ export function transform({ source, fileName, format, typescript, isLibraryAt, i
   planWatchProbes(program, walk);
   walk.visit(program, program, moduleScope());
   for (const alias of walk.aliases) desugarAlias(alias, walk);
-  // In a file with JSX, the JSX compiler removes unused imports: it knows which names JSX uses.
-  if (!fileName.endsWith('x')) for (const declaration of walk.imports) dropUnusedNames(declaration, walk);
+  for (const declaration of walk.imports) dropUnusedNames(declaration, removesUnusedImports, walk);
   const instrumentation = walk.edits.finish();
-  return instrumentation.edits.length === 0 && !usedFeatures.decorators ? null : { ...instrumentation, ...usedFeatures };
+  return instrumentation.edits.length === 0 && instrumentation.skipped === undefined ? null : instrumentation;
 }
 
 /** Whether the file has an `import` or `export` that makes it an ES module. Type-only ones don't. */
@@ -78,11 +79,12 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
   });
 }
 
-type Settings = Pick<Walk, 'source' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
+type Settings = Pick<Walk, 'source' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged'>;
 
-function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures: { decorators: boolean }): Walk {
+function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(settings.source);
   const edits = new EditList(settings.source);
+  const startsWithoutProbe = (node: Node): boolean => settings.isLibrary(node) || settings.compiled.restored.has(node);
   const walk: Walk = {
     ...settings,
     edits,
@@ -93,7 +95,7 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     prefixes: hasMembers ? findMemberPrefixes(program) : new Map(),
     mergedDeclarations: new Set(),
     aliases: [],
-    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, settings.isLibrary),
+    knownFunctions: settings.isDebugged ? new Set() : findKnownFunctions(program, startsWithoutProbe),
     plainFunctions: findPlainFunctions(program, settings.source),
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
@@ -103,7 +105,6 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings, usedFeatures
     visit(node, parent, scope) {
       if (!existsAtRuntime(node)) return;
       if (walk.lockProbes.has(node)) return visitWithLockProbes(node, parent, scope, walk);
-      if (node.type === 'Decorator' || node.type === 'ClassAccessorProperty') usedFeatures.decorators = true;
       if (node.type === 'ExpressionStatement') walk.statementStart = node.start;
       const visitor = visitorOf(node);
       walk.statements.enter(node);

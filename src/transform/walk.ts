@@ -6,6 +6,7 @@ import { runtimeGlobal as G } from '../model/launch.ts';
 import type { ProbeSyntax } from '../model/probeSyntax.ts';
 import type { SiteKind } from '../model/vocabulary.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
+import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
 import type { StatementProbes } from './sharedState/statementProbes.ts';
 import type { Node, NodeOf } from './syntax.ts';
@@ -75,7 +76,8 @@ export interface Walk {
   /** By the node that they surround, the innermost first: see locks/. */
   readonly lockProbes: Map<Node, readonly LockProbe[]>;
   readonly imports: NodeOf<'ImportDeclaration'>[];
-  /** Whether a bundler has copied the node from a library. */
+  readonly compiled: CompiledFunctions;
+  /** Whether a bundler has copied the node from a library, or a compiler has added it. */
   isLibrary(node: Node): boolean;
   visit(node: Node, parent: Node, scope: Scope): void;
   visitChildren(node: Node, scope: Scope): void;

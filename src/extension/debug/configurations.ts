@@ -18,13 +18,16 @@ import { hasRecordedTerminal } from './debugTerminals.ts';
 /** The types of js-debug. It has replaced `node` by the first one when variables are substituted. */
 export const nodeDebugTypes: readonly string[] = ['pwa-node', 'node-terminal'];
 
+/** Marks the configuration of Debug Current File, which runs TypeScript like Run Current File. */
+const currentFileKey = '__traceConcurrencyFile';
+
 export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode.Disposable {
   const provider: vscode.DebugConfigurationProvider = {
     resolveDebugConfigurationWithSubstitutedVariables(folder, config) {
       if (!shouldRecord(folder, config)) return withoutRecording(folder, config);
       void warnAboutOldNode(config);
       const isDebugged = config.noDebug !== true;
-      const request = { folder, tag: isDebugged ? debugTag : noDebugTag, isDebugged };
+      const request = { folder, tag: isDebugged ? debugTag : noDebugTag, isDebugged, replacesTool: config[currentFileKey] === true };
       const env = { ...config.env, ...autoRuns.environmentFor(request, configuredEnvironment(config)) };
       const skipFiles = [...(config.skipFiles ?? []), `${dist.replaceAll(sep, '/')}/**`];
       // With validation, js-debug would show the instrumented code, because it differs from the file.
@@ -101,6 +104,7 @@ async function configurationFor(uri: vscode.Uri | undefined): Promise<vscode.Deb
     args: settings.arguments,
     env: settings.environment,
     runtimeExecutable: node.path,
+    [currentFileKey]: true,
     traceConcurrency: true,
   };
 }

@@ -14,7 +14,7 @@ import { AdoptedRun } from './adoptedRun.ts';
 import { parseLimits } from './limitArguments.ts';
 import { type RunDependencies, trackRun } from './startRun.ts';
 
-export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged'> {
+export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged' | 'replacesTool'> {
   /** Determines the settings and the traces folder. Without one, traces are saved in the extension's storage. */
   readonly folder: vscode.WorkspaceFolder | undefined;
 }
@@ -53,7 +53,7 @@ export class AutoRuns implements vscode.Disposable {
   }
 
   /** Starts to watch for runs, and returns their configuration. @throws the Node.js system error if the storage can't be written */
-  prepare({ folder, tag, isDebugged }: AutoRunRequest): AutoRecording {
+  prepare({ folder, tag, isDebugged, replacesTool = false }: AutoRunRequest): AutoRecording {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
     const { level, limits, startPaused, recordOutput: recordsOutput } = readSettings(folder?.uri);
@@ -64,6 +64,7 @@ export class AutoRuns implements vscode.Disposable {
       traces,
       tag,
       isDebugged,
+      replacesTool,
       level,
       limits: parseLimits(limits),
       startPaused,

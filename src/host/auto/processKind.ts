@@ -13,7 +13,7 @@ const packageManagers =
   /\/(?:node_modules\/(?:npm|pnpm|yarn|corepack)|node\/corepack|\.yarn\/releases)\/|\/bin\/(?:np[mx]-cli|yarn|pnp[mx])\.[cm]?js$/;
 const launchers = /trace-concurrency[^/]*\/dist\/\w+\.cjs$/;
 const runners =
-  /^(?:vitest|jest|jest-cli|mocha|ava|tap|jasmine|playwright|@playwright\/test|tsx|ts-node|vite-node|vite|next|nuxt|nuxi|@nuxt\/cli|@nestjs\/cli|fastify-cli|nodemon)$/;
+  /^(?:vitest|jest|jest-cli|mocha|ava|tap|jasmine|playwright|@playwright\/test|tsx|ts-node|ts-node-dev|jiti|esno|@babel\/node|@swc-node\/[^/]+|vite-node|vite|next|nuxt|nuxi|@nuxt\/cli|@nestjs\/cli|fastify-cli|nodemon)$/;
 
 /** @param script - real path of the main module; null if there is none */
 export function kindOfProcess(script: string | null, { execArgv, env }: Pick<NodeJS.Process, 'execArgv' | 'env'>): ProcessKind {

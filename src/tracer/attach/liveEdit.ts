@@ -5,7 +5,7 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { applyEdits } from '../../model/edits.ts';
 import type { Loading } from '../loading/installLoading.ts';
-import { isUserFile } from '../loading/loadHook.ts';
+import { isUserFile } from '../loading/sourceFiles.ts';
 import { type FunctionEdits, splitByFunction } from './functionEdits.ts';
 
 /** V8 searches the whole heap for each attempt, while the program waits. */
@@ -52,7 +52,7 @@ function editScript(script: Debugger.ScriptParsedEventDataType, path: string, { 
   let missing: string[] = [];
   try {
     const format = isModule ? 'module' : 'commonjs';
-    const code = loading.instrumentPart({ source, path, url, format, typescript: false, isJavaScript: true }, (instrumentation) => {
+    const code = loading.instrumentPart({ source, path, url, format, typescript: false }, (instrumentation) => {
       const all = splitByFunction(source, instrumentation);
       const candidates = all.filter(({ edits }) => edits.length > 0);
       const accepted = bisect(candidates, (some) => hasTime() && replace(applyEdits(source, editsOf(some), 1), true));

@@ -1,29 +1,64 @@
-// Instruments CommonJS code that a compiler such as ts-node passes directly to `Module.prototype._compile`, without load hooks.
+// Instruments the output of loaders that use `require.extensions`, such as ts-node, in `Module.prototype._compile`.
 //
-// The method is patched only when such a compiler is loaded, because the patch is visible in the stacks of all required modules.
+// Such a loader takes the source from Node's own handler, and so from the load hook, which must therefore leave it unchanged.
+// The method is patched only when the program has such a loader, because the patch is on the stack of every required module.
 
+import { extname } from 'node:path';
 import { runtimeGlobal } from '../../model/launch.ts';
 import { Module } from '../nodeModules.ts';
 import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
-import type { LoadTriggers } from './loadTriggers.ts';
+import type { ModuleSource } from './prepareSource.ts';
 
-const compilers = /[\\/]node_modules[\\/](?:tsx|ts-node|esbuild-register|sucrase|pirates|@swc-node[\\/]register|@babel[\\/]register)[\\/]/;
+type Handlers = Readonly<Record<string, unknown>>;
 
-/** @param instrument - instruments the JavaScript of a file; never throws */
-export function installCompileHook(
-  triggers: LoadTriggers,
-  registerPatch: RegisterPatch,
-  instrument: (source: string, path: string) => string | undefined,
-): void {
-  triggers.add(compilers, () => {
-    replaceFunction(Module.prototype, '_compile', registerPatch, (original) => ({
-      apply: (_target, self: unknown, args: unknown[]) => {
-        const source = args[0];
-        const path = args[1];
-        const canInstrument = typeof source === 'string' && typeof path === 'string' && !source.includes(runtimeGlobal);
-        const code = canInstrument ? instrument(source, path) : undefined;
-        return Reflect.apply(original, self, [code ?? source, path].concat(args.slice(2)));
-      },
+/** Never throws. Returns undefined if the source runs as it is. */
+type Prepare = (loaded: ModuleSource, path: string) => ModuleSource | undefined;
+
+export class CompileHook {
+  readonly #registerPatch: RegisterPatch;
+  readonly #prepare: Prepare;
+  #isInstalled = false;
+
+  constructor(registerPatch: RegisterPatch, prepare: Prepare) {
+    this.#registerPatch = registerPatch;
+    this.#prepare = prepare;
+  }
+
+  /** Whether a handler of the program loads this file if it is required. Its source then passes this hook. */
+  hasLoaderFor(path: string): boolean {
+    const all = handlers();
+    const handler = all[extname(path)] ?? all['.js'];
+    return typeof handler === 'function' && !isOwnHandler(handler);
+  }
+
+  /** To be called before the handler of a file runs, because a handler may save `_compile` first. */
+  prepareFor(path: string): void {
+    if (this.#isInstalled || !this.hasLoaderFor(path)) return;
+    this.#isInstalled = true;
+    replaceFunction(Module.prototype, '_compile', this.#registerPatch, (original) => ({
+      apply: (_target, self: unknown, args: unknown[]) => Reflect.apply(original, self, this.#prepareArguments(args)),
     }));
-  });
+  }
+
+  #prepareArguments(args: readonly unknown[]): readonly unknown[] {
+    const source = args[0];
+    const path = args[1];
+    if (typeof source !== 'string' || typeof path !== 'string' || source.includes(runtimeGlobal)) return args;
+    const prepared = this.#prepare({ source, format: typeof args[2] === 'string' ? args[2] : undefined }, path);
+    return prepared === undefined ? args : [prepared.source, path, prepared.format];
+  }
+}
+
+function handlers(): Handlers {
+  return Reflect.get(Module, '_extensions') as Handlers;
+}
+
+const functionText = Function.prototype.toString;
+const ownHandlers = new WeakMap<object, boolean>();
+
+/** Judged by its text, because a loader may have replaced Node's handler before the tracer started. */
+function isOwnHandler(handler: object): boolean {
+  if (!ownHandlers.has(handler))
+    ownHandlers.set(handler, /\bloadSource\(module, filename|\bprocess\.dlopen\(/.test(functionText.call(handler)));
+  return ownHandlers.get(handler) === true;
 }

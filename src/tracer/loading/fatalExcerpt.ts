@@ -138,7 +138,7 @@ function findThrowColumn(line: string, column: number): number | undefined {
 
 function executedText(file: LoadedFile): string {
   const { source, typescript } = file.loaded;
-  return typescript && !file.isCompiled ? withoutWarnings(() => stripTypeScriptTypes(source)) : source;
+  return typescript ? withoutWarnings(() => stripTypeScriptTypes(source)) : source;
 }
 
 /** Indents the caret exactly like Node, which keeps tabs and treats UTF-16 columns as UTF-8 byte offsets. */

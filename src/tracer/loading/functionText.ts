@@ -31,7 +31,7 @@ export function originalText(text: string, files: LoadedSources): string {
   try {
     const probe = probeSite.exec(text);
     const file = probe === null ? undefined : files.findBySite(Number(probe[1]));
-    if (probe === null || file === undefined || file.isCompiled) return text;
+    if (probe === null || file === undefined) return text;
     const { source, edits, firstSite } = file.loaded;
     const start = findStart(text, probe, file);
     return start === undefined ? text : undoEdits(text, start, source, edits, firstSite);

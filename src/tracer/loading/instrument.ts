@@ -14,6 +14,7 @@ import { recordIgnoredRules } from './ignoredRules.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
+import type { NoteUninstrumented } from './uninstrumented.ts';
 
 export interface InstrumentRequest {
   readonly source: string;
@@ -23,33 +24,18 @@ export interface InstrumentRequest {
   readonly format: SourceFormat;
   /** Whether Node will strip the file's types. */
   readonly typescript: boolean;
-  /** Whether the source has already been compiled to JavaScript, regardless of the extension. */
-  readonly isJavaScript?: boolean;
+  /** Whether an import is removed if none of its names is used as a value, as compilers do. */
+  readonly removesUnusedImports?: boolean | undefined;
   /** JSON, if the source has a map but doesn't refer to it. */
   readonly sourceMap?: string | undefined;
 }
 
-/** The output of a compiler, for instrumented source that Node can't run. */
-export interface Compiled {
-  readonly code: string;
-  /** A source map (version 3) from `code` to the instrumented source. */
-  readonly map: string;
-}
-/** @returns undefined if Node can run the instrumented source itself */
-export type Compile = (edited: string, request: InstrumentRequest, decorators: boolean) => Compiled | undefined;
-
 export interface InstrumentDependencies {
   readonly transform: Transform;
   readonly files: LoadedSources;
-  readonly compile: Compile;
   readonly isDebugged?: boolean;
   defineSourceFile(path: string, sites: readonly Site[]): number;
-}
-
-export interface Instrumented {
-  readonly code: string;
-  /** Whether `code` was compiled to JavaScript. */
-  readonly isCompiled: boolean;
+  readonly noteUninstrumented: NoteUninstrumented;
 }
 
 /**
@@ -58,16 +44,20 @@ export interface Instrumented {
  */
 export function instrument(
   request: InstrumentRequest,
-  { transform, files, compile, defineSourceFile, isDebugged }: InstrumentDependencies,
-): Instrumented | undefined {
-  const { source, path, url, format, typescript, isJavaScript = false } = request;
+  { transform, files, defineSourceFile, noteUninstrumented, isDebugged }: InstrumentDependencies,
+): string | undefined {
+  const { source, path, url, format, typescript } = request;
   const previous = files.findUnchanged(url ?? path, source);
-  if (previous !== undefined && !previous.isCompiled) return { code: previous.code, isCompiled: false };
+  if (previous !== undefined) return previous.code;
   const map = createLazyMap(request);
   const transformed = findEdits(request, transform, map);
   const usedMap = transformed?.sites.length ? map() : undefined;
   if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
   if (transformed === undefined) return undefined;
+  for (const { name, line, column, reason } of transformed.skipped ?? []) {
+    const place = map()?.find(line, column) ?? { file: path, line };
+    noteUninstrumented(`${name} at ${place.file}:${place.line}`, reason);
+  }
   const { sources, edits: ownEdits } = groupSitesBySource(path, transformed, usedMap);
   if (usedMap !== undefined) sources.forEach(({ path: file }) => void recordIgnoredRules(file, undefined, defineSourceFile));
   const codeEdits = format === 'unambiguous' ? keepDetectable(source, ownEdits) : ownEdits;
@@ -78,34 +68,24 @@ export function instrument(
   });
   const mapEdit = isDebugged && codeEdits.length > 0 ? shiftSourceMap(source, columnEditsOf(source, codeEdits, firstSite)) : undefined;
   const edits = codeEdits.concat(mapEdit ?? []);
-  const edited = applyEdits(source, edits, firstSite);
-  const compiled = isJavaScript ? undefined : compile(edited, request, transformed.decorators);
-  if (edits.length === 0 && compiled === undefined) return undefined;
-  const compiledMap = compiled === undefined ? {} : { compiledMap: compiled.map };
-  files.add(path, url, {
-    source,
-    edits,
-    firstSite,
-    sites: transformed.sites.length,
-    typescript,
-    hasShiftedMap: mapEdit !== undefined,
-    ...compiledMap,
-  });
-  return { code: compiled?.code ?? edited, isCompiled: compiled !== undefined };
+  if (edits.length === 0) return undefined;
+  files.add(path, url, { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined });
+  return applyEdits(source, edits, firstSite);
 }
 
 type LazyMap = () => SourceMapLookup | undefined;
 
-/** Returns undefined if the file needs neither edits nor a compiler. */
-function findEdits(request: InstrumentRequest, transform: Transform, map: LazyMap): NonNullable<ReturnType<Transform>> | undefined {
-  const { source, path, format, typescript, isJavaScript } = request;
-  const unchanged = { sites: [], edits: [], decorators: false };
+/** Returns undefined if the file needs no edits. */
+function findEdits(request: InstrumentRequest, transform: Transform, map: LazyMap): Instrumentation | undefined {
+  const { source, path, format, typescript, removesUnusedImports } = request;
   const edits = editBundlerFile(source, path);
-  if (edits !== undefined) return { ...unchanged, edits };
-  if (!needsTransform(source, typescript) && (isJavaScript || !path.endsWith('x'))) return undefined;
+  if (edits !== undefined) return { sites: [], edits };
+  if (!needsTransform(source, typescript)) return undefined;
   const isLibraryAt = (line: number, column: number): boolean =>
     map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
-  return transform({ source, fileName: path, format, typescript, isLibraryAt }) ?? unchanged;
+  // The extension selects the syntax, and a compiler has removed the types.
+  const fileName = typescript ? path : 'compiled.js';
+  return transform({ source, fileName, format, typescript, removesUnusedImports, isLibraryAt }) ?? undefined;
 }
 
 function createLazyMap(request: InstrumentRequest): LazyMap {

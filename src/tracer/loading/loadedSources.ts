@@ -1,6 +1,6 @@
 // The original sources and edits of all instrumented files of this thread, by the names that V8 uses for them.
 
-import { findSourceMap, SourceMap } from 'node:module';
+import { findSourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/columnEdits.ts';
 import { applyEdits, type Edit } from '../../model/edits.ts';
@@ -21,8 +21,6 @@ export interface LoadedSource {
   readonly typescript: boolean;
   /** Whether the edits adapt the file's source map to the instrumented text. */
   readonly hasShiftedMap?: boolean;
-  /** The source map of a compiler that ran after the edits; undefined if Node runs the instrumented text itself. */
-  readonly compiledMap?: string;
 }
 
 /** An instrumented file. Its mappings are computed on demand. */
@@ -31,7 +29,6 @@ export class LoadedFile {
   readonly url: string;
   readonly loaded: LoadedSource;
   #columns: ColumnEdits | undefined;
-  #map: SourceMap | undefined;
 
   constructor(url: string, loaded: LoadedSource) {
     this.url = url;
@@ -41,10 +38,6 @@ export class LoadedFile {
   /** The instrumented text. */
   get code(): string {
     return applyEdits(this.loaded.source, this.loaded.edits, this.loaded.firstSite);
-  }
-
-  get isCompiled(): boolean {
-    return this.loaded.compiledMap !== undefined;
   }
 
   /** Whether the original source is itself compiled, and has a source map. */
@@ -59,12 +52,11 @@ export class LoadedFile {
 
   /** Whether that line of the original source was changed. */
   isEdited(line: number): boolean {
-    return this.isCompiled || line in this.columnEdits;
+    return line in this.columnEdits;
   }
 
   /** Maps a position in the running script to the original source. */
-  originalPosition(position: Position): Position {
-    const { line, column } = this.#beforeCompiler(position);
+  originalPosition({ line, column }: Position): Position {
     return { line, column: originalColumn(this.columnEdits, line, column) };
   }
 
@@ -72,14 +64,6 @@ export class LoadedFile {
     const { source, edits, firstSite } = this.loaded;
     this.#columns ??= columnEditsOf(source, edits, firstSite);
     return this.#columns;
-  }
-
-  #beforeCompiler(position: Position): Position {
-    const { compiledMap } = this.loaded;
-    if (compiledMap === undefined) return position;
-    this.#map ??= new SourceMap(JSON.parse(compiledMap));
-    const entry = this.#map.findEntry(position.line - 1, position.column - 1);
-    return 'originalLine' in entry ? { line: entry.originalLine + 1, column: entry.originalColumn + 1 } : position;
   }
 }
 

@@ -5,17 +5,19 @@ import { type RegisterHooksOptions, registerHooks } from 'node:module';
 import { Module } from '../nodeModules.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
 
+/** Node's own function: hooks that it registers don't count as the program's. */
+export const registerTracerHooks: typeof registerHooks = registerHooks;
+
 /** @param onProgramHooks - called when the program registers hooks */
 export function registerOutermostHooks(hooks: RegisterHooksOptions, registerPatch: RegisterPatch, onProgramHooks: () => void): void {
-  const register = registerHooks;
-  let registration = register(hooks);
+  let registration = registerTracerHooks(hooks);
   replaceFunction(Module, 'registerHooks', registerPatch, (original) => ({
     apply(_target, self: unknown, args: unknown[]) {
       const programHooks: unknown = Reflect.apply(original, self, args);
       guarded(() => {
         onProgramHooks();
         registration.deregister();
-        registration = register(hooks);
+        registration = registerTracerHooks(hooks);
       });
       return programHooks;
     },

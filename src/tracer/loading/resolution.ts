@@ -3,26 +3,35 @@
 // Resolve hooks are visible in the stacks of Node's errors. So for `require` the tracer patches Node's file lookup instead,
 // and for `import` it registers a hook only when a file with such a specifier is loaded.
 
-import { builtinModules, registerHooks } from 'node:module';
+import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type ResolveHookSync } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { isJsxFile, isTypeScriptFile } from '../../model/typeScript.ts';
 import { Module } from '../nodeModules.ts';
-import { statSync } from '../originalFs.ts';
-import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { realpathSync, statSync } from '../originalFs.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { registerTracerHooks } from './outermostHooks.ts';
+import { loadJsonModule } from './typescript/jsonModules.ts';
+import type { Resolver } from './typescript/tools.ts';
 
-/** @param folder - the folder of the importing file. @returns an absolute path, or null */
-export type ResolveAsTypeScript = (specifier: string, folder: string) => string | null;
+type ResolveAsTypeScript = Resolver['resolveAsTypeScript'];
 
-export function installRequireResolution(resolveAsTypeScript: ResolveAsTypeScript, registerPatch: RegisterPatch): void {
+/** @param onFound - called with each file that `require` finds, before it is loaded */
+export function installRequireResolution(
+  resolveAsTypeScript: ResolveAsTypeScript,
+  onFound: (path: string) => void,
+  registerPatch: RegisterPatch,
+): void {
   replaceFunction(Module, '_findPath', registerPatch, (original) => ({
     apply(_target, self: unknown, args: unknown[]) {
-      const found: unknown = Reflect.apply(original, self, args);
-      if (found !== false) return found;
+      const byNode: unknown = Reflect.apply(original, self, args);
       const request = args[0];
       const paths = args[1];
-      const folder = Array.isArray(paths) ? folderOf(paths[0]) : undefined;
-      if (typeof request !== 'string' || folder === undefined || isPackage(folder)) return found;
-      return attempt(() => resolveAsTypeScript(request, folder)) ?? found;
+      const folder = byNode === false && Array.isArray(paths) ? folderOf(paths[0]) : undefined;
+      const isUsers = typeof request === 'string' && folder !== undefined && !isPackage(folder);
+      const found = isUsers ? (attempt(() => realpathSync(resolveAsTypeScript(request, folder, 'require')!)) ?? byNode) : byNode;
+      if (typeof found === 'string') guarded(() => onFound(found));
+      return found;
     },
   }));
 }
@@ -37,11 +46,16 @@ function folderOf(firstPath: unknown): string | undefined {
   return firstPath.endsWith(ending) ? firstPath.slice(0, -ending.length) || sep : firstPath;
 }
 
-const specifiers = /(?:\bfrom\s*|\bimport\s*\(?\s*)(['"])([^'"\n]+)\1/g;
+/** The last group is set if the import has attributes. */
+const specifiers = /(?:\bfrom\s*|\bimport\s*\(?\s*|\brequire\s*\(\s*(?=.#))(['"])([^'"\n]+)\1(\s*(?:with\b|,))?/g;
 const computedImport = /\bimport\s*\(\s*(?:[^\s'"]|['"][^'"\n]*['"]\s*\+)/;
 
 export class ImportResolution {
   readonly #resolve: ResolveAsTypeScript;
+  /** Paths of the TypeScript and JSX files that no loader of the program has compiled. */
+  readonly #typeScriptFiles = new Set<string>();
+  /** URLs of the JSON files that those import without an attribute. */
+  readonly #jsonModules = new Set<string>();
   #isRegistered = false;
 
   constructor(resolveAsTypeScript: ResolveAsTypeScript) {
@@ -49,45 +63,74 @@ export class ImportResolution {
   }
 
   /** Registers the resolve hook if this file needs it. To be called before the file's imports are resolved. O(source). */
-  prepareFor(source: string, path: string): void {
-    if (this.#isRegistered || !needsHook(source, path, this.#resolve)) return;
+  prepareFor(source: string, path: string, isTypeScript: boolean): void {
+    if (isTypeScript) this.#typeScriptFiles.add(path);
+    if (this.#isRegistered || !needsHook(source, path, isTypeScript, this.#resolve)) return;
     this.#isRegistered = true;
-    registerHooks({
+    registerTracerHooks({
       resolve: (specifier, context, next) => {
-        try {
-          return next(specifier, context);
-        } catch (error) {
-          const found = this.#find(specifier, context.parentURL);
-          if (found === undefined) throw error;
-          return next(pathToFileURL(found).href, context);
-        }
+        const resolved = this.#resolveOrThrow(specifier, context, next);
+        if (resolved.url.endsWith('.json') && lacksType(context) && this.#typeScriptFiles.has(pathOf(context.parentURL) ?? ''))
+          this.#jsonModules.add(resolved.url);
+        return resolved;
       },
+      load: (url, context, next) =>
+        (this.#jsonModules.has(url) && lacksType(context) ? loadJsonModule(url) : undefined) ?? next(url, context),
     });
   }
 
-  #find(specifier: string, parentUrl: string | undefined): string | undefined {
-    if (parentUrl === undefined || !parentUrl.startsWith('file:')) return undefined;
-    const folder = dirname(fileURLToPath(parentUrl));
-    if (isPackage(folder)) return undefined;
-    const path = specifier.startsWith('file:') ? fileURLToPath(specifier) : specifier;
-    return attempt(() => this.#resolve(path, folder)) ?? undefined;
+  #resolveOrThrow(specifier: string, context: ResolveHookContext, next: Parameters<ResolveHookSync>[2]): ResolveFnOutput {
+    const isImport = context.importAttributes !== undefined;
+    const find = (): string | undefined => this.#find(specifier, pathOf(context.parentURL), isImport);
+    let resolved: ResolveFnOutput;
+    try {
+      resolved = next(specifier, context);
+    } catch (error) {
+      const found = find();
+      if (found === undefined) throw error;
+      return isImport ? next(found, context) : { url: found, shortCircuit: true };
+    }
+    // `require` prefers x.json and x/index.js to x.ts.
+    const isShadowing = !isImport && specifier.startsWith('.') && this.#typeScriptFiles.has(pathOf(context.parentURL) ?? '');
+    const found = isShadowing && /(?:\.json|\/index\.js)$/.test(resolved.url) ? find() : undefined;
+    return found !== undefined && isTypeScriptFile(found) ? { url: found, shortCircuit: true } : resolved;
+  }
+
+  /** Returns a URL. */
+  #find(specifier: string, parent: string | undefined, isImport: boolean): string | undefined {
+    if (parent === undefined || (isPackage(dirname(parent)) && !this.#typeScriptFiles.has(parent))) return undefined;
+    return attempt(() => {
+      const found = this.#resolve(pathOf(specifier) ?? specifier, dirname(parent), isImport ? 'import' : 'require');
+      return found === null ? undefined : pathToFileURL(realpathSync(found)).href;
+    });
   }
 }
 
-function needsHook(source: string, path: string, resolveAsTypeScript: ResolveAsTypeScript): boolean {
+/** Whether it is an `import` without the attribute `type`. */
+function lacksType({ importAttributes }: Pick<ResolveHookContext, 'importAttributes'>): boolean {
+  return importAttributes !== undefined && importAttributes.type === undefined;
+}
+
+function pathOf(url: string | undefined): string | undefined {
+  return url?.startsWith('file:') ? attempt(() => fileURLToPath(url)) : undefined;
+}
+
+function needsHook(source: string, path: string, isTypeScript: boolean, resolveAsTypeScript: ResolveAsTypeScript): boolean {
   const folder = dirname(path);
-  if (/\.[cm]?tsx?$/.test(path) && computedImport.test(source)) return true;
-  for (const [, , specifier = ''] of source.matchAll(specifiers)) {
-    if (canNodeResolve(specifier, folder)) continue;
-    if (attempt(() => resolveAsTypeScript(specifier, folder))) return true;
+  if ((isTypeScriptFile(path) || isJsxFile(path)) && computedImport.test(source)) return true;
+  for (const [, , specifier = '', attributes] of source.matchAll(specifiers)) {
+    if (isTypeScript && specifier.endsWith('.json') && attributes === undefined) return true;
+    if (canNodeResolve(specifier, folder, isTypeScript)) continue;
+    if (attempt(() => resolveAsTypeScript(specifier, folder, 'import'))) return true;
   }
   return false;
 }
 
 /** An estimate. If it is false for a specifier that Node can resolve, the only cost is a call of the resolver. */
-function canNodeResolve(specifier: string, folder: string): boolean {
+function canNodeResolve(specifier: string, folder: string, isTypeScript: boolean): boolean {
   if (/^\.{0,2}\//.test(specifier)) return isFile(resolve(folder, specifier.replace(/[?#].*$/, '')));
   if (/^[a-z][\w+.-]*:/i.test(specifier) || builtinModules.includes(specifier)) return true;
+  if (isTypeScript) return false;
   const name = /^(?:@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
   return existsInParents(folder, join('node_modules', name)) || !existsInParents(folder, 'tsconfig.json');
 }

@@ -54,8 +54,11 @@ export function visitImport(node: NodeOf<'ImportDeclaration'>, _parent: Node, _s
 }
 
 /** Called after the walk. A name that is never used as a value may be a type: importing it would fail at run time. */
-export function dropUnusedNames(node: NodeOf<'ImportDeclaration'>, walk: Walk): void {
+export function dropUnusedNames(node: NodeOf<'ImportDeclaration'>, removesUnusedImports: boolean, walk: Walk): void {
   const { source, edits, usedNames } = walk;
+  const isUnused = node.specifiers.length > 0 && node.specifiers.every(({ local }) => !usedNames.has(local.name));
+  // The semicolon keeps the next line from continuing the previous one.
+  if (removesUnusedImports && isUnused) return edits.replace(node.start, node.end, ';');
   for (const specifier of node.specifiers) {
     if (usedNames.has(specifier.local.name) || is(specifier, 'ImportNamespaceSpecifier')) continue;
     if (is(specifier, 'ImportSpecifier') && specifier.importKind === 'type') continue;

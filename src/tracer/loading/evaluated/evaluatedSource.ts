@@ -21,6 +21,8 @@ interface Wrapper {
 /** The functions that tools put around a module. Source maps refer to the text inside. */
 const wrappers: Readonly<Record<string, Wrapper>> = {
   vitest: { open: /^'use strict';async \([\w$,]*\)=>\{\{/, close: '\n}}', format: 'module' },
+  jiti: { open: /^\(function \([\w$, ]*, jitiESMResolve\) \{ /, close: '\n});', format: 'commonjs' },
+  asyncJiti: { open: /^\(async function \([\w$, ]*, jitiESMResolve\) \{ /, close: '\n});', format: 'module' },
   jest29: { open: /^\(\{"Object\.<anonymous>":function\([\w$,]*\)\{/, close: '\n}});', format: 'commonjs' },
 };
 
@@ -44,5 +46,5 @@ export function toRequest(source: unknown, scriptName: unknown, format: SourceFo
   if (typeof source !== 'string' || typeof scriptName !== 'string' || /[\\/]node_modules[\\/]/.test(scriptName)) return undefined;
   const path = scriptName.startsWith('file:') ? fileURLToPath(scriptName) : normalize(scriptName.replace(/\?.*/, ''));
   if (!isAbsolute(path) || source.includes(runtimeGlobal)) return undefined;
-  return { source, path, url: scriptName, format, typescript: false, isJavaScript: true };
+  return { source, path, url: scriptName, format, typescript: false };
 }

@@ -10,9 +10,10 @@ import { guarded, patchMethod, type RegisterPatch } from '../../patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';
+import { mayHaveAsyncFunctions, type NoteUninstrumented } from '../uninstrumented.ts';
 import { installAsyncFunctionHook } from './asyncFunctionHook.ts';
 import { type InstrumentEvaluated, toRequest } from './evaluatedSource.ts';
-import { installVmHook } from './vmHook.ts';
+import { installVmHook, observeVm } from './vmHook.ts';
 
 /** The built-in objects of a context that reveal instrumentation. */
 type Realm = Pick<typeof globalThis, 'Error' | 'Function'>;
@@ -22,11 +23,12 @@ export interface EvaluatedDependencies {
   readonly triggers: LoadTriggers;
   readonly registerPatch: RegisterPatch;
   instrument(request: InstrumentRequest): string | undefined;
+  readonly noteUninstrumented: NoteUninstrumented;
   /** Called once for each context in which instrumented code runs. */
   hideInstrumentation(realm: Realm): void;
 }
 
-const usesVm = /\/node_modules\/(?:vitest|vite-node|jest-runtime)\//;
+const usesVm = /\/node_modules\/(?:vitest|vite-node|jest-runtime|jiti)\//;
 const usesAsyncFunction = /\/node_modules\/(?:rolldown-)?vite\//;
 
 export function installEvaluated(dependencies: EvaluatedDependencies): void {
@@ -43,7 +45,23 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
     return code;
   };
   triggers.add(usesAsyncFunction, () => installAsyncFunctionHook(instrument, dependencies.scope, registerPatch));
+  let hasVmHook = false;
+  const noteScript = (source: unknown, scriptName: unknown): void => {
+    // The tools also evaluate code of their own, which has no file.
+    const what = toRequest(source, scriptName, 'commonjs')?.path ?? (hasVmHook || !isAnonymous(scriptName) ? undefined : 'a script');
+    if (what !== undefined && typeof source === 'string' && !source.includes(runtimeGlobal) && mayHaveAsyncFunctions(source))
+      dependencies.noteUninstrumented(what, 'it runs through node:vm');
+  };
+  let isObserved = false;
+  const observe = (): void => {
+    if (!isObserved) observeVm(noteScript, registerPatch);
+    isObserved = true;
+  };
+  triggers.add(/^node:vm$/, observe);
   triggers.add(usesVm, () => {
+    // First, so that it sees the scripts after the hook.
+    observe();
+    hasVmHook = true;
     installVmHook({ instrument, registerPatch, prepareContext: createContextPreparer(dependencies) });
     patchMethod(vm, 'createContext', registerPatch, (_self, _args, proceed) => {
       const context = proceed() as object;
@@ -51,6 +69,10 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
       return context;
     });
   });
+}
+
+function isAnonymous(scriptName: unknown): boolean {
+  return scriptName === undefined || scriptName === 'evalmachine.<anonymous>';
 }
 
 function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDependencies): (context: unknown) => void {

@@ -4,7 +4,7 @@
 
 import type { CompileFunctionOptions, SourceTextModuleOptions } from 'node:vm';
 import { vm } from '../../nodeModules.ts';
-import { mimicOriginal, type RegisterPatch, replaceFunction } from '../../patchMethod.ts';
+import { guarded, mimicOriginal, type RegisterPatch, replaceFunction } from '../../patchMethod.ts';
 import { type InstrumentEvaluated, instrumentWrapped } from './evaluatedSource.ts';
 
 export interface VmHookDependencies {
@@ -21,6 +21,14 @@ export function installVmHook(dependencies: VmHookDependencies): void {
   patchCompileFunction(dependencies);
   // Exists only with --experimental-vm-modules.
   if (vm.SourceTextModule !== undefined) patchSourceTextModule(dependencies);
+}
+
+/** Reports the source and the name of each script that the program compiles, without changing them. */
+export function observeVm(report: (source: unknown, scriptName: unknown) => void, registerPatch: RegisterPatch): void {
+  patchBaseClass(vm.Script, registerPatch, (args, construct) => {
+    guarded(() => report(args[0], args[1]));
+    return construct(args);
+  });
 }
 
 function patchScript({ instrument, registerPatch, prepareContext }: VmHookDependencies): void {

@@ -1,0 +1,91 @@
+// Finds the configuration that applies to a file, and the command with which its project runs it.
+
+import { statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { createFilesMatcher, getTsconfig, parseTsconfig, type TsConfigResult } from 'get-tsconfig';
+import type { CompilerOptions, Project } from '../model/typeScript.ts';
+import { dependsOn, installedPackage, nearestPackage } from './packages.ts';
+
+/** The section of a tsconfig.json that only ts-node reads. */
+interface TsNodeSection {
+  readonly compilerOptions?: object;
+  readonly require?: readonly string[];
+}
+
+const files = new Map<string, string>();
+const configs = new Map<string, TsConfigResult | null>();
+
+/**
+ * The nearest tsconfig.json, with what it extends. If that one only refers to other projects, the one of them that includes the folder.
+ * @throws Error if it can't be read
+ */
+export function configOf(folder: string): TsConfigResult | null {
+  if (!configs.has(folder)) {
+    const nearest = getTsconfig(folder, 'tsconfig.json', files);
+    const candidates = nearest?.config.references === undefined ? [] : [nearest, ...referencesOf(nearest)];
+    configs.set(folder, candidates.find((config) => createFilesMatcher(config)(join(folder, 'index.ts')) !== undefined) ?? nearest);
+  }
+  return configs.get(folder) ?? null;
+}
+
+function referencesOf({ path, config }: TsConfigResult): readonly TsConfigResult[] {
+  return (config.references ?? []).flatMap((reference) => {
+    const target = resolve(dirname(path), reference.path);
+    const file = target.endsWith('.json') ? target : join(target, 'tsconfig.json');
+    return statSync(file, { throwIfNoEntry: false }) === undefined ? [] : [{ path: file, config: parseTsconfig(file, files) }];
+  });
+}
+
+/** @throws Error if the tsconfig.json can't be read */
+export function projectOf(folder: string): Project {
+  const found = configOf(folder);
+  const usesTsx = dependsOn('tsx', folder);
+  if (found === null) return { tsconfig: null, options: {}, usesTsx, unsupported: [] };
+  const { compilerOptions = {}, 'ts-node': tsNode = {} } = found.config as TsConfigResult['config'] & { 'ts-node'?: TsNodeSection };
+  const options = selectOptions({ ...compilerOptions, ...tsNode.compilerOptions });
+  // Before version 6, the default target of TypeScript is ES5. That of tsx is the running Node.js.
+  const hasOldDefaults = !usesTsx && Number.parseInt(installedPackage('typescript', folder)?.manifest.version ?? '', 10) < 6;
+  const target = options.target ?? (hasOldDefaults && !options.module?.startsWith('node') ? 'es5' : 'esnext');
+  const defaults = { useDefineForClassFields: !/^es(?:\d|201\d|202[01])$/.test(target), ...(target === 'es5' && { module: 'commonjs' }) };
+  const plugins = (compilerOptions.plugins ?? []).flatMap((plugin) => ('transform' in plugin ? [String(plugin.transform)] : []));
+  const preloads = (tsNode.require ?? []).filter((name) => !/^(?:tsconfig-paths|source-map-support)\//.test(name));
+  return { tsconfig: found.path, options: { ...defaults, ...options }, usesTsx, unsupported: [...plugins, ...preloads] };
+}
+
+const keywords = ['module', 'target', 'jsx'] as const;
+const names = ['jsxFactory', 'jsxFragmentFactory', 'jsxImportSource'] as const;
+const flags = [
+  ...['experimentalDecorators', 'emitDecoratorMetadata', 'useDefineForClassFields'],
+  ...['esModuleInterop', 'isolatedModules', 'verbatimModuleSyntax'],
+];
+
+function selectOptions(all: Readonly<Record<string, unknown>>): CompilerOptions {
+  const entries = [
+    ...keywords.map((name) => [name, typeof all[name] === 'string' ? all[name].toLowerCase() : undefined]),
+    ...[...names, ...flags].map((name) => [name, all[name] ?? undefined]),
+  ];
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as CompilerOptions;
+}
+
+/** The arguments before the file, by package. */
+const tools: Readonly<Record<string, string>> = {
+  'ts-node': 'npx ts-node',
+  tsx: 'npx tsx',
+  'vite-node': 'npx vite-node',
+  jiti: 'npx jiti',
+  '@swc-node/register': 'node --require @swc-node/register',
+  '@babel/node': 'npx babel-node --extensions .ts,.js',
+};
+
+/** A script of package.json that names the file, else a tool on which the project depends, else `npm start`; null if there is none. */
+export function findOwnCommand(file: string, cwd: string): string | null {
+  const folder = dirname(file);
+  const scripts = nearestPackage(folder)?.manifest.scripts ?? {};
+  const namesFile = (command: string): boolean => command.split(/[\s"'/]/).includes(basename(file));
+  const script = Object.keys(scripts).find((name) => namesFile(String(scripts[name])));
+  if (script !== undefined) return `npm run ${script}`;
+  const tool = Object.keys(tools).find((name) => dependsOn(name, folder));
+  const path = relative(cwd, file);
+  if (tool !== undefined) return `${tools[tool]} ${/\s/.test(path) ? `"${path}"` : path}`;
+  return 'start' in scripts ? 'npm start' : null;
+}

@@ -1,0 +1,78 @@
+// Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
+
+import { isJsxFile, type ModuleFormat } from '../../model/typeScript.ts';
+import type { SourceFormat } from './editCache.ts';
+import type { InstrumentRequest } from './instrument.ts';
+import { transformTypes } from './transformedTypes.ts';
+import type { TypeScriptPlan } from './typescript/typeScriptFiles.ts';
+
+export interface ModuleSource {
+  readonly source: string;
+  /** As in Node's load hooks, such as `module-typescript`. */
+  readonly format: string | null | undefined;
+}
+
+export interface SourceFile extends ModuleSource {
+  readonly path: string;
+  readonly url: string;
+  /** Whether a loader of the program has compiled the source. */
+  readonly isCompiled: boolean;
+  /** Whether Node's loader for ES modules has read the file. */
+  readonly isImported: boolean;
+}
+
+export interface PrepareDependencies {
+  /** Never throws. Returns undefined if the file needs no edits. */
+  instrument(request: InstrumentRequest): string | undefined;
+  /** Never throws. Returns undefined if it has failed. */
+  planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined;
+  /** Called before the imports of the file are resolved. Never throws. */
+  beforeImports(source: string, path: string, isTypeScript: boolean): void;
+  noteUninstrumented(path: string, reason: string): void;
+}
+
+/** Returns undefined if the file runs as it is. Never throws. */
+export function prepareSource(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
+  const { source, path, url, format } = file;
+  const isTypeScript = format?.endsWith('typescript') === true || (isJsxFile(path) && !file.isCompiled);
+  dependencies.beforeImports(source, path, isTypeScript);
+  if (isTypeScript) return prepareTypeScript(file, dependencies);
+  const code = dependencies.instrument({ source, path, url, format: declaredFormat(format) ?? 'unambiguous', typescript: false });
+  return code === undefined ? undefined : { source: code, format };
+}
+
+function prepareTypeScript(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
+  const { source, path, url } = file;
+  if (process.features.typescript === 'transform' && !isJsxFile(path)) return prepareTransformed(file, dependencies);
+  const declared = declaredFormat(file.format);
+  const plan = dependencies.planTypeScript(source, path, declared);
+  if (plan?.compiled !== undefined) {
+    const { compiled, format } = plan;
+    return { source: dependencies.instrument({ source: compiled, path, url, format, typescript: false }) ?? compiled, format };
+  }
+  const format: SourceFormat = plan?.format ?? declared ?? 'unambiguous';
+  const code = dependencies.instrument({ source, path, url, format, typescript: true, removesUnusedImports: plan?.removesUnusedImports });
+  if (code === undefined && !isJsxFile(path)) return undefined;
+  // Node.js would detect another format in the edited source.
+  return { source: code ?? source, format: format === 'unambiguous' ? file.format : `${format}-typescript` };
+}
+
+/** Instruments the JavaScript that `--experimental-transform-types` produces. Syntax errors are left for Node to report. */
+function prepareTransformed(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
+  const { path, url } = file;
+  if (file.format === 'commonjs-typescript' && file.isImported) {
+    // The CommonJS loader would transform the file again, with the probes in it, because it looks only at the extension.
+    dependencies.noteUninstrumented(path, 'it is a CommonJS file imported with --experimental-transform-types');
+    return undefined;
+  }
+  const source = transformTypes(file.source, url);
+  if (source === undefined) return undefined;
+  // Node doesn't know the format `unambiguous`, so its CommonJS loader inspects the text.
+  const format = declaredFormat(file.format) ?? 'unambiguous';
+  return { source: dependencies.instrument({ source, path, url, format, typescript: false }) ?? source, format };
+}
+
+function declaredFormat(format: ModuleSource['format']): ModuleFormat | undefined {
+  if (format?.startsWith('module')) return 'module';
+  return format?.startsWith('commonjs') ? 'commonjs' : undefined;
+}

@@ -1,0 +1,153 @@
+// The steps from a source to the code that runs, with their bundles and caches. None of them is recorded, and none throws into the program.
+
+import { join } from 'node:path';
+import type { ModuleFormat } from '../../model/typeScript.ts';
+import type { Site } from '../../model/wire/records.ts';
+import { util } from '../nodeUtil.ts';
+import { cacheTransform, type Transform } from './editCache.ts';
+import {
+  acceptHandover,
+  type Handover,
+  type InstrumentDependencies,
+  type InstrumentRequest,
+  instrument,
+  instrumentForThread,
+  type SelectEdits,
+  selectEdits,
+} from './instrument.ts';
+import type { LoadedSources } from './loadedSources.ts';
+import type { LoadTriggers } from './loadTriggers.ts';
+import type { PrepareDependencies } from './prepareSource.ts';
+import { ImportResolution } from './resolution.ts';
+import { ResultCache } from './resultCache.ts';
+import { skipInstrumentation } from './skipInstrumentation.ts';
+import { isUserFile, readSource } from './sourceFiles.ts';
+import { LazyBundle } from './tracerBundle.ts';
+import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
+import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
+import { createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
+
+export interface SourceDependencies {
+  /** Absolute path of the folder with the bundles of the transformer, the resolver and the compiler. */
+  readonly bundles: string;
+  /** Absolute path of the folder that caches their results. */
+  readonly cache: string;
+  readonly isDebugged?: boolean;
+  /** See `LaunchContract.replacesTool`. */
+  readonly replacesTool?: boolean;
+  /** @returns the first site's id */
+  defineSourceFile(path: string, sites: readonly Site[]): number;
+  /** Adds a note to the trace about something that is not recorded. */
+  note(text: string): void;
+  /** Runs work of the tracer without recording it. */
+  withoutRecording<T>(body: () => T): T;
+}
+
+/** The codes of the errors of a program that could not be loaded. */
+const loadErrors = /^(?:(?:ERR_)?MODULE_NOT_FOUND|ERR_(?:UNKNOWN_FILE_EXTENSION|(?:UNSUPPORTED|INVALID)_TYPESCRIPT_SYNTAX))$/;
+
+export class SourcePipeline implements PrepareDependencies {
+  readonly noteUninstrumented: NoteUninstrumented;
+  readonly #dependencies: SourceDependencies;
+  readonly #instrumenting: InstrumentDependencies;
+  readonly #triggers: LoadTriggers;
+  readonly #resolver: LazyBundle<Resolver>;
+  readonly #typeScript: TypeScriptFiles;
+  readonly #imports: ImportResolution;
+
+  constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, isCoverageCollected: () => boolean) {
+    const { bundles, note, isDebugged = false, replacesTool = false } = dependencies;
+    const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'));
+    const uncached: Transform = (request) => transformer.exports.transform({ ...request, isDebugged });
+    const cached = cacheTransform(uncached, dependencies.cache, `${transformer.version} ${isDebugged}`);
+    const cache = new ResultCache(dependencies.cache);
+    this.noteUninstrumented = createUninstrumentedNotes(note);
+    this.#dependencies = dependencies;
+    this.#triggers = triggers;
+    this.#resolver = new LazyBundle(join(bundles, 'resolve.cjs'));
+    this.#imports = new ImportResolution(this.resolveAsTypeScript);
+    const transform = skipInstrumentation(cached, isCoverageCollected, note);
+    this.#instrumenting = { ...dependencies, transform, files, noteUninstrumented: this.noteUninstrumented };
+    this.#typeScript = new TypeScriptFiles({
+      replacesTool,
+      note,
+      resolver: () => this.#resolver.exports,
+      findModuleFacts: cacheFacts(transformer, cache),
+      compile: cacheCompiler(new LazyBundle<Compiler>(join(bundles, 'compile.cjs')), cache),
+    });
+  }
+
+  readonly resolveAsTypeScript: Resolver['resolveAsTypeScript'] = (specifier, folder, condition) =>
+    this.#dependencies.withoutRecording(() => this.#resolver.exports.resolveAsTypeScript(specifier, folder, condition));
+
+  instrument(request: InstrumentRequest): string | undefined {
+    const { path, url = path, source } = request;
+    if (!isUserFile(path) || this.#isScheduler(path)) return undefined;
+    this.#triggers.beforeUserCode(globalThis);
+    const code = this.#attempt(path, () => instrument(request, this.#instrumenting));
+    if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
+    return code;
+  }
+
+  planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
+    return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, isUserFile(path)));
+  }
+
+  formatOf(path: string): ModuleFormat | undefined {
+    return this.#attempt(path, () => this.#typeScript.formatOf(readSource(path) ?? '', path));
+  }
+
+  beforeImports(source: string, path: string, isTypeScript: boolean): void {
+    try {
+      if (!this.#isScheduler(path)) this.#dependencies.withoutRecording(() => this.#imports.prepareFor(source, path, isTypeScript));
+    } catch {
+      // Node.js reports an import that it can't resolve.
+    }
+  }
+
+  /** Notes the command of the project if the program could not be loaded, and the tracer has taken the place of that command. */
+  explainFailure(error: unknown): void {
+    const { replacesTool, note, withoutRecording } = this.#dependencies;
+    if (replacesTool !== true || !isLoadError(error)) return;
+    const command = withoutRecording(() => this.#resolver.exports.findOwnCommand(process.argv[1] ?? '', process.cwd()));
+    if (command !== null) note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
+  }
+
+  /** @throws SyntaxError if the source does not parse */
+  instrumentForThread(source: string): Handover | undefined {
+    return this.#dependencies.withoutRecording(() => instrumentForThread(source, this.#instrumenting));
+  }
+
+  /** @throws SyntaxError if the source does not parse */
+  instrumentPart(request: InstrumentRequest, select: SelectEdits): string | undefined {
+    return instrument(request, { ...this.#instrumenting, transform: selectEdits(this.#instrumenting.transform, select) });
+  }
+
+  acceptHandover(handover: string): void {
+    acceptHandover(handover, this.#instrumenting);
+  }
+
+  /** It runs beside the tracer in a replay. */
+  #isScheduler(path: string): boolean {
+    return path === join(this.#dependencies.bundles, 'scheduler.cjs');
+  }
+
+  #attempt<T>(path: string, step: () => T): T | undefined {
+    try {
+      return this.#dependencies.withoutRecording(step);
+    } catch (error) {
+      const reason = error instanceof SyntaxError ? `it could not be parsed: ${error.message}` : `of an error: ${String(error)}`;
+      this.noteUninstrumented(path, reason.replace(/\.$/, ''));
+      return undefined;
+    }
+  }
+}
+
+/** Reads only data properties, because no getter of the program may run. */
+function isLoadError(error: unknown): boolean {
+  if (!util.types.isNativeError(error)) return false;
+  const code: unknown = Object.getOwnPropertyDescriptor(error, 'code')?.value;
+  if (typeof code === 'string') return loadErrors.test(code);
+  const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
+  return Object.getPrototypeOf(error) === SyntaxError.prototype && typeof message === 'string' && !message.includes('JSON');
+}

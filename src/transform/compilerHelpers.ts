@@ -1,0 +1,73 @@
+// Recognizes the functions that TypeScript, esbuild, Babel and swc add to a file when they compile `async` for an old target.
+
+import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+
+/** What the function that is passed to a helper was compiled from. */
+type Role = 'async function' | 'async generator';
+
+export interface CompilerHelpers {
+  roleOf(call: CallNode): Role | undefined;
+  /** Whether the node is a part of the definition of a helper. */
+  contains(node: Node): boolean;
+}
+
+/** Bundlers append a number to a name. */
+const roleNames: readonly (readonly [RegExp, Role])[] = [
+  [/^(?:__awaiter|__async|_asyncToGenerator|_async_to_generator)\$?\d*$/, 'async function'],
+  [/^(?:__asyncGenerator|_wrapAsyncGenerator|_wrap_async_generator)\$?\d*$/, 'async generator'],
+];
+const otherNames =
+  /^(?:asyncGeneratorStep|__asyncValues|__asyncDelegator|__forAwait|__yieldStar|_?AsyncGenerator|_async_generator|AsyncFromSyncIterator|__disposeResources|__callDispose|_regeneratorRuntime)\$?\d*$/;
+const mayHaveHelpers =
+  /__awaiter|__async|[aA]syncGenerator|_asyncToGenerator|async_(?:to_)?generator|__disposeResources|__callDispose|function\s*\*/;
+const maxHelperLength = 1000;
+
+/** Returns null if the program has none. O(program) if it may have some. */
+export function findCompilerHelpers(program: Node, source: string): CompilerHelpers | null {
+  if (!mayHaveHelpers.test(source)) return null;
+  const definitions: Node[] = [];
+  const renamed = new Map<string, Role>();
+  const visit = (node: Node): void => {
+    const name = is(node, 'FunctionDeclaration', 'VariableDeclarator') && is(node.id, 'Identifier') ? node.id.name : undefined;
+    const isNamed = name !== undefined && (roleByName(name) !== undefined || otherNames.test(name));
+    const role = name === undefined || isNamed ? undefined : roleByText(node, source);
+    if (role !== undefined) renamed.set(name!, role);
+    if (isNamed || role !== undefined) definitions.push(node);
+    else forEachChild(node, visit);
+  };
+  visit(program);
+  return {
+    roleOf({ callee, arguments: args }) {
+      const name = args.length === 0 ? undefined : helperName(callee);
+      return name === undefined ? undefined : (roleByName(name) ?? (takesGenerator(args) ? renamed.get(name) : undefined));
+    },
+    contains: ({ start }) => definitions.some((definition) => definition.start <= start && start < definition.end),
+  };
+}
+
+function roleByName(name: string): Role | undefined {
+  return roleNames.find(([pattern]) => pattern.test(name))?.[1];
+}
+
+/** For a minified helper: it applies a generator function, and passes errors to its result. */
+function roleByText(node: Node, source: string): Role | undefined {
+  if (node.end - node.start > maxHelperLength) return undefined;
+  const text = source.slice(node.start, node.end);
+  if (!/\.apply\(/.test(text) || !/\bPromise\b/.test(text) || !/[.'"`]throw\b/.test(text) || /\n/.test(text)) return undefined;
+  return text.includes('asyncIterator') ? 'async generator' : 'async function';
+}
+
+function takesGenerator(args: readonly Node[]): boolean {
+  const last = unwrap(args.at(-1)!);
+  return isFunction(last) && last.generator;
+}
+
+/** `__awaiter` for `tslib_1.__awaiter`, `_asyncToGenerator2` for `(0, _asyncToGenerator2.default)`, and likewise for `helper._`. */
+function helperName(callee: Node): string | undefined {
+  const node = unwrap(callee);
+  if (is(node, 'SequenceExpression')) return helperName(node.expressions.at(-1)!);
+  if (!is(node, 'MemberExpression')) return is(node, 'Identifier') ? node.name : undefined;
+  const { property } = node;
+  const name = is(property, 'Identifier') ? property.name : is(property, 'StringLiteral') ? property.value : undefined;
+  return name === 'default' || name === '_' ? helperName(node.object) : name;
+}

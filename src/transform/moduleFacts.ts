@@ -1,0 +1,86 @@
+// Finds the syntax of a file that decides its module format, and whether it needs a compiler.
+
+import type { ModuleFacts } from '../model/typeScript.ts';
+import { boundNames } from './declarations.ts';
+import { parse } from './parse.ts';
+import { existsAtRuntime } from './structure.ts';
+import { forEachChild, is, isFunction, type Node, type NodeOf } from './syntax.ts';
+
+const commonJsVariables: ReadonlySet<string> = new Set(['require', 'module', 'exports', '__dirname', '__filename']);
+
+/** The fields of the statements that import or export. */
+interface ModuleStatement extends Node {
+  readonly source?: NodeOf<'StringLiteral'> | null;
+  readonly importKind?: string;
+  readonly exportKind?: string;
+  readonly declaration?: Node | null;
+  readonly specifiers?: readonly (Node & { readonly local?: NodeOf<'Identifier'>; readonly exportKind?: string })[];
+}
+
+/** O(source). @throws SyntaxError if the source does not parse */
+export function findModuleFacts(source: string, fileName: string): ModuleFacts {
+  const program = parse(source, fileName, 'unambiguous');
+  const statements: readonly ModuleStatement[] = program.body.filter(({ type }) => /^(?:Import|Export)/.test(type));
+  const values = statements.filter(({ importKind, exportKind }) => importKind !== 'type' && exportKind !== 'type');
+  return {
+    ...findSyntax(program),
+    hasModuleSyntax: statements.length > 0,
+    exportsImportedName: exportsImportedName(values),
+    imports: values.flatMap(({ source: specifier }) => specifier?.value ?? []),
+  };
+}
+
+function exportsImportedName(statements: readonly ModuleStatement[]): boolean {
+  const imports = statements.filter((statement) => is(statement, 'ImportDeclaration'));
+  const imported = new Set(imports.flatMap(({ specifiers }) => specifiers.map(({ local }) => local!.name)));
+  return statements.some(({ source, declaration, specifiers = [] }) => {
+    if (is(declaration, 'Identifier')) return imported.has(declaration.name);
+    const names = specifiers.filter(({ type, exportKind }) => type === 'ExportSpecifier' && exportKind !== 'type');
+    return names.some(({ local }) => Boolean(source) || imported.has(local!.name));
+  });
+}
+
+function findSyntax(program: Node): Omit<ModuleFacts, 'hasModuleSyntax' | 'exportsImportedName' | 'imports'> {
+  const types = new Set<string>();
+  const used = new Set<string>();
+  /** Names that the file declares, or tests with `typeof`. */
+  const optional = new Set<string>();
+  const found = { hasTopLevelAwait: false, usesImportMeta: false, hasUsing: false };
+  const visit = (node: Node, parent: Node, isTopLevel: boolean): void => {
+    if (!existsAtRuntime(node)) return;
+    types.add(node.type);
+    for (const name of optionalNames(node)) optional.add(name);
+    if (is(node, 'Identifier') && commonJsVariables.has(node.name) && isReference(node, parent)) used.add(node.name);
+    found.hasTopLevelAwait ||= isTopLevel && awaits(node);
+    found.usesImportMeta ||= is(node, 'MetaProperty') && node.meta.name === 'import';
+    found.hasUsing ||= is(node, 'VariableDeclaration') && node.kind.endsWith('using');
+    forEachChild(node, (child) => visit(child, node, isTopLevel && !isFunction(node)));
+  };
+  visit(program, program, true);
+  return {
+    ...found,
+    usesCommonJs:
+      types.has('TSExportAssignment') || types.has('TSExternalModuleReference') || [...used].some((name) => !optional.has(name)),
+    hasDecorators: types.has('Decorator') || types.has('ClassAccessorProperty'),
+    hasClassFields: types.has('ClassProperty'),
+  };
+}
+
+function awaits(node: Node): boolean {
+  if (is(node, 'VariableDeclaration')) return node.kind === 'await using';
+  return is(node, 'ForOfStatement') ? node.await : is(node, 'AwaitExpression');
+}
+
+function optionalNames(node: Node): readonly string[] {
+  if (is(node, 'UnaryExpression')) return node.operator === 'typeof' ? boundNames(node.argument) : [];
+  if (is(node, 'VariableDeclarator', 'ClassDeclaration')) return boundNames(node.id);
+  if (is(node, 'CatchClause')) return boundNames(node.param);
+  if (is(node, 'ImportSpecifier', 'ImportDefaultSpecifier', 'ImportNamespaceSpecifier')) return [node.local.name];
+  return isFunction(node) ? [...boundNames(node.id), ...node.params.flatMap(boundNames)] : [];
+}
+
+/** False for the name of a property, a member or an imported or exported binding. */
+function isReference(node: Node, parent: Node): boolean {
+  const { key, property, id, imported, exported, computed } = parent as unknown as Readonly<Record<string, unknown>>;
+  return computed === true || ![key, property, id, imported, exported].includes(node);
+}

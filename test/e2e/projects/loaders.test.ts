@@ -1,0 +1,114 @@
+// Programs with a loader of their own, in each way to start a recording, compared with the same command alone.
+
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { adoptRun } from '../../../src/host/adoptRun.ts';
+import { type AutoRecording, autoVariable } from '../../../src/host/auto/autoRecording.ts';
+import { listAnnouncements, readAnnouncement } from '../../../src/host/auto/inbox.ts';
+import { noLimits } from '../../../src/model/launch.ts';
+import { withPreload } from '../../../src/model/nodeOptions.ts';
+import { nodes } from '../../support/nodes.ts';
+import { isThorough } from '../../support/thorough.ts';
+import { record } from '../support/record.ts';
+import { type Ending, makeFolder, root, run } from '../support/runs.ts';
+import { check, type Files, hang, markedLine, tools, tracesIn, tsNode, tsx, writeProject } from './project.ts';
+
+const dist = join(root, 'dist');
+
+function filesOf(type: string): Files {
+  const suffix = type === 'module' ? '.js' : '';
+  const compilerOptions = {
+    module: type === 'module' ? 'nodenext' : 'commonjs',
+    target: 'es2022',
+    strict: true,
+    types: [],
+    skipLibCheck: true,
+  };
+  return {
+    'package.json': { type },
+    'tsconfig.json': { compilerOptions: { ...compilerOptions, experimentalDecorators: true, emitDecoratorMetadata: true } },
+    'babel.cjs': `require('@babel/register')({ extensions: ['.ts'], cache: false, presets: ['@babel/preset-env', '@babel/preset-typescript'] });`,
+    'own.cjs': `const ts = require('typescript');
+require.extensions['.ts'] = (module, file) => module._compile(ts.transpile(require('fs').readFileSync(file, 'utf8'), { module: 1, target: 9, inlineSourceMap: true }, file), file);`,
+    'db.ts': 'export class Db {\n  async open(): Promise<number> { await null; return 4; }\n}',
+    'app.ts': `import { Db } from './db${suffix}';\nnew Db().open().then((n) => console.log(n));${hang}`,
+    'nest.ts': `import { Db } from './db${suffix}';
+(Reflect as any).metadata = (key: string, types: any) => () => console.log(key, [types].flat().map((type) => type.name));
+function Injectable(_: unknown) {}
+@Injectable
+class Service { constructor(readonly db: Db) {} }
+import './app${suffix}';`,
+  };
+}
+
+/** The type of the package, the arguments of Node.js, and a part of the output. */
+const loaders: Readonly<Record<string, readonly [string, readonly string[], string]>> = {
+  'ts-node with type checks': ['commonjs', [tsNode, 'nest.ts'], "[ 'Db' ]"],
+  'ts-node without type checks': ['commonjs', ['--require', 'ts-node/register/transpile-only', 'nest.ts'], "[ 'Db' ]"],
+  'ts-node as a loader of ES modules': ['module', ['--no-warnings', '--loader', 'ts-node/esm/transpile-only', 'nest.ts'], "[ 'Db' ]"],
+  '@swc-node/register': ['commonjs', ['--require', '@swc-node/register', 'nest.ts'], "[ 'Db' ]"],
+  '@swc-node/register for ES modules': ['module', ['--no-warnings', '--import', '@swc-node/register/esm-register', 'nest.ts'], "[ 'Db' ]"],
+  '@babel/register': ['commonjs', ['--require', './babel.cjs', 'app.ts'], '4'],
+  'tsx for CommonJS': ['commonjs', [tsx, 'app.ts'], '4'],
+  'tsx for ES modules': ['module', [tsx, 'app.ts'], '4'],
+  jiti: ['commonjs', ['--no-warnings', join(tools, 'jiti/lib/jiti-cli.mjs'), 'app.ts'], '4'],
+  'a handler of the program, after --import': ['commonjs', ['--require', './own.cjs', '--import', 'node:os', 'app.ts'], '4'],
+};
+
+type Way = (node: string, args: readonly string[], cwd: string) => Promise<Ending & { readonly trace: string }>;
+
+/** As in a recorded terminal or a debug session. */
+function withOwnRun(isDebugged: boolean): Way {
+  return async (node, args, cwd) => {
+    const folders = { dist, traces: join(cwd, 'traces'), inbox: makeFolder() };
+    const recording: AutoRecording = {
+      ...folders,
+      tag: '',
+      isDebugged,
+      level: 'full',
+      limits: noLimits,
+      recordsOutput: true,
+      startPaused: false,
+    };
+    const variables = { NODE_OPTIONS: withPreload(undefined, join(dist, 'enter.cjs')), [autoVariable]: JSON.stringify(recording) };
+    const ending = await run(node, args, { cwd, env: { ...process.env, ...variables } });
+    const [announcement] = listAnnouncements(folders.inbox).map(readAnnouncement);
+    return { ...ending, trace: (await adoptRun(announcement, announcement.program, noLimits)).trace! };
+  };
+}
+
+const ways: Readonly<Record<string, Way>> = {
+  run: (node, args, cwd) => record(['--', node, ...args], { node, cwd }),
+  'a terminal': withOwnRun(false),
+  'the probes of the debugger': withOwnRun(true),
+  async register(node, args, cwd) {
+    // A trace is saved only if the program fails.
+    const options = `--require ${join(dist, 'register.cjs')} --import data:text/javascript,process.exitCode=7`;
+    const env = { ...process.env, NODE_OPTIONS: options, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };
+    const { stdout, signal, code } = await run(node, args, { cwd, env });
+    await expect.poll(() => tracesIn(join(cwd, 'traces'))).toHaveLength(1);
+    return { stdout, stderr: '', signal, code: code === 7 ? 0 : -1, trace: tracesIn(join(cwd, 'traces'))[0] };
+  },
+};
+
+describe.each(nodes)('under Node $version', ({ path: node }) => {
+  const cases = Object.entries(loaders).map(([name, loader], index) => {
+    const all = Object.keys(ways);
+    return { name, loader, ways: isThorough ? all : [all[index % all.length]] };
+  });
+
+  it.each(cases)('$name gets the original source, and its output is instrumented: $ways', async ({ loader, ways: names }) => {
+    const [type, args, output] = loader;
+    const files = filesOf(type);
+    const cwd = writeProject(files);
+    const alone = await run(node, args, { cwd });
+    expect(alone).toEqual({ stdout: expect.stringContaining(output), stderr: '', code: 0, signal: null });
+    for (const name of names) {
+      const { trace, ...traced } = await ways[name](node, args, cwd);
+      expect(traced, name).toEqual(alone);
+      const result = check(trace);
+      expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`], missing: [] });
+      expect(result.names, name).toEqual(expect.arrayContaining(['stuck', expect.stringMatching(/^(?:Db\.)?open$/)]));
+    }
+  });
+});

@@ -1,0 +1,70 @@
+// Writes small projects that use the pinned compilers and loaders, and reads the findings of their traces.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { createCheckReport } from '../../../src/cli/checkReport.ts';
+import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { makeFolder, root } from '../support/runs.ts';
+
+export const tools = join(
+  execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'loaders'], { encoding: 'utf8' }),
+  'node_modules',
+);
+export const tsx = join(root, 'node_modules/tsx/dist/cli.mjs');
+export const tsNode = join(tools, 'ts-node/dist/bin.js');
+export const tsc = join(tools, 'typescript/bin/tsc');
+
+/** Contents by path. Objects are written as JSON. */
+export type Files = Readonly<Record<string, string | object>>;
+
+/** The end of a program. Its call of `stuck` never settles, at the line with the comment. */
+export const hang = `
+async function stuck(ms: number): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve, ms));
+  console.log(/\\w+\\.[cm]?tsx?:\\d+/.exec(new Error().stack!)?.[0]);
+  await new Promise(() => {}); // HERE
+}
+stuck(1);
+`;
+
+/** The packages are installed in the parent folder, so that a project can have a node_modules of its own. */
+export function writeProject(files: Files, hasTools = true): string {
+  const parent = realpathSync(makeFolder());
+  onTestFinished(() => rmSync(parent, { recursive: true, force: true }));
+  if (hasTools) symlinkSync(tools, join(parent, 'node_modules'));
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(parent, 'project', name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
+  }
+  return join(parent, 'project');
+}
+
+/** `file:line` of the comment `// HERE`. */
+export function markedLine(files: Files, mark = '// HERE'): string {
+  const [name, text] = Object.entries(files).find(([, content]) => String(content).includes(mark))!;
+  return `${basename(name)}:${String(text).split(mark)[0].split('\n').length}`;
+}
+
+/** On a busy machine, any program can have these. */
+const timingRules = ['event-loop-blocked', 'slow-await'];
+
+export function check(path: string) {
+  const { trace, damage } = loadTrace(path);
+  const { findings, missing } = createCheckReport(trace, damage);
+  const certain = findings.filter(({ rule }) => !timingRules.includes(rule));
+  return {
+    findings: certain.map(({ rule, place }) => `${rule} ${place && `${basename(place.file)}:${place.line}`}`),
+    messages: certain.map(({ message }) => message),
+    missing,
+    names: trace.lanes.map(({ name }) => name),
+  };
+}
+
+export function tracesIn(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.ctrace'))
+    .map((name) => join(folder, name));
+}

@@ -1,0 +1,73 @@
+// User code that runs without probes, or without its own tool: every report says which code and why.
+
+import { describe, expect, it } from 'vitest';
+import { record } from '../support/record.ts';
+import { commandLine, root, run } from '../support/runs.ts';
+import { check, type Files, tracesIn, writeProject } from './project.ts';
+
+const node = process.execPath;
+const stuck = 'async function stuck() { await new Promise(() => {}); } stuck();';
+
+/** The files, the arguments of `run`, and what is missing. */
+const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]>> = {
+  'a script of node:vm': [
+    { 'app.js': `require('node:vm').runInThisContext('${stuck}', { filename: __dirname + '/plugin.js' });` },
+    ['app.js'],
+    /^Not instrumented: .*plugin\.js, because it runs through node:vm\.$/,
+  ],
+  'the code of --eval': [{ 'app.js': '' }, ['--', node, '-e', stuck], /^Not instrumented: the code of --eval, because/],
+  'a function that declares an inner function twice': [
+    { 'app.js': '\nasync function twice() { function a() {} function a() {} await 1; } twice();' },
+    ['app.js'],
+    /^Not instrumented: twice at .*app\.js:2, because it declares/,
+  ],
+  'syntax that only V8 knows': [
+    { 'app.js': `%IsSmi(1); ${stuck}` },
+    ['--', node, '--allow-natives-syntax', 'app.js'],
+    /^Not instrumented: .*app\.js, because it could not be parsed: /,
+  ],
+  'a plugin of the compiler': [
+    {
+      'package.json': { scripts: { dev: 'ts-node -C ts-patch/compiler app.ts' } },
+      'tsconfig.json': { compilerOptions: { plugins: [{ transform: 'typia/lib/transform' }, { name: 'editor-only' }] } },
+      'app.ts': 'console.log(1);',
+    },
+    ['app.ts'],
+    /^The program ran without typia\/lib\/transform of .*tsconfig\.json\. .*trace-concurrency run -- npm run dev$/,
+  ],
+  'a file that needs a bundler': [
+    { 'package.json': { type: 'module', devDependencies: { 'vite-node': '*' } }, 'a.css': 'a {}', 'app.ts': "import './a.css';" },
+    ['app.ts'],
+    /^The program may need a compiler or loader to start\. .*trace-concurrency run -- npx vite-node app\.ts$/,
+  ],
+  'a tsconfig.json that extends a missing file': [
+    { 'tsconfig.json': { extends: '@tsconfig/missing' }, 'app.ts': 'console.log(1);' },
+    ['app.ts'],
+    /ran without their tsconfig\.json, which could not be read: .*@tsconfig\/missing/,
+  ],
+};
+
+describe('the trace says what is missing', () => {
+  it.each(Object.entries(cases))('for %s', async (_name, [files, args, text]) => {
+    const { trace } = await record(args, { node, cwd: writeProject(files) });
+    expect(check(trace).missing).toEqual([expect.stringMatching(text)]);
+  });
+
+  it('for a file that was loaded before register', async () => {
+    const cwd = writeProject({ 'setup.js': stuck, 'app.js': 'process.exitCode = 1;' });
+    const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };
+    await run(node, ['-r', './setup.js', '-r', `${root}/dist/register.cjs`, 'app.js'], { cwd, env });
+    await expect.poll(() => tracesIn(`${cwd}/traces`)).toHaveLength(1);
+    expect(check(tracesIn(`${cwd}/traces`)[0]).missing).toEqual([
+      expect.stringMatching(/setup\.js, because it was loaded before the tracer/),
+    ]);
+  });
+});
+
+it('the summary and check give no all-clear for a run with code that was not instrumented', async () => {
+  const cwd = writeProject(cases['a script of node:vm'][0]);
+  const { stderr } = await run(node, [commandLine, 'run', '--out', 'run.ctrace', 'app.js'], { cwd });
+  expect(stderr).toMatch(/missing: Not instrumented:\s.*plugin\.js/s);
+  const { stdout } = await run(node, [commandLine, 'check', 'run.ctrace'], { cwd });
+  expect(stdout).toMatch(/No findings in the checked part.*Not instrumented:\s.*plugin\.js/s);
+});
