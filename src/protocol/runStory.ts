@@ -19,6 +19,8 @@ export interface RunStory extends RangeStory {
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
   /** The sentence to show if there are no findings. */
   readonly noFindings: string;
+  /** The first sentences about what is missing from the trace, such as code that was not instrumented. Problems may be missing too. */
+  readonly missing: readonly string[];
   /** Whether the run or a request failed, which may have no finding. */
   readonly hasFailures: boolean;
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */

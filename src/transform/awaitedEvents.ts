@@ -65,7 +65,7 @@ function addChain(chain: CallNode, isWhole: boolean, events: Map<string, Listene
   let emitter: Node = chain;
   while (is(emitter, 'CallExpression')) {
     const callee = unwrap(emitter.callee);
-    const name = lastSegment(is(callee, 'SequenceExpression') ? callee.expressions.at(-1)! : callee)?.name ?? '';
+    const name = lastSegment(callee)?.name ?? '';
     const event = emitter.arguments.find((each) => is(each, 'StringLiteral'));
     if (event === undefined || !listens.test(name)) break;
     if (!events.has(event.value)) names.push(event.value);

@@ -50,12 +50,27 @@ function passedName(node: Node, parent: Node, source: string): string | null {
 export function calleeName(callee: Node): string {
   const node = unwrap(callee);
   if (is(node, 'CallExpression', 'OptionalCallExpression')) return calleeName(node.callee);
-  // Compilers turn the call of an imported function into `(0, module.name)(…)`.
-  if (is(node, 'SequenceExpression')) return lastSegment(node.expressions.at(-1)!)?.name ?? '…';
-  const last = lastSegment(node);
-  if (last === null) return '…';
-  const owner = is(node, 'MemberExpression', 'OptionalMemberExpression') ? lastSegment(unwrap(node.object)) : null;
-  return owner === null ? last.name : `${owner.name}.${last.name}`;
+  const last = sourceName(node);
+  if (last === undefined) return '…';
+  const owner = is(node, 'MemberExpression', 'OptionalMemberExpression') ? sourceName(node.object) : undefined;
+  return owner === undefined ? last : `${owner}.${last}`;
+}
+
+/** The variables in which TypeScript, esbuild, Babel and swc keep a required module. */
+const moduleVariable = /^(?:(\w+)_\d+|import_(\w+?)\d*|_(\w+?)\d*)$/;
+
+/** As {@link lastSegment}, but `assert` for `assert_1.default`, which is what compilers make of a default import. */
+function sourceName(expression: Node): string | undefined {
+  const node = withoutReceiver(expression);
+  const name = lastSegment(node)?.name;
+  const variable = name === 'default' && is(node, 'MemberExpression') && is(node.object, 'Identifier') ? node.object.name : '';
+  return moduleVariable.exec(variable)?.slice(1).find(Boolean) ?? name;
+}
+
+/** Compilers turn the call of an imported function into `(0, module.name)(…)`. */
+function withoutReceiver(expression: Node): Node {
+  const node = unwrap(expression);
+  return is(node, 'SequenceExpression') ? node.expressions.at(-1)! : node;
 }
 
 /** A part of an expression that has a name. */
@@ -64,8 +79,9 @@ export interface NamedPart {
   readonly at: Node;
 }
 
-/** `c` for `a.b.c`. */
-export function lastSegment(node: Node): NamedPart | null {
+/** `c` for `a.b.c` and for `(0, a.c)`. */
+export function lastSegment(expression: Node): NamedPart | null {
+  const node = is(unwrap(expression), 'SequenceExpression') ? withoutReceiver(expression) : expression;
   if (is(node, 'Identifier')) return { name: node.name, at: node };
   if (node.type === 'ThisExpression') return { name: 'this', at: node };
   if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || node.computed) return null;

@@ -31,6 +31,7 @@ export interface Story {
 /** Each is a few pixels wide, so that the pointer can hit it. */
 const binsPerBand = 400;
 const maxParts = 7;
+const maxMissing = 3;
 const minPartShare = 0.01;
 const minLoadingShare = 0.25;
 
@@ -59,6 +60,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
     lastOutput: endsWithReport ? null : lastOutputOf(index),
     noFindings: failure ?? describeNoFindings(trace),
+    missing: trace.header.gaps.slice(0, maxMissing),
     hasFailures: failure !== null,
     program: binSteps(programSteps(index), binNs),
     path: binSteps(path, binNs),
@@ -84,6 +86,7 @@ function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefin
 function describeNoFindings({ header, tasks }: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (header.level !== 'full') return t('No problems found. Some can be found only at the recording level "full".');
+  if (header.gaps.length > 0) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

@@ -11,12 +11,16 @@ import { storySections } from './storySections.ts';
 /** @param story - null while the trace is being analyzed */
 export function runPage(story: RunStory | null, actions: StoryActions, hint: Child): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
-  const check = story.hasFailures ? null : element('span', { 'aria-hidden': 'true' }, '✓ ');
   return [
     pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
-    story.findingCount > 0 ? null : section(t('Findings'), null, element('p', {}, check, story.noFindings)),
+    story.findingCount > 0 ? null : noFindingsSection(story),
     ...storySections(story, actions, hint),
   ];
+}
+
+function noFindingsSection({ noFindings, missing, hasFailures }: RunStory): Child {
+  const check = hasFailures || missing.length > 0 ? null : element('span', { 'aria-hidden': 'true' }, '✓ ');
+  return section(t('Findings'), null, element('p', {}, check, noFindings), ...missing.map((text) => element('p', { class: 'dim' }, text)));
 }
 
 function outputLink({ lastOutput }: RunStory, { select }: StoryActions): Child {
