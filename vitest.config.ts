@@ -1,4 +1,4 @@
-// How the suites run: one file at a time where they start processes and browsers, so that a 2-core machine is enough.
+// What all suites have in common: time limits, the seed, and two workers, so that a 2-core machine is enough.
 
 import { defineConfig } from 'vitest/config';
 
@@ -6,6 +6,7 @@ export default defineConfig({
   test: {
     include: ['**/*.test.ts'],
     exclude: ['**/node_modules/**', 'test/programs/**', 'test/fixtures/**'],
+    setupFiles: ['test/support/setup.ts'],
     // Long enough for a slow machine that is busy with other work.
     testTimeout: 180_000,
     hookTimeout: 300_000,

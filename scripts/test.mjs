@@ -14,12 +14,12 @@ import { findOrInstall } from './systemPrograms.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
 /** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. Rows take about equally long. */
-const rows = [['unit', 'e2e'], ['architecture', 'templates', 'ui'], ['vscode']];
+const rows = [['e2e'], ['architecture', 'unit', 'templates', 'ui'], ['vscode']];
 const suites = rows.flat();
 /** Suites whose files run one by one: vscode tests share one window. */
 const oneFileAtATime = new Set(['vscode']);
-/** Suites whose failed tests run once more, because real processes, browsers and editors can time out on a busy machine. */
-const retriedSuites = new Set(['unit', 'e2e', 'templates', 'ui', 'vscode']);
+/** Suites whose failed tests run once more: VS Code can lose a key or a click when it moves the focus by itself. */
+const retriedSuites = new Set(['vscode']);
 
 /** Returns `vscode` for `vscode/runs`. */
 function suiteOf(name) {
@@ -27,11 +27,11 @@ function suiteOf(name) {
 }
 
 /** Resolves with the exit code of vitest. Its output is piped, because two suites can't both draw on the same terminal. */
-async function vitest(name, env) {
-  const order = oneFileAtATime.has(suiteOf(name)) ? ['--no-file-parallelism'] : [];
-  const retries = retriedSuites.has(suiteOf(name)) ? ['--retry=1'] : [];
-  const output = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(name)}`];
-  const files = [`test/${name}`, '--dir', `test/${suiteOf(name)}`];
+async function vitest(suite, names, env) {
+  const order = oneFileAtATime.has(suite) ? ['--no-file-parallelism'] : [];
+  const retries = retriedSuites.has(suite) ? ['--retry=1'] : [];
+  const output = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
+  const files = [...names.map((name) => `test/${name}`), '--dir', `test/${suite}`];
   const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...order, ...retries, ...output], {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -42,18 +42,19 @@ async function vitest(name, env) {
   return code;
 }
 
-async function run(name, env) {
+/** `names`: the suite itself, or paths in it. */
+async function runSuite(suite, names, env) {
   const startedMs = performance.now();
-  const results = readResults(name, await vitest(name, env));
+  const results = readResults(suite, names, await vitest(suite, names, env));
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   const { passed, skipped, failed } = results;
-  console.log(`${name}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
+  console.log(`${suite}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
   return results;
 }
 
-async function runInSequence(names, env) {
+async function runRow(row, namesBySuite, env) {
   const results = [];
-  for (const name of names) results.push(await run(name, env));
+  for (const suite of row) if (namesBySuite.has(suite)) results.push(await runSuite(suite, namesBySuite.get(suite), env));
   return results;
 }
 
@@ -62,27 +63,22 @@ async function runAll() {
   const selected = requested.length > 0 ? requested : suites;
   const unknown = selected.find((name) => !suites.includes(suiteOf(name)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${suites.join(', ')}, or a path under one of them.`);
+  const namesBySuite = Map.groupBy(selected, suiteOf);
   const nodes = ensureNodes();
   const env = { ...process.env, CHROMIUM_PATH: ensureChromium(), NODE_22: nodes[22], NODE_26: nodes[26] };
-  if (selected.some((name) => suiteOf(name) === 'vscode')) ensureVscode();
-  if (selected.some((name) => suiteOf(name) === 'templates')) findOrInstall(['redis-server'], 'redis-server');
+  if (namesBySuite.has('vscode')) ensureVscode();
+  if (namesBySuite.has('templates')) findOrInstall(['redis-server'], 'redis-server');
   rmSync(dirname(reportOf('all')), { recursive: true, force: true });
   mkdirSync(dirname(reportOf('all')), { recursive: true });
-  const results = await Promise.all(
-    rows.map((row) =>
-      runInSequence(
-        selected.filter((name) => row.includes(suiteOf(name))),
-        env,
-      ),
-    ),
-  );
-  return results.flat();
+  return (await Promise.all(rows.map((row) => runRow(row, namesBySuite, env)))).flat();
 }
 
 const results = await runAll().catch((error) => [{ passed: 0, failed: suites.length, failures: [String(error)], repeated: [] }]);
 const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
+const repeated = results.flatMap((result) => result.repeated);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
-for (const text of results.flatMap(({ repeated }) => repeated)) console.log(`passed only when it was repeated: ${text}`);
+console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests of ${[...retriedSuites].join(', ')} get`);
+for (const text of repeated) console.log(`passed only when it was repeated: ${text}`);
 for (const text of results.flatMap(({ failures }) => failures)) console.log(`failed: ${text}`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

@@ -5,8 +5,8 @@ import { relative } from 'node:path';
 
 const folder = 'build/tests';
 
-export function reportOf(name) {
-  return `${folder}/${name.replaceAll('/', '-')}.json`;
+export function reportOf(suite) {
+  return `${folder}/${suite}.json`;
 }
 
 /** The test files whose paths start with `test/` and this name. */
@@ -16,11 +16,18 @@ function testFilesOf(name) {
   );
 }
 
-/** Returns the tests of a report as { name, status, error }. A file that failed to load counts as one failed test. */
+/**
+ * Returns the tests of a report as { name, status, error }. A file that failed to load counts as one failed test.
+ * A passed test has an error if its first attempt failed. A test that is repeated outside of vitest reports that as `meta.firstError`.
+ */
 function testsOf(report) {
   return report.testResults.flatMap((file) =>
     file.assertionResults.length > 0
-      ? file.assertionResults.map((test) => ({ name: test.fullName, status: test.status, error: indent(test.failureMessages.join('\n')) }))
+      ? file.assertionResults.map(({ fullName, status, failureMessages, meta }) => ({
+          name: fullName,
+          status,
+          error: indent(failureMessages.concat(meta?.firstError ?? []).join('\n')),
+        }))
       : [{ name: file.name, status: 'failed', error: indent(file.message ?? '') }],
   );
 }
@@ -41,30 +48,31 @@ function readSkipReasons() {
 
 /**
  * Returns the counts of a suite, and a text for each failed and each repeated test.
- * `exitCode`: of vitest, which also reports errors outside of tests.
+ * `names`: the suite itself, or paths in it. `exitCode`: of vitest, which also reports errors outside of tests.
  */
-export function readResults(name, exitCode) {
-  const files = testFilesOf(name);
-  if (!existsSync(reportOf(name)) || files.length === 0) {
-    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${name}: did not start`], repeated: [] };
+export function readResults(suite, names, exitCode) {
+  const files = [...new Set(names.flatMap(testFilesOf))];
+  if (!existsSync(reportOf(suite))) {
+    return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start`], repeated: [] };
   }
-  const report = JSON.parse(readFileSync(reportOf(name), 'utf8'));
+  const report = JSON.parse(readFileSync(reportOf(suite), 'utf8'));
   const reported = new Set(report.testResults.map((file) => relative('test', file.name)));
   const missing = files
     .filter((file) => !reported.has(file))
+    .concat(names.filter((name) => testFilesOf(name).length === 0))
     .map((file) => ({ name: `${file} has no results`, status: 'failed', error: '' }));
   const tests = [...testsOf(report), ...missing];
   const skipReasons = readSkipReasons();
   const passed = tests.filter((test) => test.status === 'passed');
   const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && skipReasons.has(test.name));
   const failed = tests.filter((test) => !passed.includes(test) && !skipped.includes(test));
-  const failures = failed.map((test) => `${name}: ${test.name}${test.error}`);
-  if (exitCode !== 0 && failed.length === 0) failures.push(`${name}: an error outside of the tests, see the output above`);
+  const failures = failed.map((test) => `${suite}: ${test.name}${test.error}`);
+  if (exitCode !== 0 && failed.length === 0) failures.push(`${suite}: an error outside of the tests, see the output above`);
   return {
     passed: passed.length,
     skipped: skipped.length,
     failed: failures.length,
     failures,
-    repeated: passed.filter((test) => test.error !== '').map((test) => `${name}: ${test.name}${test.error}`),
+    repeated: passed.filter((test) => test.error !== '').map((test) => `${suite}: ${test.name}${test.error}`),
   };
 }

@@ -30,8 +30,10 @@ describe('static checks', () => {
     expect(run('@biomejs/biome/bin/biome', ['check', '--error-on-warnings', '.'])).toBe('');
   });
 
-  it('the TypeScript compiler reports no errors', () => {
-    expect(run('typescript/bin/tsc', ['-b'])).toBe('');
+  // `npm run types` also checks the tests. The suite `templates` checks each template with its own configuration.
+  it('the TypeScript compiler reports no errors in the source', () => {
+    const projects = components.filter((component) => existsSync(join(root, component, 'tsconfig.json')));
+    expect(run('typescript/bin/tsc', ['-b', ...projects])).toBe('');
   });
 
   it('Knip reports no unused code or dependencies', () => {

@@ -57,10 +57,11 @@ describe('extension', () => {
   }, 660_000);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each([...hostTests, ...findingTests, ...limitTests, ...agentTests].map(({ name }) => name))('%s', (name) => {
+  // The extension host has already repeated a failed test.
+  it.for([...hostTests, ...findingTests, ...limitTests, ...agentTests].map(({ name }) => name))('%s', { retry: 0 }, (name, { task }) => {
     const result = report?.results.find((one) => one.name === name);
     expect(result, 'the test did not run').toBeDefined();
-    if (result?.firstError != null) console.log(`${name}: passed on the second attempt. First error: ${result.firstError}`);
+    Object.assign(task.meta, { firstError: result?.firstError });
     expect(result?.error).toBeNull();
   });
 });

@@ -50,7 +50,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await workbench.command('View: Close All Editors');
   });
 
-  // It needs another reload. test/unit/host/runProcesses.test.ts kills the parent of a run without VS Code.
+  // It needs another reload. test/e2e/host/runProcesses.test.ts kills the parent of a run without VS Code.
   if (isThorough)
     it('all processes of a run end and its trace is complete if the extension host is killed', async () => {
       const pids = await startProcessTree();

@@ -31,7 +31,7 @@ export async function run(): Promise<void> {
   for (const test of [...hostTests, ...findingTests, ...limitTests, ...agentTests]) {
     const startedAt = Date.now();
     const first = await runTest(test, workspace);
-    // Failed tests run once more, as in scripts/test.mjs.
+    // Failed tests run once more, like the other tests in VS Code. scripts/test.mjs lists them.
     const error = first === null ? null : await runTest(test, workspace);
     results.push({ name: test.name, error, firstError: first, ms: Date.now() - startedAt });
     // Write the report after each test, in case the extension host crashes.

@@ -9,7 +9,7 @@ import { pauseRecording } from '../../../src/host/pauseAndResume.ts';
 import { readManifest } from '../../../src/host/readRecordedRun.ts';
 import { listSegments, makeRunFolder, removeRunFolder, writeManifest } from '../../../src/host/runFolder.ts';
 import { manifestFileName } from '../../../src/model/launch.ts';
-import { makeTemporaryFolder, manifest } from './recordedFolder.ts';
+import { makeTemporaryFolder, manifest } from '../../unit/host/recordedFolder.ts';
 
 const now = new Date(2026, 10, 21, 9, 15, 30);
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
-import type { Line } from './recordLines.ts';
-import { toText } from './recordLines.ts';
+import type { Line } from '../../unit/tracer/recordLines.ts';
+import { toText } from '../../unit/tracer/recordLines.ts';
 import { runsUnder, type TracedOptions } from './tracedProgram.ts';
 
 /** The records from the first promise on, without strings, spans, source files and the end. */

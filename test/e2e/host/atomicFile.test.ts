@@ -5,7 +5,7 @@ import { closeSync, lstatSync, mkdirSync, openSync, readdirSync, readFileSync, w
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createVerifiedWriter, writePrivateFile } from '../../../src/host/atomicFile.ts';
-import { makeTemporaryFolder } from './recordedFolder.ts';
+import { makeTemporaryFolder } from '../../unit/host/recordedFolder.ts';
 
 function* failing(): Generator<Uint8Array> {
   yield Buffer.from('half');

@@ -7,7 +7,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isRunning } from '../../../src/host/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
-import { commandLine, makeFolder, startCli, traces } from './commandLine.ts';
+import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const timeout = 120_000;
 vi.setConfig({ testTimeout: 2 * timeout });

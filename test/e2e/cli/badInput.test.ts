@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/container.ts';
 import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/encodeContainer.ts';
 import { testManifest } from '../../support/recordStream.ts';
-import { commandLine, makeFolder, type ProcessResult, runCli } from './commandLine.ts';
+import { commandLine, makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 
 const work = 'async function step(n) { await null; return n }\nfor (let i = 0; i < 4000; i++) await step(i);\nsetTimeout(() => {}, 30)';
 let validTrace: Buffer;

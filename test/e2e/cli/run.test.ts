@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { commandLine, makeFolder, runCli, runNode, start, startCli, traces } from './commandLine.ts';
+import { commandLine, makeFolder, runCli, runNode, start, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const printsSignals = `
   let count = 0;

@@ -26,6 +26,6 @@ it.each([
   ['loops that read a store', 'let storage; …', 'async function f#(jobs) { for (const job of jobs) log(storage.getStore()); }'],
   ['functions that run once', '…', 'let n# = 0; async function f#x() { n# += await g(); } f#x();'],
 ])('twice as many %s need twice the work', (_, outer, part) => {
-  const args = ['--input-type=module', '-e', printGrowth, new URL('./instrument.ts', import.meta.url).href, outer, part];
+  const args = ['--input-type=module', '-e', printGrowth, new URL('../../unit/transform/instrument.ts', import.meta.url).href, outer, part];
   expect(Number(execFileSync(process.execPath, args, { encoding: 'utf8', env: withCompileCache }))).toBeCloseTo(2, 1);
 });

@@ -17,7 +17,7 @@ export interface Bundles {
 export function buildBundles(): Bundles {
   const folder = mkdtempSync(join(tmpdir(), 'loading-bundles-'));
   const entries = {
-    preload: 'test/unit/tracer/loading/loadingPreload.ts',
+    preload: 'test/e2e/tracer/loading/loadingPreload.ts',
     transform: 'src/transform/transform.ts',
     resolve: 'src/resolve/resolve.ts',
   };

@@ -22,8 +22,8 @@ import { isReported, readTrigger } from '../../../src/host/flight/triggerFiles.t
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import { listSegments, removeRunFolder, writeManifest } from '../../../src/host/runFolder.ts';
 import { valueOrNull } from '../../../src/host/valueOrNull.ts';
-import { runCli } from '../cli/commandLine.ts';
-import { makeTemporaryFolder, manifest, writeRunFolder } from './recordedFolder.ts';
+import { runCli } from '../../unit/cli/commandLine.ts';
+import { makeTemporaryFolder, manifest, writeRunFolder } from '../../unit/host/recordedFolder.ts';
 
 const writeTwoThreads = (): string => writeRunFolder([1, 2].map((pid) => ({ pid, startNs: pid, frames: [Uint8Array.of(pid, 0, 0, 0)] })));
 

@@ -11,7 +11,7 @@ import { SegmentFile } from '../../../src/tracer/recording/segmentFile.ts';
 import { SegmentWriter } from '../../../src/tracer/recording/segmentWriter.ts';
 import { createWorkerSegment } from '../../../src/tracer/recording/workerSegment.ts';
 import { testManifest } from '../../support/recordStream.ts';
-import { makeTemporaryFolder } from '../host/recordedFolder.ts';
+import { makeTemporaryFolder } from '../../unit/host/recordedFolder.ts';
 
 const { runId } = testManifest;
 const frame = new Uint8Array(16);

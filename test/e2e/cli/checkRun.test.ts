@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { checkRun } from '../../../src/cli/checkRun.ts';
 import { replayRun } from '../../../src/host/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
-import { makeFolder, runCli } from './commandLine.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 const program = `process.on('unhandledRejection', () => {});
 const fail = (message) => { Promise.reject(new Error(message)); return new Promise(setImmediate); };

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { fuzzedTrace } from '../../support/fuzz/fuzzedTrace.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
-import { commandLine } from '../cli/commandLine.ts';
+import { seed as runSeed } from '../../support/seed.ts';
+import { isThorough } from '../../support/thorough.ts';
+import { commandLine } from '../../unit/cli/commandLine.ts';
 
 const program = `
 import { Worker } from 'node:worker_threads';
@@ -17,8 +19,8 @@ await Promise.all([step(1), step(2), new Promise((resolve) => setTimeout(resolve
 worker.postMessage('hello');
 await new Promise((resolve) => worker.once('message', resolve));
 `;
-const fixedSeeds = Array.from({ length: 30 }, (_, seed) => seed);
-const randomSeeds = Array.from({ length: 6 }, () => Math.floor(Math.random() * 1e9));
+const count = isThorough ? 36 : 10;
+const seeds = Array.from({ length: count }, (_, index) => runSeed + index);
 const reader = new LimitedReader({ cpuMs: 10_000, mb: 1500 });
 let recorded: Uint8Array;
 
@@ -32,7 +34,7 @@ beforeAll(() => {
 afterAll(() => reader.close());
 
 it('every reader finishes random and damaged traces, with a result or a clear error', async () => {
-  for (const seed of [...fixedSeeds, ...randomSeeds]) {
+  for (const seed of seeds) {
     const problems = await reader.read(fuzzedTrace(seed, [recorded], 20_000));
     expect(problems, `seed ${seed}`).toEqual([]);
   }

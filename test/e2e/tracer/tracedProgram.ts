@@ -9,7 +9,7 @@ import { writeManifest } from '../../../src/host/runFolder.ts';
 import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/launch.ts';
 import type { LevelOption } from '../../../src/model/levels.ts';
 import { testManifest } from '../../support/recordStream.ts';
-import { type Line, readLines } from './recordLines.ts';
+import { type Line, readLines } from '../../unit/tracer/recordLines.ts';
 
 interface Segment {
   readonly file: string;

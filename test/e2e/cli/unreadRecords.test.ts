@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { denseTrace } from '../../support/dense/denseTrace.ts';
-import { makeFolder, runCli } from './commandLine.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 const makeTrace = (): string => makeFolder({ 'a.ctrace': denseTrace(denseKinds.mark['unhandled rejections']!, 600_000) });
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
-import { makeFolder, type ProcessResult, runCli } from './commandLine.ts';
+import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 
 const failing = `
 process.on('unhandledRejection', () => { process.exitCode = 13; });

@@ -1,7 +1,7 @@
 // What the launcher finds out while a program runs, because the threads of the program can't: limits of ended threads, and untraced processes.
 
 import { describe, expect, it } from 'vitest';
-import { makeFolder, runCli } from './commandLine.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 /** The gaps in the summary of a run. */
 async function gapsOf(folder: string, ...args: readonly string[]): Promise<unknown> {

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { commandLine, makeFolder, runCli, start, startCli } from './commandLine.ts';
+import { commandLine, makeFolder, runCli, start, startCli } from '../../unit/cli/commandLine.ts';
 
 interface Info {
   readonly counts: { readonly tasks: number };

@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { findWriters } from '../../../src/host/runProcesses.ts';
 import { isRunning, liveWriters } from '../../../src/host/writers.ts';
 import { readRun } from '../../../src/model/recordedRun.ts';
-import { writeRunFolder } from './recordedFolder.ts';
+import { writeRunFolder } from '../../unit/host/recordedFolder.ts';
 
 const commandLine = join(import.meta.dirname, '../../../dist/cli.cjs');
 

@@ -3,7 +3,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { commandLine, makeFolder, runCli, start, traces } from './commandLine.ts';
+import { commandLine, makeFolder, runCli, start, traces } from '../../unit/cli/commandLine.ts';
 
 const listsModes = `
   import { readdirSync, statSync } from 'node:fs';

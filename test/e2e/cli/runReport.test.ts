@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { widthOf } from '../../../src/cli/printable.ts';
 import { reportRun } from '../../../src/cli/runReport.ts';
-import { makeFolder, runCli } from './commandLine.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 /** Eight functions that never settle, and an uncaught error. */
 const failing = `

@@ -1,7 +1,7 @@
 // What `find` says if no trace has the trace id.
 
 import { expect, it } from 'vitest';
-import { makeFolder, runCli } from './commandLine.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 it('says that a request may be missing because its server was under load', async () => {
   const { stdout, stderr, code } = await runCli(makeFolder(), 'find', 'da487adfe0246bc7a6460938cca73d15', '.');

@@ -8,7 +8,7 @@ import { canBeTraced } from '../../../src/host/nodeVersion.ts';
 import { programEnvironment } from '../../../src/host/programEnvironment.ts';
 import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/launch.ts';
 import { nodes } from '../../support/nodes.ts';
-import { makeTemporaryFolder } from './recordedFolder.ts';
+import { makeTemporaryFolder } from '../../unit/host/recordedFolder.ts';
 
 function contractWith(preload: string, nodeOptions: string | null): LaunchContract {
   return {
