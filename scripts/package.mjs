@@ -6,11 +6,14 @@
 // Both contain the native addon for this platform if it could be built. On other platforms, the first one uses buffered recording.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 /** Maximum size of the package, on every platform. */
 const maxBytes = 3 * 1024 * 1024;
+const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
 
 const { target } = parseArgs({ options: { target: { type: 'string' } } }).values;
 const here = `${process.platform}-${process.arch}`;
@@ -18,21 +21,28 @@ if (target !== undefined && target !== here) throw new Error(`--target ${target}
 if (target !== undefined && !existsSync('dist/native')) throw new Error(`The addon for ${target} was not built: see npm run build.`);
 const packed = `build/trace-concurrency${target === undefined ? '' : `-${target}`}.vsix`;
 mkdirSync('build', { recursive: true });
-execFileSync(
-  process.execPath,
-  [
-    'node_modules/@vscode/vsce/vsce',
-    'package',
-    '--no-dependencies',
-    '--allow-missing-repository',
-    '--skip-license',
-    '--no-rewrite-relative-links',
-    ...(target === undefined ? [] : ['--target', target]),
-    '-o',
-    packed,
-  ],
-  { stdio: ['ignore', 'ignore', 'inherit'] },
-);
+// vsce matches every file of its folder against .vscodeignore, so it gets a copy without the folders that have most files.
+const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-package-'));
+try {
+  for (const name of readdirSync('.')) if (!largeFolders.includes(name)) cpSync(name, join(copy, name), { recursive: true });
+  execFileSync(
+    process.execPath,
+    [
+      resolve('node_modules/@vscode/vsce/vsce'),
+      'package',
+      '--no-dependencies',
+      '--allow-missing-repository',
+      '--skip-license',
+      '--no-rewrite-relative-links',
+      ...(target === undefined ? [] : ['--target', target]),
+      '-o',
+      resolve(packed),
+    ],
+    { cwd: copy, stdio: ['ignore', 'ignore', 'inherit'] },
+  );
+} finally {
+  rmSync(copy, { recursive: true });
+}
 const { size } = statSync(packed);
 console.log(`${packed}: ${(size / 1024).toFixed(0)} KiB`);
 if (size > maxBytes) throw new Error(`The package has ${size} bytes; the maximum is ${maxBytes}.`);

@@ -38,7 +38,8 @@ const files = {
     server.listen(0, '127.0.0.1', () => {
       if (process.argv[2]) process.setuid(process.argv[2]);
       console.log('port', server.address().port);
-    });`,
+    });
+    exports.block = block;`,
   'family.cjs': `
     console.log(Object.keys(require.cache).length, process.listenerCount('SIGURG'));
     new (require('worker_threads').Worker)('(async function inWorker() {})()', { eval: true });
@@ -80,21 +81,22 @@ const childOf = ({ child }: Running): number => listProcesses().find(({ parentPi
 
 describe('a program under register', () => {
   it('saves a trace with its trigger for a slow request, a stall, an error and the signal, and continues', async () => {
-    const cwd = makeFolder(files);
-    const server = startRegistered(cwd, '--save-on slow-request=250ms,stall=300ms,error,signal');
+    // The stall is the first turn of the event loop. On a busy machine, any turn before it could last long enough to be the trigger.
+    const cwd = makeFolder({ ...files, 'stalling.cjs': "setImmediate(require('./server.cjs').block);" });
+    const server = startRegistered(cwd, '--save-on slow-request=250ms,stall=300ms,error,signal', ['stalling.cjs']);
+    await server.output('port');
+    const stall = await savedOn(cwd, 'stall');
     void request(server, '/hang');
     await request(server, '/slow', { traceparent: `00-${traceId}-00f067aa0ba902b7-01`, tracestate: 'vendor=secret' });
-    for (const path of ['/block', '/reject']) await request(server, path);
-    const [slow, stall, error] = await Promise.all(['slow-request', 'stall', 'error'].map((kind) => savedOn(cwd, kind)));
+    await request(server, '/reject');
+    const [slow, error] = await Promise.all(['slow-request', 'error'].map((kind) => savedOn(cwd, kind)));
     expect(slow.header).toMatchObject({ ended: null, gaps: [], trigger: { kind: 'slow-request', detail: 'GET /slow' } });
     const index = new TraceIndex(slow);
     const [found] = findMatches(index, parseQuery(traceId) as Query).flatMap(({ items }) => [...items]);
     expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    const findings = collectFindings(stall).filter(
-      ({ id, rule }) => rule !== 'unhandled-rejection' && rule !== 'slow-await' && id !== 'openRequest GET /hang',
-    );
+    const findings = collectFindings(stall);
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');

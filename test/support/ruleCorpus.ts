@@ -22,15 +22,6 @@ export const corpus: readonly string[] = readdirSync(corpusFolder).flatMap((rule
     .map((file) => `${rule}/${file}`),
 );
 
-/** A busy machine can make any program slow, and each stopped program has open handles, so these rules may report any program. */
-const incidentalRules: ReadonlySet<string> = new Set([
-  'keeps-process-open',
-  'event-loop-blocked',
-  'slow-await',
-  'sequential-awaits',
-  'pool-size',
-  'chatty-messages',
-]);
 /** The first line of a program that needs options. */
 const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
 /** What a program prints when it hangs. */
@@ -45,8 +36,10 @@ export interface Verdict {
   readonly unexpected: readonly string[];
 }
 
-export async function checkProgram(program: string, node: string = process.execPath): Promise<Verdict> {
-  const findings = (await findingsOf(program, node)).filter(({ rule }) => !incidentalRules.has(rule) || program.startsWith(`${rule}/`));
+/** Judges the findings of all rules. `isExcused` selects those to ignore; it is not asked about the rule that the program is written for. */
+export async function checkProgram(program: string, node = process.execPath, isExcused = (_: Finding) => false): Promise<Verdict> {
+  const all = await findingsOf(program, node);
+  const findings = all.filter((finding) => program.startsWith(`${finding.rule}/`) || !isExcused(finding));
   const actual = findings.map(({ location, rule, message }) => `${location?.line}: ${rule}: ${translateText(message)}`);
   const expected = announcedIn(program);
   const found = expected.filter((pattern) => actual.slice(0, Math.max(3, expected.length)).some((text) => matches(text, pattern)));

@@ -6,12 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
+import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { isThorough } from '../support/thorough.ts';
+import { isVerified, markAsVerified } from './verified.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
 
@@ -37,8 +39,6 @@ const stressTests = [
 /** Their examples take long, so they run only once, traced. */
 const longExamples = isThorough ? [] : ['raft', 'fetch'];
 
-/** A busy machine can make any program slow. */
-const timingRules = ['event-loop-blocked', 'slow-await', 'sequential-awaits', 'pool-size', 'chatty-messages'];
 /** These examples cut connections on purpose, and one origin of `fetch` never responds. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
@@ -67,7 +67,8 @@ async function createProject(id: string, project: string, files: Template['files
   installations.set(key, project);
 }
 
-describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({ id, firstFile, start, files }) => {
+describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', (template) => {
+  const { id, firstFile, start, files } = template;
   const parent = mkdtempSync(join(projects, `${id}-`));
   const project = join(parent, 'my-project');
   const isLab = files.some(({ path }) => path.startsWith('exercises/'));
@@ -81,6 +82,18 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     });
   const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
     run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
+
+  /** Whether to run the checks that use nothing of the product. Their results stay the same until the template changes. */
+  const checksItself = isThorough || !isVerified(template);
+  const ownChecks = { declared: 0, passed: 0 };
+  const itself = (name: string, check: (context: TestContext) => Promise<unknown>): void => {
+    if (!checksItself) return;
+    ownChecks.declared++;
+    it(name, async (context) => {
+      await check(context);
+      if (++ownChecks.passed === ownChecks.declared) markAsVerified(template);
+    });
+  };
 
   beforeAll(() => createProject(id, project, files));
 
@@ -101,11 +114,11 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     expect(Object.keys(vulnerabilities)).toEqual([]);
   });
 
-  it('passes its type check', async () => {
+  itself('passes its type check', async () => {
     await inProject(process.execPath, 'node_modules/typescript/bin/tsc', '--noEmit');
   });
 
-  it('passes its tests', async () => {
+  itself('passes its tests', async () => {
     await runTests('test');
   });
 
@@ -127,12 +140,12 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
     };
     // No check reads the waits, which are many.
     check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
-    const allowed = timingRules.concat(intendedFindings[id] ?? []);
-    expect(collectFindings(loaded).filter(({ rule }) => !allowed.includes(rule))).toEqual([]);
+    const findings = collectFindings(loaded).filter((finding) => !isCausedBySlowMachine(finding));
+    expect(findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule))).toEqual([]);
   });
 
   if (isLab) {
-    it('compares its variants, and each README names all of them', async () => {
+    itself('compares its variants, and each README names all of them', async () => {
       const { stdout } = await inProject('npm', 'start');
       const variants = stdout.match(/^[a-z\d-]+(?= {2})/gm) ?? [];
       expect(variants.length).toBeGreaterThan(10);
@@ -145,7 +158,7 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
       }
     });
 
-    it('has exercises that each fail until they are solved', async () => {
+    itself('has exercises that each fail until they are solved', async () => {
       const tests = files.map(({ path }) => path).filter((path) => /^exercises\/.*\.test\.ts$/.test(path));
       for (const test of tests) {
         // Without --test, a file that can't be loaded reports no failed test.
@@ -157,12 +170,12 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', ({
   }
 
   if (id === 'fetch') {
-    it('passes its tests with Redis', async (context) => {
+    itself('passes its tests with Redis', async (context) => {
       if (spawnSync('redis-server', ['--version']).error) return context.skip('redis-server is not installed');
       await runTests('test:redis');
     });
 
-    it('fetches the same URLs in five ways', async () => {
+    itself('fetches the same URLs in five ways', async () => {
       const { stdout } = await inProject('npm', 'run', 'compare', '--', '23');
       expect(stdout.match(/^[a-z ]+ 23 /gm)).toHaveLength(5);
     });

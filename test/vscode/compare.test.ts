@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { commandLine, run } from '../e2e/support/runs.ts';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -50,7 +50,7 @@ it('Compare Traces… shows a swap, which leads to its source line and to its wa
 
 it('Compare… in the header of a timeline asks only for the other run', async () => {
   const { page } = workbench;
-  await workbench.command('View: Close All Editors');
+  await closeEditors(workbench);
   await workbench.command('Trace Concurrency: Open Latest Timeline');
   await (await workbench.timeline()).getByRole('button', { name: 'Compare…' }).click();
   await page.getByPlaceholder('Select the run to compare with').waitFor();

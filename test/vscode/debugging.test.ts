@@ -6,7 +6,7 @@ import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { root } from '../support/vscode/server.ts';
-import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -144,7 +144,7 @@ describe('a debug session', () => {
 
 describe('recording in the debugger', () => {
   it('shows the original JavaScript, and creates a new run at a restart', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('short.js');
     await workbench.command('Debug Current File with Timeline');
     await waitForStop('short');

@@ -10,7 +10,7 @@ import { isRunning } from '../../src/host/writers.ts';
 import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { root } from '../support/vscode/server.ts';
-import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../support/vscode/workspaceFiles.ts';
@@ -31,7 +31,7 @@ describe('external runs', () => {
       await workbench.open('family.ts');
       await workbench.command('Trace Concurrency: Run Current File');
       await isRecording(await workbench.timeline());
-      await workbench.command('View: Close All Editors');
+      await closeEditors(workbench);
       const pids = await waitForPids(workspace);
 
       const other = await workbench.openWorkspace(workspace);

@@ -4,7 +4,7 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -92,7 +92,7 @@ describe('findings', () => {
   });
 
   it('Ctrl+Alt+J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('wrong.ts');
     await goToLine(11);
     await workbench.page.keyboard.press('Control+Alt+J');
@@ -105,7 +105,7 @@ describe('findings', () => {
   });
 
   it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.command('Trace Concurrency: Open Latest Timeline');
     await workbench.timeline();
     // Quick Open lists the timeline under the same name.
@@ -129,7 +129,7 @@ describe('findings', () => {
   });
 
   it('the source shows the times of the last run, which lead to the timeline, until it is edited', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('wrong.ts');
     const lens = (text: string | RegExp): Locator => workbench.page.locator('.codelens-decoration', { hasText: text }).first();
     const hint = workbench.page.locator('.view-line', { hasText: /sleep\(5\);\s*waited\s[\d.]+\sm?s/ });

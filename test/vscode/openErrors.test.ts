@@ -4,9 +4,10 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { onlyThorough } from '../support/thorough.ts';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
-import { configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -60,7 +61,7 @@ describe('error messages', () => {
     await workbench.open('two words.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('refers to the terminal if a program can’t be started', async () => {
@@ -75,7 +76,7 @@ describe('error messages', () => {
     expect(await timeline.locator('.box').innerText()).toMatch(/No trace was recorded[\s\S]*See the terminal/);
     await workbench.takeScreenshot('not-started');
     await configure(workbench, {});
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('shows the error of a program that fails immediately', async () => {
@@ -84,7 +85,7 @@ describe('error messages', () => {
     const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
     await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
     await workbench.takeScreenshot('failed-program');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('opens the first part of a truncated trace and reports what is missing', async () => {
@@ -93,7 +94,7 @@ describe('error messages', () => {
     expect(await timeline.locator('.notice').innerText()).toMatch(/damaged|missing|cut/);
     await timeline.locator('.labels .row').first().waitFor();
     await workbench.takeScreenshot('half');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('restores the timeline after its webview was reloaded', async () => {
@@ -103,7 +104,7 @@ describe('error messages', () => {
     await workbench.command('Developer: Reload Webviews');
     await waitFor(() => before.isDetached(), 'the webview to close');
     await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
@@ -123,18 +124,18 @@ describe('error messages', () => {
     rmSync(triggerFile);
     await timeline.locator('.retry').click();
     await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it.each([
     ['broken.ctrace', /expected a trace[\s\S]*Run the program again/],
-    ['empty.ctrace', /empty file[\s\S]*Run the program again/],
-  ])('explains why %s can’t be opened and what to do', async (name, expected) => {
+    ...onlyThorough(['empty.ctrace', /empty file[\s\S]*Run the program again/]),
+  ] as const)('explains why %s can’t be opened and what to do', async (name, expected) => {
     await workbench.open(name);
     const timeline = await workbench.timeline('[data-state=unreadable]');
     expect(await timeline.locator('.box').innerText()).toMatch(expected);
     await workbench.takeScreenshot(name);
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('keeps showing a deleted trace until it is opened again', async () => {
@@ -142,7 +143,7 @@ describe('error messages', () => {
     const timeline = await workbench.timeline();
     rmSync(join(workspace, 'given.ctrace'));
     await selectWithKeys(timeline, 'greet');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.command('View: Reopen Closed Editor');
     const again = await workbench.timeline('[data-state=unreadable]');
     expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);

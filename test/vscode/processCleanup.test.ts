@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { isRunning } from '../../src/host/writers.ts';
 import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn, waitForPids } from '../support/vscode/workspaceFiles.ts';
@@ -38,7 +38,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
     await workbench.page.locator('.statusbar-item', { hasText: 'family.ts' }).waitFor({ state: 'detached' });
     expect(await workbench.page.locator('.notification-toast', { hasText: 'No trace was recorded' }).count()).toBe(0);
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('all processes of a run end and its tab shows the complete trace after the window is reloaded', async () => {
@@ -47,7 +47,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await waitFor(() => !pids.some(isRunning), 'the processes to end');
     await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
     await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   // It needs another reload. test/e2e/host/runProcesses.test.ts kills the parent of a run without VS Code.

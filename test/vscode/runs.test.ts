@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
-import { resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, resetWindow, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -114,7 +114,7 @@ describe('runs and traces', () => {
   });
 
   it('the export button of the timeline editor writes an HTML file', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('one.ctrace');
     await workbench.timeline();
     await workbench.page.locator('.editor-actions a[aria-label^="Export"]').click();
@@ -134,7 +134,7 @@ describe('runs and traces', () => {
     expect(await field.inputValue()).toBe('');
     await field.fill('look here');
     await field.press('Enter');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await waitFor(() => timeline.isDetached(), 'the timeline to close');
     await workbench.open('one.ctrace');
     await workbench.timeline('.notes:has-text("look here")');
@@ -168,14 +168,14 @@ describe('runs and traces', () => {
   });
 
   it('Open Trace opens a file from the file dialog', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.command('Trace Concurrency: Open Trace');
     await workbench.enterPath(join(workspace, 'other.ctrace'));
     await (await workbench.timeline()).locator('.run-title', { hasText: 'report.ts' }).waitFor();
   });
 
   it('shows several timelines side by side, of the same and of different traces', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('one.ctrace');
     await workbench.command('View: Split Editor Right');
     await waitFor(async () => (await workbench.timelines()).length === 2, 'two timelines of one trace');
@@ -188,12 +188,12 @@ describe('runs and traces', () => {
     const [outputFiles] = await workbench.timelines();
     await outputFiles.locator('.timeline').focus();
     await workbench.page.keyboard.press('w');
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
   });
 
   it('a program can be run and a source line opened from the timeline with the keyboard only', async () => {
     const { page } = workbench;
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('two words.ts');
     // Try again, because an editor that was just opened may ignore keys. But a second run would replace the timeline of the first one.
     await waitFor(async () => {

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it, vi } from 'vitest';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -55,7 +55,7 @@ describe('New from Template', () => {
 
   it('offers each lab in a walkthrough, with its picture', async () => {
     const { page } = workbench;
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.command('Welcome: Open Walkthrough...');
     await page.locator('.quick-input-widget .monaco-list-row', { hasText: 'Distributed Systems Lab' }).click();
     const picture = page.locator('.getting-started-media img');

@@ -4,17 +4,19 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { isThorough } from '../support/thorough.ts';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { isThorough, onlyThorough } from '../support/thorough.ts';
+import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
 
 const themes = [
   ['Light Modern', 'vs', 'light'],
-  ['Dark High Contrast', 'hc-black', 'contrast-dark'],
-  ['Light High Contrast', 'hc-light', 'contrast-light'],
-  ['Dark Modern', 'vs-dark', 'dark'],
+  ...onlyThorough(
+    ['Light High Contrast', 'hc-light', 'contrast-light'],
+    ['Dark High Contrast', 'hc-black', 'contrast-dark'],
+    ['Dark Modern', 'vs-dark', 'dark'],
+  ),
 ] as const;
 
 const pollOptions = { timeout: timeoutMs, interval: 200 };
@@ -31,14 +33,10 @@ useSharedWorkbench((shared) => {
 });
 
 describe('packaged extension', () => {
-  const closeEditors = async (): Promise<void> => {
-    await workbench.command('View: Close All Editors');
-  };
-
   /** Runs a program that does not end by itself, unless it still runs. Resolves with its timeline when it shows lanes. */
   const runSlow = async (): Promise<Frame> => {
     if (await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).isVisible()) return workbench.timeline();
-    await closeEditors();
+    await closeEditors(workbench);
     await workbench.open('slow.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     const timeline = await workbench.timeline();
@@ -135,7 +133,7 @@ describe('packaged extension', () => {
   }
 
   it('keeps the visible time range when its tab is hidden and shown again', async () => {
-    await closeEditors();
+    await closeEditors(workbench);
     await workbench.command('Trace Concurrency: Open Latest Timeline');
     const timeline = await workbench.timeline();
     const whole = await visibleRange(timeline);
@@ -169,22 +167,24 @@ describe('packaged extension', () => {
     expect(await timeline.getByRole('dialog').count()).toBe(0);
   });
 
-  it('U pauses live updates, and U again resumes them', async () => {
-    const timeline = await runSlow();
-    await timeline.locator('.timeline').focus();
-    await workbench.page.keyboard.press('ArrowDown');
-    await workbench.page.keyboard.press('u');
-    await timeline.locator('.status .recording', { hasText: /^updates paused · recording/ }).waitFor();
-    const counts = (): Promise<string> => callsOfStep(timeline);
-    // Updates that were already on their way still arrive.
-    const pausedCounts = await waitUntilStable(counts, 'updates to pause');
-    await workbench.page.waitForTimeout(1000);
-    expect(await counts()).toBe(pausedCounts);
-    await workbench.takeScreenshot('paused');
-    await timeline.locator('.timeline').focus();
-    await workbench.page.keyboard.press('u');
-    await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
-  });
+  // test/ui/live.test.ts does the same without VS Code.
+  if (isThorough)
+    it('U pauses live updates, and U again resumes them', async () => {
+      const timeline = await runSlow();
+      await timeline.locator('.timeline').focus();
+      await workbench.page.keyboard.press('ArrowDown');
+      await workbench.page.keyboard.press('u');
+      await timeline.locator('.status .recording', { hasText: /^updates paused · recording/ }).waitFor();
+      const counts = (): Promise<string> => callsOfStep(timeline);
+      // Updates that were already on their way still arrive.
+      const pausedCounts = await waitUntilStable(counts, 'updates to pause');
+      await workbench.page.waitForTimeout(1000);
+      expect(await counts()).toBe(pausedCounts);
+      await workbench.takeScreenshot('paused');
+      await timeline.locator('.timeline').focus();
+      await workbench.page.keyboard.press('u');
+      await waitFor(async () => (await counts()) !== pausedCounts, 'more tasks');
+    });
 
   it('keeps the visible time range of a live trace when its tab is hidden and shown again', async () => {
     const timeline = await runSlow();
@@ -225,7 +225,7 @@ describe('packaged extension', () => {
   });
 
   it('Run npm Script runs the selected script', async () => {
-    await closeEditors();
+    await closeEditors(workbench);
     await workbench.command('Trace Concurrency: Run npm Script');
     await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'greet' }).click();
     await waitFor(async () => tracesIn(workspace).some((name) => name.endsWith('greet.ctrace')), 'the trace');

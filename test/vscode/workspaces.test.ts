@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { readRun } from '../../src/model/recordedRun.ts';
 import { root } from '../support/vscode/server.ts';
-import { useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -57,7 +57,7 @@ describe('workspaces', () => {
       await workbench.chooseFromMenu(program, 'Run Current File');
       await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
       expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
-      await workbench.command('View: Close All Editors');
+      await closeEditors(workbench);
     }
     const runs = await workbench.runs();
     await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
@@ -91,7 +91,7 @@ describe('workspaces', () => {
   });
 
   it('if the traces folder can’t be written, a notification names the folder that is used instead', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('hello.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     const notification = await workbench.waitForNotification('Could not write to');

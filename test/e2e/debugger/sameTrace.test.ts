@@ -57,7 +57,7 @@ await (async (other = later(0)) => { await other; await tick(1); })();
 `;
 
 it('random programs have the same trace under a debugger', async () => {
-  const bodies = fc.sample(program, { seed: 1, numRuns: 150 });
+  const bodies = fc.sample(program, { numRuns: 150 });
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
   await expectSameTrace(process.execPath, file, 'full');

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { fuzzedTrace } from '../../support/fuzz/fuzzedTrace.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { seed as runSeed } from '../../support/seed.ts';
-import { isThorough } from '../../support/thorough.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { commandLine } from '../../unit/cli/commandLine.ts';
 
 const program = `
@@ -19,8 +19,7 @@ await Promise.all([step(1), step(2), new Promise((resolve) => setTimeout(resolve
 worker.postMessage('hello');
 await new Promise((resolve) => worker.once('message', resolve));
 `;
-const count = isThorough ? 36 : 10;
-const seeds = Array.from({ length: count }, (_, index) => runSeed + index);
+const seeds = Array.from({ length: byEffort(10, 36) }, (_, index) => runSeed + index);
 const reader = new LimitedReader({ cpuMs: 10_000, mb: 1500 });
 let recorded: Uint8Array;
 

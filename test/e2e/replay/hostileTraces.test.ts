@@ -7,9 +7,13 @@ import { replay } from '../../../src/replay/replay.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';
 import { type RawRecord, RecordBytes } from '../../support/fuzz/recordFormat.ts';
 import { threadRecord, traceBytes } from '../../support/fuzz/traceBytes.ts';
+import { byEffort } from '../../support/thorough.ts';
+
+/** `npm test` reads smaller traces, in less time. */
+const scaled = (count: number): number => count * byEffort(0.4, 1);
 
 /** At least four times the CPU time that any of these traces needs. */
-const reader = new LimitedReader({ cpuMs: 10_000, mb: 1500 });
+const reader = new LimitedReader({ cpuMs: byEffort(6000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
 
 const file: RawRecord = ['sourceFile', '/app/app.ts', [[0, 'f', 1, 1]]];
@@ -42,8 +46,8 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
     thread(
       {},
       [file],
-      times(10_000, () => [['enter', 0, 1]]),
-      times(10_000, () => [
+      times(scaled(10_000), () => [['enter', 0, 1]]),
+      times(scaled(10_000), () => [
         ['sleep', 1, 0, 0],
         ['awake', 1, 0],
       ]),
@@ -53,9 +57,9 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
     thread(
       {},
       [file],
-      times(30_000, () => [['promiseDerived', 1]]),
-      [['promise'], ['aggregate', 0, 0, 30_000]],
-      times(30_000, () => [
+      times(scaled(30_000), () => [['promiseDerived', 1]]),
+      [['promise'], ['aggregate', 0, 0, scaled(30_000)]],
+      times(scaled(30_000), () => [
         ['enter', 0, 1],
         ['suspend', 0, 1, 0, 2],
       ]),
@@ -70,10 +74,10 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
   'a function that is searched among all source locations again and again': () => [
     thread(
       {},
-      [['sourceFile', '/app/app.ts', Array.from({ length: 50_000 }, () => [2, '', 1, 1])]],
-      [['checkpoint', 1, 2, 0, 0, 50_000, 0, 0, 9, 9, 0, 0, 0]],
-      times(50_000, () => [
-        ['suspend', 1, 0, 50_000, 0],
+      [['sourceFile', '/app/app.ts', Array.from({ length: scaled(50_000) }, () => [2, '', 1, 1])]],
+      [['checkpoint', 1, 2, 0, 0, scaled(50_000), 0, 0, 9, 9, 0, 0, 0]],
+      times(scaled(50_000), () => [
+        ['suspend', 1, 0, scaled(50_000), 0],
         ['resume', 1, 0],
       ]),
     ),
@@ -81,27 +85,27 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
   'thousands of versions of a file that differ only in a name': () => [
     thread(
       {},
-      times(50_000, (index) => [['sourceFile', '/app/app.ts', [[0, `${index}`, 1, 1]]]]),
+      times(scaled(50_000), (index) => [['sourceFile', '/app/app.ts', [[0, `${index}`, 1, 1]]]]),
     ),
   ],
   'ids in front of thousands of gaps': () => [
     thread(
       {},
-      times(50_000, (index) => [['promise'], ['checkpoint', 1, 0, 0, 0, 0, 0, 0, 1, 1, index * 2, 0, 0]]),
-      times(200_000, () => [['settle', 0, 99_990]]),
+      times(scaled(50_000), (index) => [['promise'], ['checkpoint', 1, 0, 0, 0, 0, 0, 0, 1, 1, index * 2, 0, 0]]),
+      times(scaled(200_000), () => [['settle', 0, scaled(100_000) - 10]]),
     ),
   ],
   'stalls that overlap all slices': () => [
     thread(
       {},
       [file],
-      times(40_000, () => [['enter', 1, 1]]),
-      times(40_000, () => [['span', 1, 2, 60_000, 60_000, '']]),
+      times(scaled(40_000), () => [['enter', 1, 1]]),
+      times(scaled(40_000), () => [['span', 1, 2, scaled(60_000), scaled(60_000), '']]),
     ),
   ],
   'thousands of OS threads with unique names': () => [
     thread({}),
-    times(40_000, (index) => [
+    times(scaled(40_000), (index) => [
       ['series', 0, 0, 1, index + 2, `${index}`],
       ['sample', 1, index + 1, 5],
     ]).reduce((records, record) => records.add(record), new RecordBytes().add(['sampler', '{}'])),
@@ -109,30 +113,30 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
   'thousands of spawned processes next to thousands of others': () => [
     thread(
       {},
-      times(20_000, () => [['spawnProcess', 1, 1_000_000, 'node']]),
+      times(scaled(20_000), () => [['spawnProcess', 1, 1_000_000, 'node']]),
     ),
-    ...Array.from({ length: 1500 }, (_, index) => thread({ pid: index + 2, parentPid: index + 1 })),
+    ...Array.from({ length: scaled(1500) }, (_, index) => thread({ pid: index + 2, parentPid: index + 1 })),
   ],
   'thousands of threads that one thread has started and joined': () => [
     thread(
       {},
-      times(3000, (index) => [['spawnThread', 0, index + 1, '']]),
-      times(3000, (index) => [['threadExited', 1, index + 1, 0]]),
-      times(20_000, () => [['mark', 0, 2, '']]),
+      times(scaled(3000), (index) => [['spawnThread', 0, index + 1, '']]),
+      times(scaled(3000), (index) => [['threadExited', 1, index + 1, 0]]),
+      times(scaled(20_000), () => [['mark', 0, 2, '']]),
     ),
-    ...Array.from({ length: 3000 }, (_, index) => thread({ threadId: index + 1 }, [end])),
+    ...Array.from({ length: scaled(3000) }, (_, index) => thread({ threadId: index + 1 }, [end])),
   ],
   'posts on a channel that thousands of others have opened': () => [
     thread(
       {},
-      times(30_000, () => [['endpoint', codeOf(transports, 'broadcastChannel'), '0 name']]),
-      times(30_000, (index) => [['send', 1, index + 1, 0, []]]),
+      times(scaled(30_000), () => [['endpoint', codeOf(transports, 'broadcastChannel'), '0 name']]),
+      times(scaled(30_000), (index) => [['send', 1, index + 1, 0, []]]),
     ),
   ],
   'thousands of UDP sockets with the same address': () => [
     thread(
       {},
-      times(20_000, (index) => [
+      times(scaled(20_000), (index) => [
         ['endpoint', codeOf(transports, 'udp'), '127.0.0.1:5>127.0.0.1:5'],
         ['write', 1, index + 1, 0, 5],
         ['read', 1, index + 1, 0, 5],
@@ -143,22 +147,22 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
     thread(
       {},
       [['shared', 8, '0.1']],
-      times(40_000, () => [['notify', 0, 1e12, 1, 0, 1]]),
+      times(scaled(40_000), () => [['notify', 0, 1e12, 1, 0, 1]]),
     ),
     thread(
       { threadId: 1 },
       [['shared', 8, '1.1']],
-      times(40_000, () => [
+      times(scaled(40_000), () => [
         ['sleep', 1, 1, 0],
         ['awake', 1, 0],
       ]),
     ),
   ],
   'memory that is passed from thread to thread': () =>
-    Array.from({ length: 2000 }, (_, index) =>
+    Array.from({ length: scaled(2000) }, (_, index) =>
       thread(
         { threadId: index },
-        index === 1999
+        index === scaled(2000) - 1
           ? [['shared', 8, '0.1']]
           : [
               ['shared', 8, ''],
@@ -172,15 +176,15 @@ const traces: Readonly<Record<string, () => readonly RecordBytes[]>> = {
     thread(
       {},
       [file, ['string', 'HTTPINCOMINGMESSAGE'], ['asyncInit', 0, 1, 1, 0], ['asyncBefore', 0, 0]],
-      times(50_000, () => [['enter', 0, 1]]),
-      times(100_000, () => [['asyncBefore', 0, 0]]),
+      times(scaled(50_000), () => [['enter', 0, 1]]),
+      times(scaled(100_000), () => [['asyncBefore', 0, 0]]),
     ),
   ],
   'thousands of marks and waits at the same time': () => [
     thread(
       {},
       [file, ['enter', 0, 1]],
-      times(50_000, (index) => [
+      times(scaled(50_000), (index) => [
         ['suspend', 0, index === 0 ? 1 : 0, 0, 0],
         ['resume', 0, 0],
         ['mark', 0, 3, ''],

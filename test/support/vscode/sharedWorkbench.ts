@@ -15,6 +15,7 @@ import { openWorkbench, type Workbench } from './workbench.ts';
 export const workspace: string = join(tmpdir(), `workspace-${randomUUID().slice(0, 8)}`);
 const settingsFile = join(workspace, '.vscode/settings.json');
 
+const closeKey = 'F6';
 const resetKey = 'F7';
 /** The last command shows that the others have finished. */
 const resetCommands = [
@@ -36,7 +37,10 @@ const resetCommands = [
 const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onCleanup }) => {
   restoreFiles();
   writeFileSync(settingsFile, '{}');
-  const keybindings = [{ key: resetKey, command: 'runCommands', args: { commands: resetCommands } }];
+  const keybindings = [
+    { key: closeKey, command: 'workbench.action.closeAllEditors' },
+    { key: resetKey, command: 'runCommands', args: { commands: resetCommands } },
+  ];
   const settings = { 'workbench.colorTheme': 'Dark Modern' };
   const workbench = await openWorkbench(workspace, { extension: packExtension(), keybindings, settings });
   onCleanup(async () => {
@@ -71,6 +75,16 @@ export async function configure({ page }: Workbench, settings: Readonly<Record<s
   const title = randomUUID();
   writeFileSync(settingsFile, JSON.stringify({ ...settings, 'window.title': title }));
   await waitFor(async () => (await page.title()).includes(title), 'the settings to apply');
+}
+
+/** With a key, because the Command Palette takes more CPU time than closing the editors. */
+export async function closeEditors({ page }: Workbench): Promise<void> {
+  // Try again, because a terminal or a timeline may take the focus, and the key with it.
+  await waitFor(async () => {
+    await page.locator('.part.statusbar').press(closeKey);
+    await page.locator('.part.editor .tab').first().waitFor({ state: 'detached', timeout: 5000 });
+    return true;
+  }, 'the editors to close');
 }
 
 /** Restores the state that {@link useSharedWorkbench} describes. */

@@ -7,6 +7,7 @@ import { createCheckReport } from '../../../src/cli/checkReport.ts';
 import { checkMarkdown } from '../../../src/cli/markdown.ts';
 import { markdownText } from '../../../src/cli/markdownText.ts';
 import { estimateTokens } from '../../../src/cli/tokenBudget.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 const failed = createCheckReport(traceFromText('A: enter(f) throw(f) unhandled exit'), null);
@@ -34,6 +35,7 @@ it('stays within 2,000 tokens, shows the first finding, and counts the omitted o
       expect(markdown).toContain('(evidence: w0)');
       expect(markdown.match(/^- \*\*error/gm)!.length + Number(/^Not shown: (\d+)/m.exec(markdown)?.[1] ?? 0)).toBe(count);
     }),
+    { numRuns: byEffort(25, 100) },
   );
 });
 

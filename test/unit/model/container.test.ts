@@ -9,6 +9,7 @@ import { crc32 } from '../../../src/model/crc32.ts';
 import { type DecodedContainer, decodeContainer } from '../../../src/model/decodeContainer.ts';
 import { encodeContainer, endChunk } from '../../../src/model/encodeContainer.ts';
 import { TraceFormatError } from '../../../src/model/errors.ts';
+import { byEffort } from '../../support/thorough.ts';
 
 const frame: fc.Arbitrary<Chunk> = fc
   .record({
@@ -79,7 +80,7 @@ describe('encodeContainer and decodeContainer', () => {
           expect(encodeContainer(found.chunks).length).toBeLessThanOrEqual(length);
         }
       }),
-      { numRuns: 30 },
+      { numRuns: byEffort(10, 30) },
     );
   });
 

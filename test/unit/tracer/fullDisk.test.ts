@@ -13,6 +13,7 @@ import { codeOf, eventKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import type * as SegmentWriterModule from '../../../src/tracer/recording/segmentWriter.ts';
 import { testManifest } from '../../support/recordStream.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { importWithFs } from './importWithFs.ts';
 
 /** Free bytes on the disk. */
@@ -108,7 +109,7 @@ describe('a thread that records while the disk is full', () => {
         const [marks, trace] = record(size, phases, true);
         expect(marksIn(trace) + trace.header.lost).toBe(marks);
       }),
-      { numRuns: 10 },
+      { numRuns: byEffort(5, 10) },
     );
   });
 
@@ -120,7 +121,7 @@ describe('a thread that records while the disk is full', () => {
         expect(trace.header.lost).toBeLessThanOrEqual(lost);
         expect(trace.header.lostAtMost).toBeGreaterThanOrEqual(lost);
       }),
-      { numRuns: 10 },
+      { numRuns: byEffort(5, 10) },
     );
   });
 

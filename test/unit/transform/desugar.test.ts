@@ -5,6 +5,7 @@ import { inspect } from 'node:util';
 import { transformSync } from 'esbuild';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { byEffort } from '../../support/thorough.ts';
 import { instrument } from './instrument.ts';
 
 /** Runs a script and returns `result` as text, or the name of the error that the script throws. */
@@ -103,6 +104,7 @@ describe('transform, for namespaces', () => {
           '[N, log]',
         );
       }),
+      { numRuns: byEffort(40, 100) },
     );
   });
 });

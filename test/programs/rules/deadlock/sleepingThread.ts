@@ -8,7 +8,7 @@ if (isMainThread) {
   await once(worker, 'message');
   await new Promise((resolve) => setTimeout(resolve, 700));
   console.log('stop me');
-  Atomics.wait(done, 0, 0); // finds: deadlock: Deadlock: sleepingThread.ts waits at Atomics.wait for sleepingThread 1…
+  Atomics.wait(done, 0, 0); // finds: deadlock: Deadlock: sleepingThread.ts waits at Atomics.wait for sleepingThread 1… // finds: event-loop-blocked: Code in sleepingThread.ts had been blocking the event loop for …
   worker.postMessage('settings');
 } else {
   setImmediate(() => parentPort!.postMessage('ready'));
