@@ -4,7 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
-import { exportLines, makeFolder, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, makeFolder } from './support/runs.ts';
 
 const program = `import { retry } from 'retry';
 retry(async function load() {
@@ -27,7 +28,7 @@ describe('bundles', () => {
     const cwd = makeFolder();
     const code = bundle(cwd);
     writeFileSync(join(cwd, 'bundle.cjs'), [banner, "const local = 'in scope';", evaluate(code)].join('\n'));
-    const { stdout, trace } = await runTraced(['bundle.cjs'], { node: process.execPath, cwd });
+    const { stdout, trace } = await record(['bundle.cjs'], { node: process.execPath, cwd });
     expect(stdout).toBe(`in scope     at load (webpack-internal:///./app.js:1:${code.indexOf('new Error') + 1})\n`);
     const located = exportLines(trace).filter(({ type, source }) => type === 'task' && source !== null);
     expect(located).toMatchObject([{ name: 'load', source: { line: 2 } }]);

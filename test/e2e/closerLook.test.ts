@@ -14,7 +14,8 @@ import type { Trace } from '../../src/model/trace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
-import { exportLines, type Line, makeFolder, programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, makeFolder, programs, run } from './support/runs.ts';
 
 const linesOf = (trace: Trace): readonly Line[] => Array.from(exportNdjson(trace), (line) => JSON.parse(line) as Line);
 const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
@@ -90,7 +91,7 @@ setTimeout(() => {
 it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version', async ({ path }) => {
   const file = join(makeFolder(), 'stacks.cjs');
   writeFileSync(file, stacksAfterStall);
-  const { stdout, trace } = await runTraced(['--level', 'watch', file], { node: path });
+  const { stdout, trace } = await record(['--level', 'watch', file], { node: path });
   expect(spansOf(await exportLines(trace), 'look')).not.toEqual([]);
   expect(stdout).toBe((await run(path, [file])).stdout);
 });
@@ -144,9 +145,9 @@ const switchings = [...nodes.map((node) => ({ ...node, writeMode: 'mapped' as co
 
 it.each(switchings)(
   'property: rapid changes of the level leave no pending task and no false stall, under Node $version, $writeMode',
-  async ({ path, version, writeMode }) => {
+  async ({ path, writeMode }) => {
     const file = join(makeFolder(), 'random.mjs');
-    writeFileSync(file, programOf(fc.sample(awaited, { seed: Number.parseInt(String(version).replace('v', ''), 10), numRuns: 30 })));
+    writeFileSync(file, programOf(fc.sample(awaited, { numRuns: 30 })));
     const run = startDirectly(path, file, { level: 'watch', writeMode });
     let changes = 0;
     const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 37);

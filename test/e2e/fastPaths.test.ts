@@ -4,7 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
 
 /** Shrinks the heap between two series of ticks, as V8 does in an idle process, and prints what V8 has learned about `nextTick`. */
 const ticksAroundCollection = `
@@ -22,7 +23,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
   it.each(['watch', 'full'])('process.nextTick stays monomorphic at level %s after V8 has shrunk the heap', async (level) => {
     const file = join(makeFolder(), 'ticks.cjs');
     writeFileSync(file, ticksAroundCollection);
-    const { stdout } = await runTraced(['--level', level, '--', path, '--expose-gc', '--allow-natives-syntax', file], { node: path });
+    const { stdout } = await record(['--level', level, '--', path, '--expose-gc', '--allow-natives-syntax', file], { node: path });
     expect(new Set(stdout.match(/(?<=DefineKeyedOwnPropertyInLiteral )[A-Z]+/g))).toEqual(new Set(['MONOMORPHIC']));
   });
 
@@ -30,7 +31,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     const file = join(makeFolder(), 'awaits.mjs');
     // At a normal end, Node.js detaches the buffer.
     writeFileSync(file, 'for (let count = 0; count < 100_000; count++) await count;\nprocess.exit();');
-    const { stdout } = await runTraced(['--level', 'full', '--', path, '--trace-protector-invalidation', file], { node: path });
+    const { stdout } = await record(['--level', 'full', '--', path, '--trace-protector-invalidation', file], { node: path });
     expect(stdout).toContain('protector cell PromiseHook');
     expect(stdout).not.toContain('protector cell ArrayBufferDetaching');
   });

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { RecordCount } from '../../src/host/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
-import { commandLine, exportLinesOf, type Line, makeFolder, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { commandLine, exportLinesOf, type Line, makeFolder, run } from './support/runs.ts';
 
 /**
  * The main thread and a worker exchange messages and call async functions. One burst exceeds the rate limit however slow messages are.
@@ -72,7 +73,7 @@ describe.each(nodes)('limits under Node $version', ({ path }) => {
     ['--limit=1MB', 0],
     ['--rate=20k', 15],
   ])('with %s, the trace reports its gaps and matches the remaining messages correctly', async (option, slowRounds) => {
-    const ending = await runTraced([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
+    const ending = await record([option, 'program.mjs', String(slowRounds)], { node: path, cwd: createFolder(program) });
     expect({ stdout: ending.stdout, stderr: ending.stderr, code: ending.code }).toEqual({ stdout: expectedOutput, stderr: '', code: 0 });
     const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event', 'message');
     const header = lines[0];

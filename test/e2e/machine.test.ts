@@ -4,7 +4,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { commandLine, exportLines, type Line, makeFolder, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { commandLine, exportLines, type Line, makeFolder, run } from './support/runs.ts';
 
 const isSampled = existsSync('/proc/self/schedstat');
 
@@ -45,7 +46,7 @@ function maxOf(lines: readonly Line[], lane: string, kind: string): number {
 
 describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ path }) => {
   it('a computing thread needs the CPU all the time, and a sleeping thread does not', async () => {
-    const lines = exportLines((await runTraced(['machine/threads.mjs'], { node: path })).trace);
+    const lines = exportLines((await record(['machine/threads.mjs'], { node: path })).trace);
     // On a busy machine, a computing thread is runnable while it waits for a CPU.
     const cpuDemand = (thread: string, within = always): number => {
       return meanOf(lines, `CPU · ${thread}`, 'running', within) + meanOf(lines, `CPU · ${thread}`, 'runnable', within);
@@ -57,12 +58,12 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
   });
 
   it('counts runnable threads if there are more threads than CPUs', async () => {
-    const lines = exportLines((await runTraced(['machine/crowd.mjs'], { node: path })).trace);
+    const lines = exportLines((await record(['machine/crowd.mjs'], { node: path })).trace);
     expect(maxOf(lines, 'CPU', 'runnable')).toBeGreaterThan(0.5);
   });
 
   it('eight tasks in the libuv thread pool occupy its four threads, and four are queued', async () => {
-    const { trace } = await runTraced(['machine/pool.mjs'], { node: path });
+    const { trace } = await record(['machine/pool.mjs'], { node: path });
     const lines = exportLines(trace);
     expect([maxOf(lines, 'libuv pool', 'poolBusy'), maxOf(lines, 'libuv pool', 'poolQueued')]).toEqual([4, 4]);
     for (let thread = 1; thread <= 4; thread++) {
@@ -72,7 +73,7 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
   });
 
   it('the trace has the size of the thread pool and the versions of Node, V8 and libuv', async () => {
-    const { trace } = await runTraced(['machine/pool.mjs'], { node: path, env: { ...process.env, UV_THREADPOOL_SIZE: '8' } });
+    const { trace } = await record(['machine/pool.mjs'], { node: path, env: { ...process.env, UV_THREADPOOL_SIZE: '8' } });
     const lines = exportLines(trace);
     expect([maxOf(lines, 'libuv pool', 'poolBusy'), maxOf(lines, 'libuv pool', 'poolQueued')]).toEqual([8, 0]);
     const info = JSON.parse((await run(process.execPath, [commandLine, 'info', trace, '--json'])).stdout) as Record<string, unknown>;
@@ -89,7 +90,7 @@ it.each(['full', 'watch'].flatMap((level) => ['mapped', 'buffered'].map((mode) =
   async (level, mode) => {
     const file = join(makeFolder(), 'sleeps.mjs');
     writeFileSync(file, 'for (let round = 0; round < 8; round++) await new Promise((resolve) => setTimeout(resolve, 40));');
-    const lines = exportLines((await runTraced(['--level', level, '--write-mode', mode, file], { node: process.execPath })).trace);
+    const lines = exportLines((await record(['--level', level, '--write-mode', mode, file], { node: process.execPath })).trace);
     const kinds = lines.filter(({ type }) => type === 'counter').map(({ kind }) => kind);
     expect(kinds).toEqual(expect.arrayContaining(['heap', 'eventLoop']));
   },

@@ -3,7 +3,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allNodes } from '../support/nodes.ts';
-import { exportLines, type Line, programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, programs } from './support/runs.ts';
 
 const file = join(programs, 'names.ts');
 
@@ -74,7 +75,7 @@ const isInProgram = (line: Line): boolean => (line.source as Source | null)?.fil
 
 describe.each(allNodes)('names under Node $version', ({ path }) => {
   it('functions, waits and callbacks have the names and locations of the source', async () => {
-    const lines = exportLines((await runTraced(['names.ts'], { node: path })).trace);
+    const lines = exportLines((await record(['names.ts'], { node: path })).trace);
     const tasks = lines.filter((line) => line.type === 'task' && isInProgram(line));
 
     const counts = new Map<string, number>();

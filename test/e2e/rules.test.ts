@@ -7,7 +7,8 @@ import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkProgram, corpus } from '../support/ruleCorpus.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
-import { programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs } from './support/runs.ts';
 
 describe.each(nodes)('findings under Node $version', ({ path }) => {
   it.each(corpus)('%s has exactly the findings that its comments announce', async (program) => {
@@ -15,7 +16,7 @@ describe.each(nodes)('findings under Node $version', ({ path }) => {
   });
 
   it.each(['full', 'watch'])('a program that only waits has no finding at the level %s, whatever it waits for', async (level) => {
-    const { trace, code } = await runTraced(['--level', level, 'waits.mjs'], { node: path, cwd: join(programs, 'waiting') });
+    const { trace, code } = await record(['--level', level, 'waits.mjs'], { node: path, cwd: join(programs, 'waiting') });
     expect([code, collectFindings(loadTrace(trace).trace).map(({ id }) => id)]).toEqual([0, []]);
   });
 });

@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkDevServer } from '../support/servers/checkDevServer.ts';
 import { smallServers } from '../support/servers/devServers.ts';
-import { exportLines, root, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, root } from './support/runs.ts';
 
 describe('servers', () => {
   it.each(smallServers)('$project answers as without the tracer, and its functions and routes are recorded across a reload', (server) =>
@@ -11,7 +12,7 @@ describe('servers', () => {
   );
 
   it('records the route, the outcome and the end of each request', async () => {
-    const { trace } = await runTraced(['servers/requests.mjs'], { node: process.execPath });
+    const { trace } = await record(['servers/requests.mjs'], { node: process.execPath });
     const requests = exportLines(trace).filter(({ type, kind }) => type === 'span' && kind === 'request');
     expect(requests).toMatchObject([
       { name: 'GET /closed', outcome: 'unfinished' },
@@ -24,7 +25,7 @@ describe('servers', () => {
 });
 
 it('a scan leaves lanes for known routes, and a session id in a path is masked', async () => {
-  const { trace } = await runTraced(['servers/scanned.mjs'], { node: process.execPath });
+  const { trace } = await record(['servers/scanned.mjs'], { node: process.execPath });
   const lines = exportLines(trace);
   expect.soft(lines.filter(({ kind }) => kind === 'request').at(-1)?.name).toBe('GET /items/:name');
   expect(JSON.stringify(lines)).not.toContain('planted');

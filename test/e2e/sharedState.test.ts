@@ -1,11 +1,12 @@
 // The probes of shared state are invisible to the program, and keep its data out of the trace.
 
 import { expect, it } from 'vitest';
-import { exportLines, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, run } from './support/runs.ts';
 
 it.each(['full', 'watch'])('at level %s, conflicts are recorded without their keys, and the program notices nothing', async (level) => {
   const node = process.execPath;
-  const [plain, traced] = await Promise.all([run(node, ['sharedState.cjs']), runTraced(['--level', level, 'sharedState.cjs'], { node })]);
+  const [plain, traced] = await Promise.all([run(node, ['sharedState.cjs']), record(['--level', level, 'sharedState.cjs'], { node })]);
   expect(traced.stdout).toBe(plain.stdout);
   const lines = exportLines(traced.trace);
   expect(lines.filter(({ kind }) => kind === 'otherWrite')).toHaveLength(3);

@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { exportLines, type Line, programs, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, programs } from './support/runs.ts';
 
 const folder = `${programs}/synchronization`;
 const transport = 'atomics';
@@ -53,7 +54,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
   it.each(['sleepers.mjs', 'lock.mjs', 'passing.mjs', 'waitAsync.mjs'])(
     'the trace has exactly the wake-ups that %s prints',
     async (program) => {
-      const traced = await runTraced([program], { node: path, cwd: folder });
+      const traced = await record([program], { node: path, cwd: folder });
       expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
       const printed = printedEdges(traced.stdout);
       expect(printed.length).toBeGreaterThan(0);
@@ -64,7 +65,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
   );
 
   it('level watch records wake-ups too', async () => {
-    const traced = await runTraced(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
+    const traced = await record(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
     const lines = exportLines(traced.trace);
     expect(edgesOf(lines).toSorted()).toEqual(printedEdges(traced.stdout).toSorted());
     const slept = lines.filter((line) => line.type === 'wait' && line.reason === 'Atomics.wait' && line.wokenBy !== null);
@@ -72,7 +73,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
   });
 
   it('Atomics.wait that times out is recorded as a wait', async () => {
-    const traced = await runTraced(['sleepers.mjs'], { node: path, cwd: folder });
+    const traced = await record(['sleepers.mjs'], { node: path, cwd: folder });
     expect(endedWithoutNotify(exportLines(traced.trace))).toContain('sleepers.mjs:31: timed-out');
   });
 });

@@ -2,14 +2,15 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { programs, run } from './support/runs.ts';
 
 describe.each(nodes)('synchronization APIs under Node $version', ({ path }) => {
   it('a program cannot detect that Atomics, Promise and AbortController are patched', async () => {
     const cwd = `${programs}/synchronization`;
     const plain = await run(path, ['observableState.mjs'], { cwd });
     expect(plain.code).toBe(0);
-    const { trace: _, ...traced } = await runTraced(['observableState.mjs'], { node: path, cwd });
+    const { trace: _, ...traced } = await record(['observableState.mjs'], { node: path, cwd });
     expect(traced).toEqual(plain);
   });
 });

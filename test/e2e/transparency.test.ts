@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
 
@@ -18,7 +19,20 @@ interface RealProgram {
   readonly transports: readonly string[];
 }
 
+/** These run on all versions of Node. */
 const realPrograms: readonly RealProgram[] = [
+  {
+    name: 'an express server in a child process, CommonJS',
+    programArguments: ['express/main.cjs'],
+    tasks: ['add', 'main'],
+    processes: 2,
+    threads: 2,
+    transports: ['ipc', 'http'],
+  },
+];
+
+/** Only `npm run soak -- nodes` runs these on all versions of Node. */
+const morePrograms: readonly RealProgram[] = [
   {
     name: 'a pool of the npm package piscina',
     programArguments: ['piscina/main.mjs'],
@@ -28,32 +42,12 @@ const realPrograms: readonly RealProgram[] = [
     transports: ['messagePort'],
   },
   {
-    name: 'an express server in a child process, CommonJS',
-    programArguments: ['express/main.cjs'],
-    tasks: ['add', 'main'],
-    processes: 2,
-    threads: 2,
-    transports: ['ipc', 'http'],
-  },
-  {
     name: 'a cluster of two workers',
     programArguments: ['cluster/main.mjs'],
     tasks: ['handle', 'primary'],
     processes: 3,
     threads: 3,
     transports: ['http'],
-  },
-];
-
-/** These take longer. `npm run soak -- nodes` runs them on all versions of Node. */
-const longPrograms: readonly RealProgram[] = [
-  {
-    name: 'a fastify server in a child process under autocannon',
-    programArguments: ['fastify/main.ts'],
-    tasks: ['findItem'],
-    processes: 2,
-    threads: 2,
-    transports: ['ipc', 'http'],
   },
   {
     name: 'the sample of the extension',
@@ -63,21 +57,31 @@ const longPrograms: readonly RealProgram[] = [
     threads: 4,
     transports: ['ipc', 'http', 'worker'],
   },
-  {
-    name: 'ten thousand async tasks at once',
-    programArguments: ['tenThousand.ts'],
-    tasks: ['fetchRow', 'handleRow'],
-    processes: 1,
-    threads: 1,
-    transports: [],
-  },
+  ...onlyThorough(
+    {
+      name: 'a fastify server in a child process under autocannon',
+      programArguments: ['fastify/main.ts'],
+      tasks: ['findItem'],
+      processes: 2,
+      threads: 2,
+      transports: ['ipc', 'http'],
+    },
+    {
+      name: 'ten thousand async tasks at once',
+      programArguments: ['tenThousand.ts'],
+      tasks: ['fetchRow', 'handleRow'],
+      processes: 1,
+      threads: 1,
+      transports: [],
+    },
+  ),
 ];
 
 const namesOf = (lines: readonly Readonly<Record<string, unknown>>[], type: string, key: string): ReadonlySet<unknown> =>
   new Set(lines.filter((line) => line.type === type).map((line) => line[key]));
 
 describe.each(allNodes)('real programs under Node $version', ({ path }) => {
-  const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...longPrograms] : realPrograms;
+  const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...morePrograms] : realPrograms;
   it.each(selected)('$name behaves the same when traced, and its trace has the expected lanes, tasks and messages', async (program) => {
     const untraced = await run(path, program.programArguments);
     const traced = await runTraced(program.programArguments, { node: path });

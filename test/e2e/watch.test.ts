@@ -6,18 +6,19 @@ import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { countActivities, countRequests } from '../../src/viewmodel/run/activityCounts.ts';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
-import { exportLines, type Line, makeFolder, programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, exportLinesOf, type Line, makeFolder, programs, run } from './support/runs.ts';
 
 const watch = ['--level', 'watch'] as const;
 
 /** Programs, and some of the tasks and transports that their traces contain. */
 const realPrograms: readonly (readonly [programArguments: readonly string[], tasks: readonly string[], transports: readonly string[]])[] = [
   [['piscina/main.mjs'], ['submit'], ['messagePort']],
-  [['fastify/main.ts'], ['findItem'], ['http']],
   [['cluster/main.mjs'], ['primary'], ['http']],
-  [['tenThousand.ts'], ['fetchRow', 'handleRow'], []],
+  ...onlyThorough([['fastify/main.ts'], ['findItem'], ['http']], [['tenThousand.ts'], ['fetchRow', 'handleRow'], []]),
 ];
 
 const endings: readonly (readonly [how: string, source: string])[] = [
@@ -53,13 +54,13 @@ function longWaits(lines: readonly Line[]): readonly string[] {
 }
 
 it('a throttled thread omits short calls, says so, and records each long wait of the full level', async () => {
-  const full = exportLines((await runTraced(['--level', 'full', waitsFile, '15'], { node: process.execPath })).trace);
-  const traced = await runTraced([...watch, join(programs, 'levels/throttled.mjs'), '15'], { node: process.execPath });
+  const full = exportLines((await record(['--level', 'full', waitsFile, '15'], { node: process.execPath })).trace);
+  const traced = await record([...watch, join(programs, 'levels/throttled.mjs'), '15'], { node: process.execPath });
   const { trace } = loadTrace(traced.trace);
   expect(checkTrace(trace)).toEqual([]);
   expect(trace.header.gaps.join()).toContain('level watch has omitted most calls that took less than 10 ms');
 
-  const lines = exportLines(traced.trace);
+  const lines = exportLinesOf(traced.trace, 'task', 'wait', 'event', 'span');
   const measuredNs = Number(lines.find(({ name }) => name === 'measured')!.timeNs);
   const throttled = lines.find(({ kind, name }) => kind === 'watch' && name === 'throttled')!;
   expect(throttled.startNs).toBeLessThan(measuredNs);
@@ -74,7 +75,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     '%j behaves the same when traced, and its trace has tasks and matched messages',
     async (programArguments, tasks, transports) => {
       const untraced = await run(path, programArguments);
-      const traced = await runTraced([...watch, ...programArguments], { node: path });
+      const traced = await record([...watch, ...programArguments], { node: path });
       expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
 
       expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
@@ -92,9 +93,9 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   );
 
   it.each(['mapped', 'buffered'])('records each long wait of the full level with its line and caller, in %s mode', async (mode) => {
-    const record = async (level: string): Promise<readonly Line[]> =>
-      exportLines((await runTraced(['--level', level, '--write-mode', mode, waitsFile], { node: path })).trace);
-    const [full, watched] = [await record('full'), await record('watch')];
+    const linesAt = async (level: string): Promise<readonly Line[]> =>
+      exportLines((await record(['--level', level, '--write-mode', mode, waitsFile], { node: path })).trace);
+    const [full, watched] = [await linesAt('full'), await linesAt('watch')];
     const expected = longWaits(full);
     expect(new Set(expected.map((text) => Number.parseInt(text, 10)))).toEqual(longLines);
     expect(longWaits(watched)).toEqual(expected);
@@ -133,7 +134,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   });
 
   it('records pipelined requests with their own routes and statuses, each until its response is sent', async () => {
-    const traced = await runTraced([...watch, join(programs, 'levels/pipelined.mjs')], { node: path });
+    const traced = await record([...watch, join(programs, 'levels/pipelined.mjs')], { node: path });
     expect(traced.stdout).toBe('/first /second /third\n');
     expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
     const requests = exportLines(traced.trace).filter(({ type, kind }) => type === 'span' && kind === 'request');
@@ -147,7 +148,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   });
 
   it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
-    const { trace } = loadTrace((await runTraced([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
+    const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
     expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['12,000 requests', 16]);
   });
 
@@ -157,7 +158,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
       file,
       `process.on('SIGUSR2', () => clearInterval(timer)).kill(process.pid, 'SIGUSR2');\nconst timer = setInterval(() => {}, 1e6);`,
     );
-    const lines = exportLines((await runTraced([...watch, file], { node: path })).trace);
+    const lines = exportLines((await record([...watch, file], { node: path })).trace);
     expect(lines.filter((line) => line.mark === 'signal')).toMatchObject([{ name: 'SIGUSR2' }]);
   });
 
@@ -165,7 +166,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'program.mts'), source);
     const untraced = await run(path, ['program.mts'], { cwd: folder });
-    const { trace: _trace, ...traced } = await runTraced([...watch, 'program.mts'], { node: path, cwd: folder });
+    const { trace: _trace, ...traced } = await record([...watch, 'program.mts'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
   });
 });

@@ -11,6 +11,7 @@ import { collectFindings } from '../../src/analysis/findings.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { isThorough } from '../support/thorough.ts';
 import { isVerified, markAsVerified } from './verified.ts';
@@ -141,7 +142,10 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', (t
     // No check reads the waits, which are many.
     check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
     const findings = collectFindings(loaded).filter((finding) => !isCausedBySlowMachine(finding));
-    expect(findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule))).toEqual([]);
+    const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
+    expect(
+      unintended.map(({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`),
+    ).toEqual([]);
   });
 
   if (isLab) {

@@ -4,6 +4,7 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
+import { isThorough } from '../support/thorough.ts';
 import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
@@ -104,17 +105,18 @@ describe('findings', () => {
     await workbench.takeScreenshot('nothing-ran');
   });
 
-  it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
-    await closeEditors(workbench);
-    await workbench.command('Trace Concurrency: Open Latest Timeline');
-    await workbench.timeline();
-    // Quick Open lists the timeline under the same name.
-    await (await workbench.findInExplorer('wrong.ts')).dblclick();
-    await goToLine(7);
-    await workbench.page.keyboard.press('Control+Alt+J');
-    await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
-    await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
-  });
+  if (isThorough)
+    it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
+      await closeEditors(workbench);
+      await workbench.command('Trace Concurrency: Open Latest Timeline');
+      await workbench.timeline();
+      // Quick Open lists the timeline under the same name.
+      await (await workbench.findInExplorer('wrong.ts')).dblclick();
+      await goToLine(7);
+      await workbench.page.keyboard.press('Control+Alt+J');
+      await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
+      await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
+    });
 
   it('the editor menu has Show Line in Timeline, and commands hide and show the findings', async () => {
     await workbench.command('Notifications: Clear All Notifications');

@@ -41,14 +41,16 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     await closeEditors(workbench);
   });
 
-  it('all processes of a run end and its tab shows the complete trace after the window is reloaded', async () => {
-    const pids = await startProcessTree();
-    await workbench.reload();
-    await waitFor(() => !pids.some(isRunning), 'the processes to end');
-    await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
-    await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
-    await closeEditors(workbench);
-  });
+  // A reload costs as much as ten other tests. openErrors.test.ts restores a timeline without one.
+  if (isThorough)
+    it('all processes of a run end and its tab shows the complete trace after the window is reloaded', async () => {
+      const pids = await startProcessTree();
+      await workbench.reload();
+      await waitFor(() => !pids.some(isRunning), 'the processes to end');
+      await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
+      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
+      await closeEditors(workbench);
+    });
 
   // It needs another reload. test/e2e/host/runProcesses.test.ts kills the parent of a run without VS Code.
   if (isThorough)

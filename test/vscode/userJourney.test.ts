@@ -148,7 +148,7 @@ describe('packaged extension', () => {
     await expect.poll(async () => visibleRange(await workbench.timeline()), pollOptions).toBe(before);
   });
 
-  // A reload is expensive. processCleanup.test.ts also restores a timeline after one.
+  // A reload costs as much as ten other tests.
   if (isThorough)
     it('keeps the visible time range after a reload of the window', async () => {
       const before = await visibleRange(await workbench.timeline());

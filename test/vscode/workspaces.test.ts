@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { readRun } from '../../src/model/recordedRun.ts';
+import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -70,25 +71,27 @@ describe('workspaces', () => {
     await workbench.takeScreenshot('multi-root');
   });
 
-  it('with special characters in its path, programs run, and the timeline opens their source', async () => {
-    await workbench.open('two words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
-    expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
-    await waitFor(async () => {
-      await timeline.locator('.timeline').press('ArrowDown');
-      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
-    }, 'details with a source location');
-    await timeline
-      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
-      .first()
-      .click();
-    await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
-    await workbench.takeScreenshot('odd-path');
-  });
+  // The first test also runs a program in that folder, and so do all tests of the extension host.
+  if (isThorough)
+    it('with special characters in its path, programs run, and the timeline opens their source', async () => {
+      await workbench.open('two words.ts');
+      await workbench.command('Trace Concurrency: Run Current File');
+      const timeline = await workbench.timeline();
+      await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+      await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
+      const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
+      expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
+      await waitFor(async () => {
+        await timeline.locator('.timeline').press('ArrowDown');
+        return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
+      }, 'details with a source location');
+      await timeline
+        .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
+        .first()
+        .click();
+      await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
+      await workbench.takeScreenshot('odd-path');
+    });
 
   it('if the traces folder can’t be written, a notification names the folder that is used instead', async () => {
     await closeEditors(workbench);

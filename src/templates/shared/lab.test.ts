@@ -95,10 +95,9 @@ test('a process stays paused when it restarts and when another pause ends, so th
     { kind: 'pause', nodes: [0], fromMs: 0, untilMs: 10 },
     { kind: 'crash', nodes: [1], fromMs: 0, untilMs: 10 },
   ];
-  await assert.rejects(
-    runOnProcesses(sourceOf({ untilMs: 600, faults }), (history) => history.length > 0),
-    /not done after 600 ms/,
-  );
+  // The crash is in the history if a busy machine starts the process more than 10 ms late. All other events come from a process that runs.
+  const hasRun = (history: History<number, unknown>) => history.some(({ kind }) => kind !== 'crash');
+  await assert.rejects(runOnProcesses(sourceOf({ untilMs: 600, faults }), hasRun), /not done after 600 ms/);
 });
 
 test('a process that is killed from outside fails the run, also before it is ready', withSignals, async () => {

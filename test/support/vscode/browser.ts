@@ -19,12 +19,11 @@ const launchArguments = [
 ];
 
 /** Launches a browser with a temporary profile on disk, where it caches the compiled code of VS Code for all windows. */
-export async function launchBrowser(deviceScaleFactor = 1): Promise<BrowserContext> {
+export async function launchBrowser(): Promise<BrowserContext> {
   const browser = await chromium.launchPersistentContext('', {
     executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium',
     args: launchArguments,
     viewport: { width: 1400, height: 900 },
-    deviceScaleFactor,
     reducedMotion: 'reduce',
     permissions: ['clipboard-read', 'clipboard-write'],
   });

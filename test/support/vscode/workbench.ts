@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { BrowserContext, Frame, Locator, Page } from 'playwright-core';
 import { launchBrowser, recordBlockedRequests, workbenchAddress } from './browser.ts';
-import { launchLeanBrowser, leanSettings } from './leanWindow.ts';
+import { leanSettings, removeEffects } from './leanWindow.ts';
 import { root, type Server, type ServerOptions, startServer } from './server.ts';
 import { waitFor } from './waitFor.ts';
 
@@ -50,7 +50,8 @@ const screenshotFolder = join(root, 'build/screenshots');
 /** Starts a server and a browser, and opens a folder or a `.code-workspace` file. Benchmarks use the default look. */
 export async function openWorkbench(workspace: string, options: ServerOptions, look: 'lean' | 'default' = 'lean'): Promise<Workbench> {
   // Launch the browser first: unlike the server, it exits with this process if the next step fails.
-  const browser = await (look === 'lean' ? launchLeanBrowser() : launchBrowser());
+  const browser = await launchBrowser();
+  if (look === 'lean') await removeEffects(browser);
   const settings = { ...(look === 'lean' && leanSettings), ...options.settings };
   const server = await startServer({ ...options, hasFewExtensions: true, settings });
   return openWindow(browser, server, workspace);
