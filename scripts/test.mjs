@@ -78,7 +78,7 @@ const count = (key) => results.reduce((sum, result) => sum + result[key], 0);
 const repeated = results.flatMap((result) => result.repeated);
 process.exitCode = count('failed') === 0 ? 0 : 1;
 // At the end, because the log is long.
-console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests of ${[...retriedSuites].join(', ')} get`);
+console.log(`retries: ${repeated.length} passed on a second attempt, which only the tests in VS Code and the example of Raft get`);
 for (const text of repeated) console.log(`passed only when it was repeated: ${text}`);
 for (const text of results.flatMap(({ failures }) => failures)) console.log(`failed: ${text}`);
 console.log(`${count('passed')} passed, ${count('failed')} failed`);

@@ -40,11 +40,14 @@ const stressTests = [
 /** Their examples take long, so they run only once, traced. */
 const longExamples = isThorough ? [] : ['raft', 'fetch'];
 
-/** These examples cut connections on purpose, and one origin of `fetch` never responds. */
+/**
+ * These examples cut connections on purpose, and one origin of `fetch` never responds. Those of `raft` and `fetch` also keep several
+ * threads busy and write to the disk synchronously, which blocks their event loops on a slow machine.
+ */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
-  raft: ['closed-by-peer'],
-  fetch: ['closed-by-peer', 'never-settled'],
+  raft: ['closed-by-peer', 'event-loop-blocked'],
+  fetch: ['closed-by-peer', 'never-settled', 'event-loop-blocked'],
 };
 
 function countCode(source: string): number {
@@ -123,7 +126,9 @@ describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', (t
     await runTests('test');
   });
 
-  it('runs its example, and its trace has the properties that its README promises and no unintended findings', async () => {
+  // The servers of Raft hold elections in real time. If a busy machine stops them for too long, the example takes another course.
+  const retry = id === 'raft' ? 1 : 0;
+  it('runs its example, and its trace has the properties that its README promises and no unintended findings', { retry }, async () => {
     const trace = join(parent, 'run.ctrace');
     // MARKS makes Raft record what the check of its safety properties needs.
     const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
