@@ -13,13 +13,16 @@ import { ensureVscode } from './ensureVscode.mjs';
 import { findOrInstall } from './systemPrograms.mjs';
 import { readResults, reportOf } from './testReports.mjs';
 
-/** The suites of a row run in sequence, beside the other rows: VS Code and the templates wait much of the time. Rows take about equally long. */
+/** The suites of a row run in sequence, beside the other rows, because tests of real programs wait much of the time. */
 const rows = [['e2e'], ['architecture', 'unit', 'templates', 'ui'], ['vscode']];
 const suites = rows.flat();
-/** Suites whose files run one by one: vscode tests share one window. */
-const oneFileAtATime = new Set(['vscode']);
-/** Suites whose failed tests run once more: VS Code can lose a key or a click when it moves the focus by itself. */
-const retriedSuites = new Set(['vscode']);
+/** Options of vitest, by suite. */
+const optionsOf = {
+  // The longest suite. A third worker keeps both cores busy when the other rows have ended.
+  e2e: ['--maxWorkers=3'],
+  // The files share one window. A failed test runs once more, because VS Code can lose a key or a click when it moves the focus by itself.
+  vscode: ['--no-file-parallelism', '--retry=1'],
+};
 
 /** Returns `vscode` for `vscode/runs`. */
 function suiteOf(name) {
@@ -28,11 +31,10 @@ function suiteOf(name) {
 
 /** Resolves with the exit code of vitest. Its output is piped, because two suites can't both draw on the same terminal. */
 async function vitest(suite, names, env) {
-  const order = oneFileAtATime.has(suite) ? ['--no-file-parallelism'] : [];
-  const retries = retriedSuites.has(suite) ? ['--retry=1'] : [];
+  const options = optionsOf[suite] ?? [];
   const output = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
   const files = [...names.map((name) => `test/${name}`), '--dir', `test/${suite}`];
-  const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...order, ...retries, ...output], {
+  const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...options, ...output], {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });

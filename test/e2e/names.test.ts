@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { record } from './support/record.ts';
 import { exportLines, type Line, programs } from './support/runs.ts';
 
@@ -73,7 +73,7 @@ const location = (line: Line): string => {
 
 const isInProgram = (line: Line): boolean => (line.source as Source | null)?.file === file;
 
-describe.each(allNodes)('names under Node $version', ({ path }) => {
+describe.each(nodes)('names under Node $version', ({ path }) => {
   it('functions, waits and callbacks have the names and locations of the source', async () => {
     const lines = exportLines((await record(['names.ts'], { node: path })).trace);
     const tasks = lines.filter((line) => line.type === 'task' && isInProgram(line));

@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allNodes } from '../support/nodes.ts';
-import { record } from './support/record.ts';
-import { makeFolder, run } from './support/runs.ts';
+import { makeFolder, run, runTraced } from './support/runs.ts';
 
 /** Paths of the known differences; docs/decisions/0005 explains them. */
 const knownDifferences = [
@@ -41,7 +40,7 @@ describe.each(allNodes)('observable state under Node $version', ({ path }) => {
     const [untraced, traced] = [makeFolder(), makeFolder()];
     const programArguments = ['--no-warnings', 'observableState.cjs'];
     expect(await run(path, [...programArguments, untraced])).toMatchObject({ code: 0, stderr: '' });
-    expect(await record(['--', path, ...programArguments, traced], { node: path })).toMatchObject({ code: 0, stderr: '' });
+    expect(await runTraced(['--', path, ...programArguments, traced], { node: path })).toMatchObject({ code: 0, stderr: '' });
     for (const thread of ['main', 'worker']) {
       const lines = linesOf(untraced, thread);
       expect(lines.length).toBeGreaterThan(20_000);

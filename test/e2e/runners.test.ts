@@ -1,7 +1,7 @@
 // Test runners: the same results as untraced, user functions with their lines, tests as lanes. The soak has the whole matrix.
 
 import { describe, it } from 'vitest';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkRunner } from '../support/runners/checkRunner.ts';
 import { nodeTest, vitest } from '../support/runners/setups.ts';
 import { root } from './support/runs.ts';
@@ -9,5 +9,5 @@ import { root } from './support/runs.ts';
 describe('a traced test run has the same results, and records its tests and functions', () => {
   it.each(['forks', 'vmThreads'])('with Vitest in the pool %s', (pool) => checkRunner(vitest(`--pool=${pool}`), root));
 
-  it.each(allNodes)('with node:test on Node $version', ({ path }) => checkRunner(nodeTest, root, path));
+  it.each(nodes)('with node:test on Node $version', ({ path }) => checkRunner(nodeTest, root, path));
 });

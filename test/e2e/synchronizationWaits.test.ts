@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readRun } from '../../src/model/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { wakersAtLine } from '../support/wakerToText.ts';
 import { expectedCombinations, expectedWaitWakers, unobservableWaits } from './expectedWaitWakers.ts';
@@ -58,7 +58,7 @@ function combinationAt(lines: readonly Line[], line: number): Combination | null
   };
 }
 
-describe.each(allNodes)('wakers of waits under Node $version', ({ path }) => {
+describe.each(nodes)('wakers of waits under Node $version', ({ path }) => {
   it('each wait has the expected waker, and waits for several promises have the expected members', async () => {
     const { trace: traceFile, code, stderr } = await record([file], { node: path });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });

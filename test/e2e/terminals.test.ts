@@ -12,7 +12,7 @@ import { liveWriters } from '../../src/host/writers.ts';
 import { noLimits, unknownSignal } from '../../src/model/launch.ts';
 import { withPreload } from '../../src/model/nodeOptions.ts';
 import type { Trace } from '../../src/model/trace.ts';
-import { allNodes } from '../support/nodes.ts';
+import { nodes } from '../support/nodes.ts';
 import { commandLine, makeFolder, type Running, start } from '../unit/cli/commandLine.ts';
 
 const files = {
@@ -52,7 +52,7 @@ beforeEach(() => {
 });
 
 describe('a program in a recorded terminal', () => {
-  it.each(allNodes)('becomes one run with its worker, child and exit code in Node $version', async ({ path }) => {
+  it.each(nodes)('becomes one run with its worker, child and exit code in Node $version', async ({ path }) => {
     expect(await start(root, path, ['family.cjs'], env).ended).toMatchObject({ stdout: '--no-warnings 1\nobject\n', stderr: '', code: 3 });
     const { header, threads, strings } = await adoptOnlyRun();
     expect([header.ended, threads.length]).toEqual([{ code: 3, signal: null }, 3]);

@@ -2,8 +2,7 @@
 
 import { join } from 'node:path';
 
+export const compileCacheFolder: string = join(import.meta.dirname, '../../build/compileCache');
+
 /** Not for traced programs, because users run them without a compile cache. */
-export const withCompileCache: NodeJS.ProcessEnv = {
-  ...process.env,
-  NODE_COMPILE_CACHE: join(import.meta.dirname, '../../build/compileCache'),
-};
+export const withCompileCache: NodeJS.ProcessEnv = { ...process.env, NODE_COMPILE_CACHE: compileCacheFolder };

@@ -1,5 +1,6 @@
 // The probes for a debugger record the same tasks as the usual ones, and the program behaves the same.
 
+import { byEffort } from '../../support/thorough.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -57,7 +58,7 @@ await (async (other = later(0)) => { await other; await tick(1); })();
 `;
 
 it('random programs have the same trace under a debugger', async () => {
-  const bodies = fc.sample(program, { numRuns: 150 });
+  const bodies = fc.sample(program, { numRuns: byEffort(50, 150) });
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
   await expectSameTrace(process.execPath, file, 'full');
