@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { readRun } from '../../src/model/recordedRun.ts';
+import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
-import { useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 import { tracesIn } from '../support/vscode/workspaceFiles.ts';
@@ -57,7 +58,7 @@ describe('workspaces', () => {
       await workbench.chooseFromMenu(program, 'Run Current File');
       await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
       expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
-      await workbench.command('View: Close All Editors');
+      await closeEditors(workbench);
     }
     const runs = await workbench.runs();
     await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
@@ -70,28 +71,30 @@ describe('workspaces', () => {
     await workbench.takeScreenshot('multi-root');
   });
 
-  it('with special characters in its path, programs run, and the timeline opens their source', async () => {
-    await workbench.open('two words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline();
-    await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
-    await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
-    expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
-    await waitFor(async () => {
-      await timeline.locator('.timeline').press('ArrowDown');
-      return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
-    }, 'details with a source location');
-    await timeline
-      .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
-      .first()
-      .click();
-    await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
-    await workbench.takeScreenshot('odd-path');
-  });
+  // The first test also runs a program in that folder, and so do all tests of the extension host.
+  if (isThorough)
+    it('with special characters in its path, programs run, and the timeline opens their source', async () => {
+      await workbench.open('two words.ts');
+      await workbench.command('Trace Concurrency: Run Current File');
+      const timeline = await workbench.timeline();
+      await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
+      await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
+      const [trace] = tracesIn(specialFolder, 'traces').filter((name) => name.includes('two-words'));
+      expect(readRun(readFileSync(join(specialFolder, 'traces', trace))).manifest.command[0]).toBe(join(specialFolder, 'two words.ts'));
+      await waitFor(async () => {
+        await timeline.locator('.timeline').press('ArrowDown');
+        return /two words\.ts:\d/.test(await timeline.locator('[data-page=selection]').innerText());
+      }, 'details with a source location');
+      await timeline
+        .locator('[data-page=selection] .link', { hasText: /two words\.ts:\d/ })
+        .first()
+        .click();
+      await workbench.page.locator('.statusbar-item', { hasText: /^Ln \d+, Col/ }).waitFor();
+      await workbench.takeScreenshot('odd-path');
+    });
 
   it('if the traces folder can’t be written, a notification names the folder that is used instead', async () => {
-    await workbench.command('View: Close All Editors');
+    await closeEditors(workbench);
     await workbench.open('hello.ts');
     await workbench.command('Trace Concurrency: Run Current File');
     const notification = await workbench.waitForNotification('Could not write to');
