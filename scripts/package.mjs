@@ -12,7 +12,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 /** Maximum size of the package, on every platform. */
-const maxBytes = 3 * 1024 * 1024;
+const maxBytes = 5_000_000;
 const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
 
 const { target } = parseArgs({ options: { target: { type: 'string' } } }).values;

@@ -54,7 +54,7 @@ describe('documentation', () => {
       .join('\n');
     for (const [name, version] of Object.entries(devDependencies)) {
       const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as Package;
-      expect(version, name).toMatch(/^\d+\.\d+\.\d+$/);
+      expect(version, name).toMatch(/^(?:npm:[\w-]+@)?\d+\.\d+\.\d+$/);
       expect(license, name).toMatch(/\b(MIT|ISC|Apache-2\.0|BSD-[23]-Clause)\b/);
       expect(records, 'docs/decisions').toContain(`\`${name}\``);
     }

@@ -85,13 +85,8 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf('scheduler'), /^(src\/scheduler\/|src\/model\/|node:)/)).toEqual([]);
   });
 
-  it('the transform bundle contains only transform, model and the parsers', () => {
-    expect(
-      findForbidden(
-        inputsOf('transform'),
-        /^(src\/transform\/|src\/model\/|node_modules\/(@babel|sucrase|@jridgewell|lines-and-columns|ts-interface-checker)\/)/,
-      ),
-    ).toEqual([]);
+  it('the transform bundle contains only transform, model and the parser', () => {
+    expect(findForbidden(inputsOf('transform'), /^(src\/transform\/|src\/model\/|node_modules\/@babel\/)/)).toEqual([]);
   });
 
   it.each(['timelineWorker', 'compareWorker', 'terminalMain', 'cli', 'commandLine'])(

@@ -1,5 +1,6 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
+import { mayHaveDecorators } from '../../model/needsTransform.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/typeScript.ts';
 import type { SourceFormat } from './editCache.ts';
 import type { InstrumentRequest } from './instrument.ts';
@@ -37,6 +38,8 @@ export function prepareSource(file: SourceFile, dependencies: PrepareDependencie
   const isTypeScript = format?.endsWith('typescript') === true || (isJsxFile(path) && !file.isCompiled);
   dependencies.beforeImports(source, path, isTypeScript);
   if (isTypeScript) return prepareTypeScript(file, dependencies);
+  const plan = mayHaveDecorators(source) ? dependencies.planTypeScript(source, path, declaredFormat(format)) : undefined;
+  if (plan?.compiled !== undefined) return instrumentCompiled(plan.compiled, plan.format, file, dependencies);
   const code = dependencies.instrument({ source, path, url, format: declaredFormat(format) ?? 'unambiguous', typescript: false });
   return code === undefined ? undefined : { source: code, format };
 }
@@ -46,10 +49,7 @@ function prepareTypeScript(file: SourceFile, dependencies: PrepareDependencies):
   if (process.features.typescript === 'transform' && !isJsxFile(path)) return prepareTransformed(file, dependencies);
   const declared = declaredFormat(file.format);
   const plan = dependencies.planTypeScript(source, path, declared);
-  if (plan?.compiled !== undefined) {
-    const { compiled, format } = plan;
-    return { source: dependencies.instrument({ source: compiled, path, url, format, typescript: false }) ?? compiled, format };
-  }
+  if (plan?.compiled !== undefined) return instrumentCompiled(plan.compiled, plan.format, file, dependencies);
   const format: SourceFormat = plan?.format ?? declared ?? 'unambiguous';
   const code = dependencies.instrument({ source, path, url, format, typescript: true, removesUnusedImports: plan?.removesUnusedImports });
   if (code === undefined && !isJsxFile(path)) return undefined;
@@ -66,9 +66,11 @@ function prepareTransformed(file: SourceFile, dependencies: PrepareDependencies)
     return undefined;
   }
   const source = transformTypes(file.source, url);
-  if (source === undefined) return undefined;
   // Node doesn't know the format `unambiguous`, so its CommonJS loader inspects the text.
-  const format = declaredFormat(file.format) ?? 'unambiguous';
+  return source === undefined ? undefined : instrumentCompiled(source, declaredFormat(file.format) ?? 'unambiguous', file, dependencies);
+}
+
+function instrumentCompiled(source: string, format: SourceFormat, { path, url }: SourceFile, dependencies: PrepareDependencies): ModuleSource {
   return { source: dependencies.instrument({ source, path, url, format, typescript: false }) ?? source, format };
 }
 

@@ -1,7 +1,7 @@
 // The steps from a source to the code that runs, with their bundles and caches. None of them is recorded, and none throws into the program.
 
 import { join } from 'node:path';
-import type { ModuleFormat } from '../../model/typeScript.ts';
+import { isJsxFile, type ModuleFormat } from '../../model/typeScript.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { util } from '../nodeUtil.ts';
 import { cacheTransform, type Transform } from './editCache.ts';
@@ -25,7 +25,7 @@ import { isUserFile, readSource } from './sourceFiles.ts';
 import { LazyBundle } from './tracerBundle.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
 import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
-import { createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
+import { canNodeParse, createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
 
 export interface SourceDependencies {
   /** Absolute path of the folder with the bundles of the transformer, the resolver and the compiler. */
@@ -84,7 +84,7 @@ export class SourcePipeline implements PrepareDependencies {
     const { path, url = path, source } = request;
     if (!isUserFile(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
-    const code = this.#attempt(path, () => instrument(request, this.#instrumenting));
+    const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     return code;
   }
@@ -132,10 +132,12 @@ export class SourcePipeline implements PrepareDependencies {
     return path === join(this.#dependencies.bundles, 'scheduler.cjs');
   }
 
-  #attempt<T>(path: string, step: () => T): T | undefined {
+  #attempt<T>(path: string, step: () => T, source?: string): T | undefined {
     try {
       return this.#dependencies.withoutRecording(step);
     } catch (error) {
+      // Node.js reports a real syntax error itself, and runs nothing of the file. It can't report one in JSX.
+      if (error instanceof SyntaxError && source !== undefined && !isJsxFile(path) && !canNodeParse(source)) return undefined;
       const reason = error instanceof SyntaxError ? `it could not be parsed: ${error.message}` : `of an error: ${String(error)}`;
       this.noteUninstrumented(path, reason.replace(/\.$/, ''));
       return undefined;

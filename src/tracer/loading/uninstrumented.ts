@@ -1,8 +1,11 @@
 // Notes the user code that runs without probes, so that no report takes the absence of findings for an all-clear.
 
 import { basename, sep } from 'node:path';
-import { Module } from '../nodeModules.ts';
+import { Module, vm } from '../nodeModules.ts';
 import { isUserFile, readSource } from './sourceFiles.ts';
+import { withoutWarnings } from './withoutWarnings.ts';
+
+const { compileFunction } = vm;
 
 /** `what`: a path, or a description such as `load at app.js:3`. `reason` has no period. */
 export type NoteUninstrumented = (what: string, reason: string) => void;
@@ -18,6 +21,18 @@ export function createUninstrumentedNotes(note: (text: string) => void): NoteUni
 
 /** A program can evaluate any number of scripts. */
 const maxNotes = 1000;
+
+/** Whether V8 accepts the source as CommonJS, or Node's parser of TypeScript as a module. */
+export function canNodeParse(source: string): boolean {
+  return [() => compileFunction(source), () => withoutWarnings(() => Module.stripTypeScriptTypes(source, { mode: 'strip' }))].some((parse) => {
+    try {
+      parse();
+      return true;
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX';
+    }
+  });
+}
 
 export function mayHaveAsyncFunctions(source: string | undefined): boolean {
   return source !== undefined && /\b(?:async|await)\b|\b__awaiter\(/.test(source);

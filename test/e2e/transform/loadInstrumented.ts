@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'esbuild';
 import { applyEdits } from '../../../src/model/edits.ts';
 import { runtimeGlobal } from '../../../src/model/launch.ts';
-import { compileJsx } from '../../../src/transform/jsx.ts';
 import { transform } from '../../../src/transform/transform.ts';
 
 const open = new Set<number>();
@@ -50,12 +50,13 @@ registerHooks({
     if (!/test\/fixtures\/transform\/[^/]*$/.test(url)) return nextLoad(url, context);
     const fileName = fileURLToPath(url);
     const isJsx = fileName.endsWith('x');
-    const loaded = isJsx ? { format: 'module', source: readFileSync(fileName, 'utf8'), shortCircuit: true } : nextLoad(url, context);
+    const options = { loader: 'tsx', jsxFactory: 'h', jsxFragment: 'Fragment' } as const;
+    const loaded = isJsx
+      ? { format: 'module', source: transformSync(readFileSync(fileName), options).code, shortCircuit: true }
+      : nextLoad(url, context);
     const source = typeof loaded.source === 'string' ? loaded.source : new TextDecoder().decode(loaded.source as Uint8Array);
     const format = /^(module|commonjs)/.exec(loaded.format ?? '')?.[0] as 'module' | 'commonjs' | undefined;
-    const transformed = transform({ source, fileName, format: format ?? 'unambiguous', typescript: /\.[cm]?tsx?$/.test(fileName) });
-    const code = transformed === null ? source : applyEdits(source, transformed.edits, 1);
-    const options = { fileName, format: 'module', runtime: 'classic', pragma: 'h', fragmentPragma: 'Fragment' } as const;
-    return { ...loaded, source: isJsx ? compileJsx(code, options).code : code };
+    const transformed = transform({ source, fileName, format: format ?? 'unambiguous', typescript: /\.[cm]?ts$/.test(fileName) });
+    return { ...loaded, source: transformed === null ? source : applyEdits(source, transformed.edits, 1) };
   },
 });

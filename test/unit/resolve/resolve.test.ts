@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { compilerOptionsFor, resolveAsTypeScript } from '../../../src/resolve/resolve.ts';
+import { projectOf, resolveAsTypeScript } from '../../../src/resolve/resolve.ts';
 
 const files = {
   'tsconfig.json': '{ "extends": "./base.json", "compilerOptions": { "jsx": "react-jsx" } }',
@@ -56,6 +56,6 @@ it.each([
   expect(resolveAsTypeScript(specifier, join(root, 'src'))).toBe(expected === null ? null : join(root, expected));
 });
 
-it('compilerOptionsFor includes the options of an extended tsconfig', () => {
-  expect(compilerOptionsFor(join(root, 'src/a.ts'))).toMatchObject({ jsx: 'react-jsx', experimentalDecorators: true });
+it('projectOf includes the options of an extended tsconfig', () => {
+  expect(projectOf(join(root, 'src')).options).toMatchObject({ jsx: 'react-jsx', experimentalDecorators: true });
 });

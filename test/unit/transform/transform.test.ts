@@ -1,7 +1,7 @@
 // The transform: instrumented code, compiled TypeScript, and the quick check for files that need neither.
 
 import { describe, expect, it } from 'vitest';
-import { needsTransform } from '../../../src/model/needsTransform.ts';
+import { mayHaveDecorators, needsTransform } from '../../../src/model/needsTransform.ts';
 import { instrument, transformed } from './instrument.ts';
 
 const body = (code: string): string => `try{${code}}catch(__tc$e){__tc$.c(__tc$c);throw __tc$e}finally{__tc$.x(__tc$c)}`;
@@ -49,12 +49,6 @@ describe('transform', () => {
 
   it.each(['async function (', 'const a = 1; const a = await 2;', 'enum { A }'])('throws a SyntaxError for: %s', (source) => {
     expect(() => transformed(source)).toThrow(SyntaxError);
-  });
-
-  it('reports that decorators need a compiler', () => {
-    expect(transformed('@dec class A { constructor(@dec private a: number) {} async f() {} }')?.decorators).toBe(true);
-    expect(transformed('class A { accessor a = async () => 1 }')?.decorators).toBe(true);
-    expect(transformed('/** @dec */ class A { async f() {} }')?.decorators).toBe(false);
   });
 
   it('preserves TypeScript for another compiler, and instruments it', () => {
@@ -107,7 +101,7 @@ describe('needsTransform', () => {
   it.each(['/'.repeat(1000), '/* */'.repeat(1000), '\n'.repeat(1000), `constructor ${'import '.repeat(1000)}`])(
     'takes linear time for long input %#',
     (source) => {
-      expect(needsTransform(`=${source} a`, true)).toBe(false);
+      expect([needsTransform(`=${source} a`, true), mayHaveDecorators(`=${source} a`)]).toEqual([false, false]);
     },
   );
 
@@ -116,13 +110,19 @@ describe('needsTransform', () => {
     'p\n // why\n .then(f)',
     'new  /* a */ Promise(f)',
     'process.nextTick(f)',
+    'tslib_1.__awaiter(this, void 0, void 0, function* () {})',
+  ])('is true for any language: %s', (source) => {
+    expect(needsTransform(source, false)).toBe(true);
+  });
+
+  it.each([
     '@dec class A {}',
     'class A {\n  @dec() a = 1;\n}',
     'class A { @dec a = 1; m(@dec b) {} }',
     'export @dec class A {}',
     'class A { accessor a = 1 }',
-  ])('is true for any language: %s', (source) => {
-    expect(needsTransform(source, false)).toBe(true);
+  ])('finds what may be a decorator: %s', (source) => {
+    expect(mayHaveDecorators(source)).toBe(true);
   });
 
   it.each([

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { mayHaveDecorators } from '../../../model/needsTransform.ts';
-import { isJsxFile, type ModuleFacts, type ModuleFormat, type Project } from '../../../model/typeScript.ts';
+import { isJsxFile, isTypeScriptFile, type ModuleFacts, type ModuleFormat, type Project } from '../../../model/typeScript.ts';
 import { Module } from '../../nodeModules.ts';
 import { readSource } from '../sourceFiles.ts';
 import { ModuleFormats } from './moduleFormats.ts';
@@ -55,22 +55,24 @@ export class TypeScriptFiles {
   }
 
   /**
+   * A JavaScript file is compiled only for its decorators.
    * @param declared - the format that the extension or package.json gives the file
    * @param isStrippable - false if Node.js refuses to strip the types of this file
    */
   plan(source: string, path: string, declared: ModuleFormat | undefined, isStrippable: boolean): TypeScriptPlan {
     const { replacesTool, compile } = this.#dependencies;
     const format = declared ?? this.formatOf(source, path);
+    const isJavaScript = !isTypeScriptFile(path) && !isJsxFile(path);
     // Otherwise Node.js is the program's tool, which ignores tsconfig.json.
-    const tool = replacesTool ? this.#projectOf(path) : noProject;
+    const tool = replacesTool && !isJavaScript ? this.#projectOf(path) : noProject;
     const removesUnusedImports = replacesTool && tool.options.verbatimModuleSyntax !== true;
     const isForced = !isStrippable || isJsxFile(path);
     const facts = isForced || mayNeedCompiler(source, format, tool) ? this.#factsOf(source, path) : undefined;
-    if (facts === undefined || !(isForced || needsCompiler(facts, format, tool)))
+    if (facts === undefined || !(isForced || (isJavaScript ? facts.hasDecorators : needsCompiler(facts, format, tool))))
       return { format, compiled: undefined, removesUnusedImports };
     const project = this.#projectOf(path);
     const hasMetadata = facts.hasDecorators && project.options.emitDecoratorMetadata === true;
-    const needsTypes = !path.endsWith('.jsx') && (hasMetadata || (facts.exportsImportedName && mayExportTypes(format, project)));
+    const needsTypes = isTypeScriptFile(path) && (hasMetadata || (facts.exportsImportedName && mayExportTypes(format, project)));
     enableSourceMaps();
     return { format, compiled: compile({ source, path, format, project }, needsTypes), removesUnusedImports };
   }

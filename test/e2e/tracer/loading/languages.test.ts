@@ -1,7 +1,7 @@
 // Programs that Node cannot run by itself, such as JSX and decorators, and the source locations that are recorded for them.
 
 import { mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
 import { type Bundles, buildBundles, type Outcome, type Program, type Report, run, writeProgram } from './programs.ts';
@@ -17,17 +17,11 @@ afterAll(() => bundles.remove());
 interface Request {
   readonly files: Program;
   readonly args: readonly string[];
-  /** Packages of this repository that are linked into the workspace of the program. */
-  readonly packages?: readonly string[];
 }
 
-async function runInstrumented(node: string, { files, args, packages = [] }: Request): Promise<Outcome & { readonly report: Report }> {
+async function runInstrumented(node: string, { files, args }: Request): Promise<Outcome & { readonly report: Report }> {
   const folder = writeProgram(files);
   try {
-    for (const name of packages) {
-      mkdirSync(dirname(join(folder, 'node_modules', name)), { recursive: true });
-      symlinkSync(join(repository, 'node_modules', name), join(folder, 'node_modules', name));
-    }
     const { report, stdout, stderr, status } = await run({ node, folder, args, bundles });
     const relative = (text: string): string => text.replaceAll(realpathSync(folder), '<folder>');
     return { status, stdout: relative(stdout), stderr: relative(stderr), report: JSON.parse(relative(JSON.stringify(report))) };
@@ -98,43 +92,33 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
       },
       args: ['a.tsx'],
     });
-    expect(stdout).toBe('    at A (file://<folder>/a.tsx:2:71)\n');
+    expect(stdout).toBe('    at A (<folder>/a.tsx:2:71)\n');
   });
 
-  it.each(['esbuild', 'tsx'])('compiles decorators with %s from the workspace', async (name) => {
-    const { stdout, stderr } = await runInstrumented(node, { files: { 'a.mts': decorated }, args: ['a.mts'], packages: [name] });
+  it('compiles standard decorators', async () => {
+    const { stdout, stderr } = await runInstrumented(node, { files: { 'a.mts': decorated }, args: ['a.mts'] });
     expect(stderr).toBe('');
-    expect(stdout).toBe("[ 'fetch' ] 1\n    at Service.fetch (file://<folder>/a.mts:5:74)\n");
+    expect(stdout).toBe("[ 'fetch' ] 1\n    at Service.fetch (<folder>/a.mts:5:74)\n");
   });
 
   it('supports experimentalDecorators', async () => {
     const { stdout, stderr, report } = await runInstrumented(node, {
       files: { 'a.cts': legacy, 'tsconfig.json': '{"compilerOptions":{"experimentalDecorators":true}}' },
       args: ['a.cts'],
-      packages: ['esbuild'],
     });
     expect({ stderr, notes: report.notes }).toEqual({ stderr: '', notes: [] });
     expect(stdout).toBe('object fetch\n1\n');
   });
 
-  it('compiles a file whose only special syntax is a decorator', async () => {
+  it.each(['a.mts', 'a.mjs'])('compiles %s, whose only special syntax is a decorator', async (file) => {
     const { stdout, stderr } = await runInstrumented(node, {
       files: {
-        'a.mts': `const name = (value: unknown, context: ClassDecoratorContext): void => console.log(context.kind, typeof value);\n@name\nclass Empty {}\nexport { Empty };\n`,
+        [file]: `const name = (value, context) => console.log(context.kind, typeof value);\n@name\nclass Empty {}\nexport { Empty };\n`,
       },
-      args: ['a.mts'],
-      packages: ['esbuild'],
+      args: [file],
     });
     expect(stderr).toBe('');
     expect(stdout).toBe('class function\n');
-  });
-
-  it('names the compiler that is missing for decorators, and leaves the error to Node', async () => {
-    const { status, report } = await runInstrumented(node, { files: { 'a.mts': decorated }, args: ['a.mts'] });
-    expect(status).toBe(1);
-    expect(report.notes).toEqual([
-      "Node can't run the decorators in <folder>/a.mts. To compile them, install typescript (below 7), esbuild, tsx or @swc/core.",
-    ]);
   });
 
   it.each(['a.ts', 'a.mts'])('works together with tsx: %s', async (entry) => {

@@ -1,7 +1,6 @@
 // A preload script that only installs the module loader, with probes that record nothing.
 
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as threads from 'node:worker_threads';
 import { runtimeGlobal } from '../../../../src/model/launch.ts';
 import { installLoading } from '../../../../src/tracer/loading/installLoading.ts';
@@ -39,8 +38,7 @@ let nextSite = 1;
 // Node 22 also runs preload scripts in the internal thread of its module loader.
 if (!Reflect.get(threads, 'isInternalThread'))
   installLoading({
-    transformer: join(folder, 'transform.cjs'),
-    resolver: join(folder, 'resolve.cjs'),
+    bundles: folder,
     cache: folder,
     scope: moduleScope,
     defineSourceFile(path, sites) {

@@ -1,7 +1,7 @@
 // Runs small programs with and without the module loader of the tracer.
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
@@ -16,23 +16,17 @@ export interface Bundles {
 
 export function buildBundles(): Bundles {
   const folder = mkdtempSync(join(tmpdir(), 'loading-bundles-'));
-  const entries = {
-    preload: 'test/e2e/tracer/loading/loadingPreload.ts',
-    transform: 'src/transform/transform.ts',
-    resolve: 'src/resolve/resolve.ts',
-  };
-  for (const [name, entry] of Object.entries(entries)) {
-    buildSync({
-      absWorkingDir: root,
-      entryPoints: [entry],
-      outfile: join(folder, `${name}.cjs`),
-      bundle: true,
-      platform: 'node',
-      format: 'cjs',
-      target: 'node22.18',
-      minify: true,
-    });
-  }
+  buildSync({
+    absWorkingDir: root,
+    entryPoints: ['test/e2e/tracer/loading/loadingPreload.ts'],
+    outfile: join(folder, 'preload.cjs'),
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    target: 'node22.18',
+    minify: true,
+  });
+  for (const name of ['transform.cjs', 'resolve.cjs', 'compile.cjs']) symlinkSync(join(root, 'dist', name), join(folder, name));
   return { folder, preload: join(folder, 'preload.cjs'), remove: () => rmSync(folder, { recursive: true }) };
 }
 

@@ -18,7 +18,7 @@ function countingTransform(): { readonly transform: Transform; readonly requests
     requests,
     transform: (request) => {
       requests.push(request);
-      return request.source === '' ? null : { sites: [], edits: [], decorators: false };
+      return request.source === '' ? null : { sites: [], edits: [] };
     },
   };
 }
@@ -42,16 +42,22 @@ it('cacheTransform transforms again when the source, extension, format, type str
   const { transform, requests } = countingTransform();
   const once = cacheTransform(transform, folder, '1');
   once(request);
-  for (const other of [{ source: 'g()' }, { fileName: '/a.tsx' }, { format: 'commonjs' as const }, { typescript: false }])
+  for (const other of [
+    { source: 'g()' },
+    { fileName: '/a.tsx' },
+    { format: 'commonjs' as const },
+    { typescript: false },
+    { removesUnusedImports: true },
+  ])
     once({ ...request, ...other });
   cacheTransform(transform, folder, '2')(request);
-  expect(requests).toHaveLength(6);
+  expect(requests).toHaveLength(7);
 });
 
 it.each<[string, (file: string) => void]>([
   ['is damaged', (file) => writeFileSync(file, '{"sites":[')],
-  ['has one changed character', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('false', 'fals3'))],
-  ['is valid JSON, but changed', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('false', 'true'))],
+  ['has one changed character', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('edits', 'edit5'))],
+  ['is valid JSON, but changed', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('[]', '[1]'))],
 ])('cacheTransform transforms again and replaces the cache file when it %s', (_, damage) => {
   const { transform, requests } = countingTransform();
   const once = cacheTransform(transform, folder, '1');
@@ -82,5 +88,5 @@ it('cacheTransform works without a writable cache folder', () => {
   const { transform } = countingTransform();
   const file = join(folder, 'file');
   writeFileSync(file, '');
-  expect(cacheTransform(transform, join(file, 'cache'), '1')(request)).toEqual({ sites: [], edits: [], decorators: false });
+  expect(cacheTransform(transform, join(file, 'cache'), '1')(request)).toEqual({ sites: [], edits: [] });
 });
