@@ -55,6 +55,11 @@ export interface Internals {
   readonly runTicks: () => void;
 }
 
+interface TaskQueues {
+  /** Registers the same callbacks of Node.js at each call. */
+  setupTaskQueue(): { runNextTicks(): void };
+}
+
 type Loaders = Pick<Internals, 'binding' | 'module'>;
 
 /** @throws Error that names what is missing */
@@ -87,7 +92,8 @@ export function loadInternals(): Internals {
     streams: fromBinding('stream_wrap', ['streamBaseState', 'kReadBytesOrError', 'kArrayBufferOffset']),
     symbols: fromBinding('symbols', ['handle_onclose']),
     errors: fromModule('internal/errors', ['overrideStackTrace']),
-    runTicks: need<{ _tickCallback(): void }>(process as unknown as Methods, 'process', ['_tickCallback'])._tickCallback,
+    // `process._tickCallback` is the same function, but warns or throws under `--pending-deprecation`.
+    runTicks: fromModule<TaskQueues>('internal/process/task_queues', ['setupTaskQueue']).setupTaskQueue().runNextTicks,
   };
 }
 
