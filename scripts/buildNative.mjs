@@ -5,9 +5,10 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
-const root = resolve(import.meta.dirname, '..');
+const root = fileURLToPath(new URL('..', import.meta.url));
 const platform = `${process.platform}-${process.arch}`;
 const sources = ['mapping.c', 'stacks.c', 'turns.c', 'watchdog.c'].map((name) => join(root, 'src/native', name));
 const header = join(root, 'src/native/addon.h');
@@ -65,7 +66,7 @@ function buildNative() {
 export function installNative() {
   const { file, reason } = buildNative();
   if (reason !== undefined) {
-    console.log(`Built without the native addon: ${reason}. If a program is killed, up to 64 KiB of its last records are lost.`);
+    console.error(`Built without the native addon: ${reason}. If a program is killed, up to 64 KiB of its last records are lost.`);
     return false;
   }
   mkdirSync(join(root, 'dist/native'), { recursive: true });

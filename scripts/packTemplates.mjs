@@ -21,16 +21,18 @@ function readShared(path, source) {
   return readdirSync(source).map((name) => readFile(`${path}/${name}`, join(source, name)));
 }
 
+/** Relative paths with `/`. The first releases of Node.js 20 can't list folders recursively. */
+function listFiles(folder) {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (entry.isDirectory()) return listFiles(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
+    return entry.isFile() ? [entry.name] : [];
+  });
+}
+
 function packTemplate(id) {
   const folder = join(root, id);
   const { shared = {}, ...template } = JSON.parse(readFileSync(join(folder, 'template.json'), 'utf8'));
-  const own = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) =>
-      join(entry.parentPath, entry.name)
-        .slice(folder.length + 1)
-        .replaceAll('\\', '/'),
-    )
+  const own = listFiles(folder)
     .filter((path) => !excluded.test(path))
     .sort()
     .map((path) => readFile(path, join(folder, path)));
