@@ -1,6 +1,7 @@
 // Maps errors to the exit code and the message of the command line.
 
 import { type HostCode, HostError } from '../host/errors.ts';
+import { nodeRange } from '../host/nodeVersion.ts';
 import { TraceFormatError } from '../model/errors.ts';
 import { UsageError } from './usageError.ts';
 
@@ -21,6 +22,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   COMMAND_NOT_FOUND: exitCodes.wrongUsage,
   INSTALL_FAILED: exitCodes.wrongUsage,
   NODE_NOT_USABLE: exitCodes.cannotStart,
+  NODE_MISSING: exitCodes.cannotStart,
   ATTACH_FAILED: exitCodes.cannotStart,
   TRACER_MISSING: exitCodes.cannotStart,
 };
@@ -48,6 +50,8 @@ function adviceOf({ code }: HostError | TraceFormatError): string {
   switch (code) {
     case 'NODE_NOT_USABLE':
       return '; choose another one with --node PATH';
+    case 'NODE_MISSING':
+      return `; install Node.js ${nodeRange}`;
     case 'TRACER_MISSING':
       return '; reinstall trace-concurrency';
     case 'TRACE_VERSION_NEWER':

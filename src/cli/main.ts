@@ -1,7 +1,8 @@
 // Entry point of the command line: selects the subcommand and maps errors to exit codes.
+// A Node.js that is too old also runs it, up to the point where the subcommand would start.
 
-import { canBeTraced, nodeRange } from '../host/nodeVersion.ts';
-import { exitCodes, failureOf } from './exitCodes.ts';
+import { canBeTraced } from '../host/nodeVersion.ts';
+import { failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { installationIn } from './installation.ts';
 import { parseOptions } from './options.ts';
@@ -23,6 +24,7 @@ import { runSubcommand } from './subcommands/run.ts';
 import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
 import { suggest } from './suggest.ts';
+import { continueWithSupportedNode, takeOverFromOldNode } from './switchNode.ts';
 import { UsageError } from './usageError.ts';
 
 const subcommands: ReadonlyMap<string, Subcommand> = new Map([
@@ -67,8 +69,10 @@ async function main([first, ...rest]: readonly string[]): Promise<void> {
 
 async function runSubcommandWith(subcommand: Subcommand, args: readonly string[]): Promise<void> {
   const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional);
+  const installation = installationIn(__dirname);
   if (parsed.flags.has('help')) process.stdout.write(subcommand.help);
-  else await subcommand.run(parsed, installationIn(__dirname));
+  else if (canBeTraced(process.versions.node)) await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
+  else await continueWithSupportedNode(parsed, installation);
 }
 
 function runWithoutSubcommand(first: string | undefined): void {
@@ -92,14 +96,6 @@ function runWithoutSubcommand(first: string | undefined): void {
   }
 }
 
-// `--node` applies only to the traced program; this is the Node.js that runs the command line.
-if (!canBeTraced(process.versions.node)) {
-  process.stderr.write(
-    `trace-concurrency: Node.js ${process.versions.node} (${process.execPath}) is not supported. Use Node.js ${nodeRange}.\n`,
-  );
-  process.exitCode = exitCodes.cannotStart;
-} else {
-  // The reader of stderr may close it early. The program's exit code matters more than a complete summary.
-  process.stderr.on('error', () => {});
-  void main(process.argv.slice(2));
-}
+// The reader of stderr may close it early. The program's exit code matters more than a complete summary.
+process.stderr.on('error', () => {});
+void main(process.argv.slice(2));

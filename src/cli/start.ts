@@ -5,6 +5,6 @@ import { launcherCacheName, openCacheFolder, openPrivateFolder } from '../host/c
 
 const cache = openCacheFolder(process.env);
 const folder = cache === null ? null : openPrivateFolder(join(cache, launcherCacheName));
-// Node.js verifies checksums of the source and of the code. Older versions lack the function, and get the error of the command line.
+// Node.js verifies checksums of the source and of the code. Older versions lack the function.
 if (folder !== null) (require('node:module') as Partial<typeof import('node:module')>).enableCompileCache?.(folder);
 require(join(__dirname, 'commandLine.cjs'));

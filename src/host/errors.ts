@@ -4,6 +4,7 @@ import { cleanText } from '../model/cleanText.ts';
 
 export type HostCode =
   | 'NODE_NOT_USABLE'
+  | 'NODE_MISSING'
   | 'TRACER_MISSING'
   | 'COMMAND_NOT_FOUND'
   | 'ATTACH_FAILED'

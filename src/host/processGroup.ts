@@ -1,4 +1,4 @@
-// Detects whether signals from the keyboard, such as Ctrl+C, reach the program without being forwarded.
+// Facts about the process group of this process, which decide whether a signal reaches the program without being forwarded.
 
 import { isatty } from 'node:tty';
 import { readStat } from './processes.ts';
@@ -8,16 +8,15 @@ import { readStat } from './processes.ts';
  * program. On other platforms than Linux, assumes so if a standard stream is a terminal.
  */
 export function isInForeground(): boolean {
-  if (process.platform === 'linux') {
-    const foreground = readForegroundFromProc();
-    if (foreground !== null) return foreground;
-  }
-  return [0, 1, 2].some((descriptor) => isatty(descriptor));
-}
-
-function readForegroundFromProc(): boolean | null {
-  const stat = readStat('self');
-  if (stat === null) return null;
+  const stat = process.platform === 'linux' ? readStat('self') : null;
+  if (stat === null) return [0, 1, 2].some((descriptor) => isatty(descriptor));
   const [, , group, , terminal, foregroundGroup] = stat;
   return terminal !== '0' && group === foregroundGroup;
+}
+
+/** Whether a child process is now in another group, as `timeout` and `setsid` are. Only Linux shows that. */
+export function hasLeftGroup(pid: number | undefined): boolean {
+  if (pid === undefined || process.platform !== 'linux') return false;
+  const [group, ownGroup] = [readStat(pid)?.[2], readStat('self')?.[2]];
+  return group !== undefined && group !== ownGroup;
 }

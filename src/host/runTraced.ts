@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
-import { delimiter, dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { optionsFromEnvFiles } from '../model/envFiles.ts';
 import { defaultLimits, type RunManifest } from '../model/launch.ts';
@@ -11,19 +11,20 @@ import { captureOutput, type OutputListener } from './captureOutput.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import type { SaveListener } from './flight/flightRecorder.ts';
 import type { Lifeline } from './lifeline.ts';
+import { withNodeOnPath } from './nodeOnPath.ts';
 import { chooseNode } from './nodeVersion.ts';
 import { prepareRun, type RecordingOptions } from './prepareRun.ts';
 import { programEnvironment } from './programEnvironment.ts';
 import { makeRunFolder, makeRunFolderIn, type RunPaths, removeRunFolder } from './runFolder.ts';
 import { endRun, type RunProcesses } from './runProcesses.ts';
-import { forwardSignals } from './signals.ts';
+import { SignalForwarding } from './signals.ts';
 import { type PackedRun, superviseRun } from './superviseRun.ts';
 
 export interface RunRequest extends RecordingOptions {
   /** `program`: a script that Node.js runs. `command`: any command. */
   readonly kind: 'program' | 'command';
   readonly command: readonly [string, ...string[]];
-  /** The Node.js to use. For a command, its folder is put first on the PATH. */
+  /** The Node.js to use. For a command, it is put first on the PATH. */
   readonly node?: string | undefined;
   /** The trace file to write. */
   readonly out?: string | undefined;
@@ -33,6 +34,8 @@ export interface RunRequest extends RecordingOptions {
   readonly onOutput?: OutputListener;
   /** All processes of the run are ended when the lifeline closes. Without one, a run may outlive its parent. */
   readonly lifeline?: Lifeline | null;
+  /** The program gets a process group of its own and no forwarded signals, because the caller turns signals into the lifeline. */
+  readonly isShielded?: boolean;
   readonly saving?: SaveListener;
   /** Called once, when the program has started. */
   readonly onStart?: ((paths: RunPaths) => void) | undefined;
@@ -57,13 +60,13 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   try {
     request.onStart?.(paths);
     const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pid };
-    const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes);
+    const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
     const ended = await program.ended;
     await awaitCleanup(ended);
     return { ended, ...(await finish(ended)) };
   } finally {
     // Until here, signals do not end this process, so that the trace is written completely.
-    program.stopForwarding();
+    program.forwarding?.stop();
     request.lifeline?.release();
   }
 }
@@ -81,8 +84,16 @@ function makeFolder({ cwd, out, tracesFolder, command }: RunRequest): RunPaths {
 const signalGraceMs = 250;
 
 /** Ends all processes of the run when the lifeline closes. The returned function waits for that if the lifeline has closed. */
-function endWithLifeline(lifeline: Lifeline | null, run: RunProcesses): (ended: RunResult['ended']) => Promise<void> {
-  const ending = lifeline?.cut.then(() => endRun(run));
+function endWithLifeline(
+  lifeline: Lifeline | null,
+  run: RunProcesses,
+  forwarding: SignalForwarding | null,
+): (ended: RunResult['ended']) => Promise<void> {
+  const ending = lifeline?.cut.then(() => {
+    // The starter may also have sent SIGTERM, which each process now gets from `endRun`.
+    forwarding?.mute();
+    return endRun(run);
+  });
   return async ({ signal }) => {
     if (lifeline !== null && (await lifeline.isCut(signal === null ? 0 : signalGraceMs))) await ending;
   };
@@ -91,7 +102,7 @@ function endWithLifeline(lifeline: Lifeline | null, run: RunProcesses): (ended: 
 interface RunningProgram {
   readonly pid: number;
   readonly ended: Promise<RunResult['ended']>;
-  stopForwarding(): void;
+  readonly forwarding: SignalForwarding | null;
 }
 
 /** Resolves when the program has started. @throws HostError if it can't be started; the folder of the run is deleted then */
@@ -114,19 +125,20 @@ async function start(
 function spawnProgram(
   file: string,
   args: readonly string[],
-  { cwd, onOutput }: RunRequest,
+  { cwd, onOutput, isShielded = false }: RunRequest,
   env: NodeJS.ProcessEnv,
 ): Promise<RunningProgram> {
-  const child = spawn(file, args, { cwd, env, stdio: onOutput === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
+  const detached = isShielded && process.platform !== 'win32';
+  const child = spawn(file, args, { cwd, env, detached, stdio: onOutput === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
   const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
-  const stopForwarding = forwardSignals(child);
+  const forwarding = isShielded ? null : new SignalForwarding(child);
   const ended = new Promise<RunResult['ended']>((done) => {
     child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
   });
   return new Promise((started, failed) => {
-    child.once('spawn', () => started({ pid: child.pid!, ended, stopForwarding }));
+    child.once('spawn', () => started({ pid: child.pid!, ended, forwarding }));
     child.once('error', (error) => {
-      stopForwarding();
+      forwarding?.stop();
       failed(new HostError('COMMAND_NOT_FOUND', `${file}: cannot be started: ${describeSystemError(error)}`, { cause: error }));
     });
   });
@@ -143,9 +155,7 @@ export function commandLine({
 }: Pick<RunRequest, 'kind' | 'command' | 'node' | 'environment'>): CommandLine {
   if (kind === 'program') return [chooseNode(node).path, command, environment];
   const [file, ...args] = command;
-  if (node === undefined) return [file, args, environment];
-  const folder = dirname(resolve(chooseNode(node).path));
-  return [file, args, { ...environment, PATH: [folder, environment.PATH].filter(Boolean).join(delimiter) }];
+  return [file, args, node === undefined ? environment : withNodeOnPath(chooseNode(node).path, environment)];
 }
 
 function findEnvFileOptions({ kind, command, cwd }: RunRequest): string | undefined {

@@ -1,29 +1,83 @@
-// Forwards signals to the program, and ends this process with the exit code or signal of the program.
+// Forwards the signals that only this process has got to the program, and ends this process with the exit code or signal of the program.
 
-import { isInForeground } from './terminal.ts';
+import { constants } from 'node:os';
+import { GroupWitness } from './groupWitness.ts';
+import { hasLeftGroup, isInForeground } from './processGroup.ts';
 
 /** Signals that a terminal sends to its whole foreground group, which includes the program. */
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
 /** Includes SIGUSR1, which would otherwise start the debugger in this process instead of the program. */
-const forwardedSignals: readonly NodeJS.Signals[] = [...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2'];
+export const programSignals: readonly NodeJS.Signals[] = [...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2'];
+
+/** `timeout` and service managers signal this process and the rest of its group in turn. Within this time, that is one signal. */
+const sameSignalMs = 50;
+/** A parent such as npm gets Ctrl+C too, and passes it on to this process. */
+const sameKeyMs = 1000;
 
 export interface SignalTarget {
+  readonly pid?: number | undefined;
   kill(signal: NodeJS.Signals): boolean;
 }
 
-/** Forwards signals to `program` until the returned function is called. */
-export function forwardSignals(program: SignalTarget): () => void {
-  const listeners = forwardedSignals.map((signal) => {
-    const listener = (): void => {
-      if (terminalSignals.includes(signal) && isInForeground()) return;
-      program.kill(signal);
-    };
-    return { signal, listener };
-  });
-  for (const { signal, listener } of listeners) listen(signal, listener);
-  return () => {
-    for (const { signal, listener } of listeners) process.removeListener(signal, listener);
-  };
+/** While it exists, the signals do not end this process. Each reaches the program once, whether it was sent to this process or to its group. */
+export class SignalForwarding {
+  readonly #program: SignalTarget;
+  readonly #listeners: ReadonlyMap<NodeJS.Signals, () => void>;
+  readonly #witness: GroupWitness;
+  /** The signals that the group has just got. */
+  readonly #recent: NodeJS.Signals[] = [];
+  /** The signals that this process has got, and that the group has not got so far. */
+  readonly #undecided = new Set<{ readonly signal: NodeJS.Signals }>();
+  #isMuted = false;
+
+  /** `program`: a child process that has just been started in the group of this process. */
+  constructor(program: SignalTarget, signals: readonly NodeJS.Signals[] = programSignals) {
+    this.#program = program;
+    this.#listeners = new Map(signals.map((signal) => [signal, () => this.#onOwnSignal(signal)]));
+    for (const [signal, listener] of this.#listeners) listen(signal, listener);
+    this.#witness = new GroupWitness(signals, (signal) => this.#onGroupSignal(signal));
+  }
+
+  /** From now on, the signals are ignored. */
+  mute(): void {
+    this.#isMuted = true;
+    this.#undecided.clear();
+    this.#witness.stop();
+  }
+
+  /** From now on, the signals have their usual effect on this process. */
+  stop(): void {
+    this.mute();
+    for (const [signal, listener] of this.#listeners) process.removeListener(signal, listener);
+  }
+
+  #onOwnSignal(signal: NodeJS.Signals): void {
+    if (this.#isMuted) return;
+    if (hasLeftGroup(this.#program.pid)) this.#program.kill(signal);
+    else if (this.#witness.isWatching) void this.#forwardUnlessInGroup(signal);
+    else if (!mayBeFromTerminal(signal)) this.#program.kill(signal);
+  }
+
+  async #forwardUnlessInGroup(signal: NodeJS.Signals): Promise<void> {
+    if (this.#recent.includes(signal)) return;
+    const received = { signal };
+    this.#undecided.add(received);
+    await new Promise((resume) => setTimeout(resume, sameSignalMs));
+    await this.#witness.catchUp();
+    if (this.#undecided.delete(received)) this.#program.kill(signal);
+  }
+
+  #onGroupSignal(signal: NodeJS.Signals): void {
+    for (const received of this.#undecided) if (received.signal === signal) this.#undecided.delete(received);
+    this.#recent.push(signal);
+    const forget = (): void => void this.#recent.splice(this.#recent.indexOf(signal), 1);
+    // On a busy machine, the timer can be due before the event loop has delivered the signal that this process has got.
+    setTimeout(() => setImmediate(forget), mayBeFromTerminal(signal) ? sameKeyMs : sameSignalMs).unref();
+  }
+}
+
+function mayBeFromTerminal(signal: NodeJS.Signals): boolean {
+  return terminalSignals.includes(signal) && isInForeground();
 }
 
 function listen(signal: NodeJS.Signals, listener: () => void): void {
@@ -35,15 +89,12 @@ function listen(signal: NodeJS.Signals, listener: () => void): void {
 }
 
 /** Ends this process like the program. If the signal does not end it, the exit code is 128 + signal number, as in shells. */
-export function exitLike(
-  ended: { readonly code: number | null; readonly signal: string | null },
-  signalNumber: (name: string) => number,
-): void {
+export function exitLike(ended: { readonly code: number | null; readonly signal: NodeJS.Signals | null }): void {
   if (ended.signal === null) {
     process.exitCode = ended.code ?? 1;
     return;
   }
-  process.exitCode = 128 + signalNumber(ended.signal);
+  process.exitCode = 128 + (constants.signals[ended.signal] ?? 0);
   process.removeAllListeners(ended.signal);
   process.kill(process.pid, ended.signal);
 }

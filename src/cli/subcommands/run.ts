@@ -1,7 +1,6 @@
 // `trace-concurrency run`: records a program, prints a summary, and exits like the program.
 
 import { accessSync, constants } from 'node:fs';
-import { constants as systemConstants } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { checkReplaceable } from '../../host/atomicFile.ts';
 import { createFolders } from '../../host/createFolders.ts';
@@ -53,7 +52,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
     const page = html === undefined ? null : await tryExportPage(html, result, installation);
     if (!parsed.flags.has('quiet')) tryReport(result, page, parsed.flags.has('json'));
   }
-  exitLike(result.ended, (signal) => systemConstants.signals[signal as NodeJS.Signals] ?? 0);
+  exitLike(result.ended);
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {

@@ -17,7 +17,7 @@ export async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
   const { node: configured, environment, level, limits, recordOutput, ignoredRules } = readSettings(folder.uri);
-  const node = await findNode(configured);
+  const node = await findNode(configured, folder.uri.fsPath);
   if ('tried' in node)
     throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
   return {

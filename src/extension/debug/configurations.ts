@@ -1,13 +1,13 @@
 // Adds recording to the debug configurations that ask for it, and provides the debugger type "Node.js with Timeline".
 
 import { readFileSync } from 'node:fs';
-import { basename, sep } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import { parseEnv } from 'node:util';
 import * as vscode from 'vscode';
 import { autoVariable } from '../../host/auto/autoRecording.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { isNodeCommand } from '../../model/nodeCommand.ts';
-import { showNodeNotFound } from '../programs/chooseNode.ts';
+import { findNodeToRun } from '../programs/chooseNode.ts';
 import { findNode } from '../programs/findNode.ts';
 import { currentFile } from '../programs/program.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
@@ -91,8 +91,8 @@ async function configurationFor(uri: vscode.Uri | undefined): Promise<vscode.Deb
   const file = await currentFile(uri);
   if (file === null) return undefined;
   const settings = readSettings(file);
-  const node = await findNode(settings.node);
-  if ('tried' in node) return void showNodeNotFound(node);
+  const node = await findNodeToRun(settings.node, dirname(file.fsPath));
+  if (node === null) return undefined;
   return {
     type: 'node',
     request: 'launch',

@@ -16,7 +16,7 @@ export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<Expl
 export async function startExploration(request: ExploreRequest, context: vscode.ExtensionContext): Promise<Exploration | null> {
   const { program } = request;
   const { node: configured, environment, exploreRuns, exploreInPlace } = readSettings(program.folder?.uri);
-  const node = await findNodeToRun(configured);
+  const node = await findNodeToRun(configured, program.cwd);
   if (node === null) return null;
   await vscode.workspace.saveAll();
   const options = { runs: exploreRuns, seed: 0, ...request, isInPlace: exploreInPlace, environment, node: node.path };

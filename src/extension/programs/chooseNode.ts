@@ -1,31 +1,30 @@
-// Lets the user choose the Node.js executable that runs traced programs.
+// Lets the user choose or download the Node.js executable that runs traced programs.
 
 import * as vscode from 'vscode';
+import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
+import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
+import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
+import type { NodeInUse } from '../../host/nodeVersion.ts';
 import { settingsSection } from '../settings.ts';
-import { type FoundNode, findNode, type NoNode } from './findNode.ts';
+import { findNode, type NoNode } from './findNode.ts';
 
-/** Shows a message and resolves to null if the workspace is not trusted, or if there is no supported Node.js. */
-export async function findNodeToRun(configured: string): Promise<FoundNode | null> {
+/**
+ * Shows a message and resolves to null if the workspace is not trusted, or if there is no supported Node.js and the user gets none.
+ * @param project - the folder in which the program runs
+ */
+export async function findNodeToRun(configured: string, project: string): Promise<NodeInUse | null> {
   if (!vscode.workspace.isTrusted) {
     void vscode.window.showWarningMessage(vscode.l10n.t('Programs can only be run in a trusted workspace.'));
     return null;
   }
-  const node = await findNode(configured);
+  const node = await findNode(configured, project);
   if (!('tried' in node)) return node;
-  void showNodeNotFound(node);
-  return null;
-}
-
-/** Shows an error that lists the executables tried, and offers to choose or download another one. */
-export async function showNodeNotFound({ wanted, tried }: NoNode): Promise<void> {
-  const choose = vscode.l10n.t('Choose Node.js…');
-  const settings = vscode.l10n.t('Open Settings');
-  const download = vscode.l10n.t('Download Node.js');
-  const message = vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', wanted, tried.join(', '));
-  const answer = await vscode.window.showErrorMessage(message, choose, settings, download);
-  if (answer === choose) await chooseNode();
-  else if (answer === settings) await vscode.commands.executeCommand('workbench.action.openSettings', `${settingsSection}.node`);
-  else if (answer === download) await vscode.env.openExternal(vscode.Uri.parse('https://nodejs.org/en/download'));
+  const offered = await offerNode(node, project);
+  if (offered === null) return null;
+  // Without the setting, the next run finds it too.
+  if (configured !== '') await saveNode(offered);
+  else announce(offered);
+  return offered;
 }
 
 /** Asks for an executable and saves it in the settings if its version is supported. */
@@ -35,11 +34,54 @@ export async function chooseNode(): Promise<void> {
     [];
   if (picked === undefined) return;
   const found = await findNode(picked.fsPath);
-  if ('tried' in found) {
-    await showNodeNotFound(found);
-    return;
+  const node = 'tried' in found ? await offerNode(found, null) : found;
+  if (node !== null) await saveNode(node);
+}
+
+/** Shows an error that lists the executables tried. Resolves to the Node.js that its first button uses or downloads, else to null. */
+async function offerNode({ wanted, tried }: NoNode, project: string | null): Promise<NodeInUse | null> {
+  const installed = await findInstalledNode(project, process.env);
+  const build = isDownloadForbidden(process.env) ? undefined : nodeBuild;
+  const use = installed === null ? undefined : vscode.l10n.t('Use Node.js {0}', installed.version);
+  const download = build === undefined ? undefined : vscode.l10n.t('Download Node.js {0}', build.version);
+  const choose = vscode.l10n.t('Choose Node.js…');
+  const settings = vscode.l10n.t('Open Settings');
+  const message = vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', wanted, tried.join(', '));
+  const buttons = [use ?? download, choose, settings].filter((button) => button !== undefined);
+  const answer = await vscode.window.showErrorMessage(message, ...buttons);
+  if (answer === choose) await chooseNode();
+  else if (answer === settings) await vscode.commands.executeCommand('workbench.action.openSettings', `${settingsSection}.node`);
+  else if (answer !== undefined) return installed ?? downloadWithProgress(build!, project ?? process.cwd());
+  return null;
+}
+
+/** Resolves to null if it is canceled, or after showing why it has failed. */
+async function downloadWithProgress(build: NodeBuild, cwd: string): Promise<NodeInUse | null> {
+  const title = vscode.l10n.t('Downloading Node.js {0} from npm', build.version);
+  const abort = new AbortController();
+  try {
+    return await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
+      token.onCancellationRequested(() => abort.abort());
+      return downloadNode(build, { cwd, environment: process.env, signal: abort.signal });
+    });
+  } catch (error) {
+    if (!abort.signal.aborted) void showDownloadFailure(error as Error);
+    return null;
   }
+}
+
+async function showDownloadFailure({ message }: Error): Promise<void> {
+  const open = vscode.l10n.t('Open nodejs.org');
+  if ((await vscode.window.showErrorMessage(message, open)) === open)
+    await vscode.env.openExternal(vscode.Uri.parse('https://nodejs.org/en/download'));
+}
+
+async function saveNode(node: NodeInUse): Promise<void> {
   const target = vscode.workspace.workspaceFolders === undefined ? vscode.ConfigurationTarget.Global : vscode.ConfigurationTarget.Workspace;
-  await vscode.workspace.getConfiguration(settingsSection).update('node', picked.fsPath, target);
-  void vscode.window.showInformationMessage(vscode.l10n.t('Traced programs now run with Node.js {0}.', found.version));
+  await vscode.workspace.getConfiguration(settingsSection).update('node', node.path, target);
+  announce(node);
+}
+
+function announce({ version }: NodeInUse): void {
+  void vscode.window.showInformationMessage(vscode.l10n.t('Traced programs now run with Node.js {0}.', version));
 }

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
+import type { NodeInUse } from '../../host/nodeVersion.ts';
 import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
 import { signalProcess } from '../../host/processes.ts';
 import { isRunning } from '../../host/writers.ts';
@@ -11,7 +12,6 @@ import { manifestFileName } from '../../model/launch.ts';
 import { defaultLevel, type LevelOption } from '../../model/levels.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { keyOf } from '../findings/watchFindings.ts';
-import type { FoundNode } from '../programs/findNode.ts';
 import type { Program } from '../programs/program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
@@ -26,7 +26,7 @@ const idleTerminals = new WeakMap<vscode.Terminal, string>();
 
 export interface LaunchOptions {
   readonly program: Program;
-  readonly node: FoundNode;
+  readonly node: NodeInUse;
   /** Path of the `.ctrace` file that the run will create. */
   readonly file: string;
   readonly environment: Readonly<Record<string, string>>;

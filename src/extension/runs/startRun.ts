@@ -32,7 +32,7 @@ export interface RunDependencies {
 export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
   const { context, log } = dependencies;
   const settings = readSettings(program.folder?.uri);
-  const node = await findNodeToRun(settings.node);
+  const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;
   const file = chooseTracePath(program, context);
   const dist = join(context.extensionPath, 'dist');

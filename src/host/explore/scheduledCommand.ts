@@ -145,7 +145,7 @@ export class ScheduledCommand {
   async #record(request: CommandRequest & Pick<RunRequest, 'onOutput'>, out: string): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
     const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
-    const { ended } = await runTraced({ ...request, out, lifeline, level: 'full', original: { command, cwd } });
+    const { ended } = await runTraced({ ...request, out, lifeline, isShielded: true, level: 'full', original: { command, cwd } });
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);
   }
