@@ -19,12 +19,13 @@ export interface NpmRequest {
 /** Resolves to null, or to the reason of the failure. @param args - must not need quotes in a shell */
 export async function runNpm(args: readonly string[], { cwd, environment, signal, onOutput }: NpmRequest): Promise<string | null> {
   const output: string[] = [];
-  const npm = spawn('npm', args, {
+  // npm is a batch file on Windows, which only a shell can start. Separate arguments are deprecated for a shell.
+  const shell = process.platform === 'win32';
+  const npm = spawn(shell ? ['npm', ...args].join(' ') : 'npm', shell ? [] : args, {
     cwd,
     env: environment,
-    // npm is a batch file on Windows, which only a shell can start.
-    shell: process.platform === 'win32',
-    detached: process.platform !== 'win32',
+    shell,
+    detached: !shell,
     stdio: ['ignore', 'pipe', 'pipe'],
     windowsHide: true,
   });

@@ -52,7 +52,11 @@ describe('under a Node.js that is too old', () => {
     machine.env.TRACE_CONCURRENCY_NO_DOWNLOAD = '1';
     machine.write('app.mjs', 'console.log("ran")');
     const forbidden = await runOld(machine, ['run', 'app.mjs']);
-    expect(forbidden).toMatchObject({ stdout: '', stderr: expect.stringMatching(/^.*NO_DOWNLOAD forbids a download; install .*\n$/), code: 125 });
+    expect(forbidden).toMatchObject({
+      stdout: '',
+      stderr: expect.stringMatching(/^.*NO_DOWNLOAD forbids a download; install .*\n$/),
+      code: 125,
+    });
     expect(await runOld(machine, ['run', '--node', process.execPath, 'app.mjs'])).toMatchObject({ stdout: 'ran\n', code: 0 });
   });
 

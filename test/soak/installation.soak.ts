@@ -1,0 +1,98 @@
+// Installs the last commit as a user does, with a real Node.js 20 and the npm that has started this test, and downloads a real Node.js.
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
+import { attempt, type Soak } from './soak.ts';
+
+const root = join(import.meta.dirname, '../..');
+const oldVersion = '20.20.2';
+const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-installation-'));
+const inFolder = (path: string): string => join(folder, path);
+const url = `git+${pathToFileURL(inFolder('origin'))}`;
+
+/** Without the variables of `npm run` and of version managers. npm keeps its configuration and cache. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_(?!config_(cache|userconfig|registry)$)|NVM_|FNM_|VOLTA_|ASDF_|MISE_|XDG_)/.test(name),
+    ),
+  ),
+  HOME: folder,
+  PATH: [inFolder('bin'), '/usr/bin', '/bin'].join(delimiter),
+};
+
+function run(cwd: string, file: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> {
+  mkdirSync(inFolder(cwd), { recursive: true });
+  return promisify(execFile)(file, args, { cwd: inFolder(cwd), env });
+}
+
+async function prepare(): Promise<void> {
+  const npm = process.env.npm_execpath ?? assert.fail('Start this test with npm run soak.');
+  await run('.', 'git', 'clone', '--quiet', root, 'origin');
+  await run('old', process.execPath, npm, 'install', '--prefix', '.', `${nodeBuild!.name}@${oldVersion}`);
+  mkdirSync(inFolder('bin'));
+  symlinkSync(inFolder(`old/node_modules/${nodeBuild!.name}/bin/node`), inFolder('bin/node'));
+  symlinkSync(npm, inFolder('bin/npm'));
+  writeFileSync(
+    inFolder('app.ts'),
+    'const version: Promise<string> = Promise.resolve(process.versions.node);\nversion.then(console.log);\n',
+  );
+}
+
+/** Returns the first line of stderr. */
+async function expectTrace(cwd: string, command: string, ...args: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await run(cwd, inFolder(command), 'run', ...args, inFolder('app.ts'));
+  assert.equal(stdout, `${nodeBuild!.version}\n`);
+  assert.match(stderr, /^Exit code 0 .*\nTrace /m);
+  return stderr.split('\n', 1)[0]!;
+}
+
+async function packFreshClone(): Promise<string> {
+  await run('.', 'git', 'clone', '--quiet', 'origin', 'clone');
+  const archive = (await run('clone', 'npm', 'pack', '--silent')).stdout.trim();
+  assert(!existsSync(inFolder('clone/node_modules/vitest')));
+  await run('packed', 'npm', 'install', '--prefix', '.', inFolder(`clone/${archive}`));
+  assert.match((await run('packed', inFolder('packed/node_modules/.bin/trace-concurrency'), '--version')).stdout, /^\d+\.\d+\.\d+\n$/);
+  return archive;
+}
+
+async function downloadTwiceAtOnce(): Promise<void> {
+  const lines = await Promise.all(['a', 'b'].map((cwd) => expectTrace(cwd, 'packed/node_modules/.bin/trace-concurrency')));
+  assert.match(lines.join('\n'), /Downloading/);
+  assert.equal(readdirSync(inFolder('.cache/trace-concurrency/node')).length, 1);
+}
+
+async function installGlobally(): Promise<void> {
+  await run('.', 'npm', 'install', '--global', '--prefix', inFolder('global'), url);
+  assert.deepEqual(readdirSync(inFolder('global/bin')), ['trace-concurrency']);
+  assert.match(await expectTrace('.', 'global/bin/trace-concurrency', '--', 'node'), /Using Node\.js/);
+}
+
+async function installLocally(): Promise<void> {
+  mkdirSync(inFolder('local'));
+  writeFileSync(inFolder('local/package.json'), '{}');
+  await run('local', 'npm', 'install', url);
+  assert.deepEqual(readdirSync(inFolder('local/node_modules/.bin')), ['trace-concurrency']);
+  assert.match(await expectTrace('local', 'local/node_modules/.bin/trace-concurrency'), /Using Node\.js/);
+  const { stdout, stderr } = await run('local', 'node', '--require', 'trace-concurrency/register', '-p', 'process.versions.node');
+  assert.equal(stdout, `${oldVersion}\n`);
+  assert.match(stderr, /^.*without recording\.\n$/);
+}
+
+export const soak: Soak = async function* () {
+  try {
+    await prepare();
+    yield await attempt('npm pack in a fresh clone needs no test tools', packFreshClone);
+    yield await attempt('two commands download Node.js at once', downloadTwiceAtOnce);
+    yield await attempt('a global installation from Git traces a command', installGlobally);
+    yield await attempt('a local installation from Git traces a program', installLocally);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+};
