@@ -20,7 +20,7 @@ const url = `git+${pathToFileURL(inFolder('origin'))}`;
 const env = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^(npm_(?!config_(cache|userconfig|registry)$)|NVM_|FNM_|VOLTA_|ASDF_|MISE_|XDG_)/.test(name),
+      ([name]) => !/^(npm_(?!config_(cache|userconfig|globalconfig|registry)$)|NVM_|FNM_|VOLTA_|ASDF_|MISE_|XDG_)/.test(name),
     ),
   ),
   HOME: folder,
