@@ -2,7 +2,6 @@
 
 import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
-import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
 import type { NodeInUse } from '../../host/nodeVersion.ts';
 import { settingsSection } from '../settings.ts';
@@ -40,7 +39,8 @@ export async function chooseNode(): Promise<void> {
 
 /** Shows an error that lists the executables tried. Resolves to the Node.js that its first button uses or downloads, else to null. */
 async function offerNode({ wanted, tried }: NoNode, project: string | null): Promise<NodeInUse | null> {
-  const installed = await findInstalledNode(project, process.env);
+  const other = await findNode('', project);
+  const installed = 'tried' in other ? null : other;
   const build = isDownloadForbidden(process.env) ? undefined : nodeBuild;
   const use = installed === null ? undefined : vscode.l10n.t('Use Node.js {0}', installed.version);
   const download = build === undefined ? undefined : vscode.l10n.t('Download Node.js {0}', build.version);
