@@ -112,7 +112,7 @@ async function start(
   [file, args, environment]: CommandLine,
 ): Promise<{ manifest: RunManifest; program: RunningProgram }> {
   try {
-    const options = { ...request, replacesTool: request.kind === 'program' };
+    const options = { replacesTool: request.kind === 'program', ...request };
     const { manifest, contract } = prepareRun(paths.folder, options, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
     const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
     return { manifest, program: await spawnProgram(file, args, request, env) };

@@ -145,7 +145,9 @@ export class ScheduledCommand {
   async #record(request: CommandRequest & Pick<RunRequest, 'onOutput'>, out: string): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
     const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
-    const { ended } = await runTraced({ ...request, out, lifeline, isShielded: true, level: 'full', original: { command, cwd } });
+    // The schedule is that of a run in which Node.js alone has loaded the files.
+    const recording = { level: 'full', replacesTool: false, original: { command, cwd } } as const;
+    const { ended } = await runTraced({ ...request, ...recording, out, lifeline, isShielded: true });
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);
   }

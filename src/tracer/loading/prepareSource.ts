@@ -70,7 +70,12 @@ function prepareTransformed(file: SourceFile, dependencies: PrepareDependencies)
   return source === undefined ? undefined : instrumentCompiled(source, declaredFormat(file.format) ?? 'unambiguous', file, dependencies);
 }
 
-function instrumentCompiled(source: string, format: SourceFormat, { path, url }: SourceFile, dependencies: PrepareDependencies): ModuleSource {
+function instrumentCompiled(
+  source: string,
+  format: SourceFormat,
+  { path, url }: SourceFile,
+  dependencies: PrepareDependencies,
+): ModuleSource {
   return { source: dependencies.instrument({ source, path, url, format, typescript: false }) ?? source, format };
 }
 

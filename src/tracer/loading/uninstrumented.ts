@@ -24,14 +24,16 @@ const maxNotes = 1000;
 
 /** Whether V8 accepts the source as CommonJS, or Node's parser of TypeScript as a module. */
 export function canNodeParse(source: string): boolean {
-  return [() => compileFunction(source), () => withoutWarnings(() => Module.stripTypeScriptTypes(source, { mode: 'strip' }))].some((parse) => {
-    try {
-      parse();
-      return true;
-    } catch (error) {
-      return (error as NodeJS.ErrnoException).code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX';
-    }
-  });
+  return [() => compileFunction(source), () => withoutWarnings(() => Module.stripTypeScriptTypes(source, { mode: 'strip' }))].some(
+    (parse) => {
+      try {
+        parse();
+        return true;
+      } catch (error) {
+        return (error as NodeJS.ErrnoException).code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX';
+      }
+    },
+  );
 }
 
 export function mayHaveAsyncFunctions(source: string | undefined): boolean {
