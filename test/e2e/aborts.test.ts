@@ -66,6 +66,11 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
     const { trace, ...traced } = await runTraced(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
-    expect(abortsIn(exportLines(trace))).toEqual([]);
+    // A busy machine can stall the program. The thread then leaves level watch for a closer look.
+    const lines = exportLines(trace);
+    const looks = lines.filter(({ type, kind }) => type === 'span' && kind === 'look');
+    expect(looks.filter(({ name }) => name !== 'stall')).toEqual([]);
+    const isInLook = (timeNs: number): boolean => looks.some(({ startNs, endNs }) => Number(startNs) <= timeNs && timeNs <= Number(endNs));
+    expect(abortsIn(lines).filter(({ timeNs }) => !isInLook(Number(timeNs)))).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/readRecordedRun.ts';
 import { excerptOf } from '../../src/model/excerpt.ts';
 import { replay } from '../../src/replay/replay.ts';
-import { makeFolder, runTraced } from './support/runs.ts';
+import { exportLines, makeFolder, runTraced } from './support/runs.ts';
 
 const program = `
 import { fork } from 'node:child_process';
@@ -22,6 +22,7 @@ else if (process.argv[2] === 'child') {
   await Promise.all([worker, killed, idle].map((each) => once(each, 'message')));
   killed.kill('SIGKILL');
   await new Promise((resume) => setTimeout(resume, 3000));
+  performance.mark('waited');
   worker.postMessage('end');
   idle.send('end');
 }
@@ -37,5 +38,7 @@ it('an excerpt has no processes that were killed before, but those that are idle
     return replay(manifest, threads).threads.length;
   };
   expect(threadsFrom(0)).toBe(4);
-  expect(threadsFrom(run.manifest.ended!.atNs - 500e6)).toBe(3);
+  // Not counted from the end of the run, because a busy machine can take long to end the threads.
+  const waitedNs = Number(exportLines(trace).find(({ type, name }) => type === 'event' && name === 'waited')!.timeNs);
+  expect(threadsFrom(waitedNs - 500e6)).toBe(3);
 });
