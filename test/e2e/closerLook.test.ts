@@ -1,6 +1,5 @@
 // A thread at level `watch` takes a closer look on demand and by itself, and no false facts arise where the level changes.
 
-import { onlyThorough } from '../support/thorough.ts';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,6 +12,7 @@ import { lookCloser } from '../../src/host/lookCloser.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace.ts';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { startDirectly } from './support/directRun.ts';
 import { record } from './support/record.ts';
@@ -142,7 +142,10 @@ for (let round = 0; round < 8; round++) {
   console.log();
 }`;
 
-const switchings = [...nodes.map((node) => ({ ...node, writeMode: 'mapped' as const })), ...onlyThorough({ ...nodes[0], writeMode: 'buffered' as const })];
+const switchings = [
+  ...nodes.map((node) => ({ ...node, writeMode: 'mapped' as const })),
+  ...onlyThorough({ ...nodes[0], writeMode: 'buffered' as const }),
+];
 
 it.each(switchings)(
   'property: rapid changes of the level leave no pending task and no false stall, under Node $version, $writeMode',

@@ -1,6 +1,5 @@
 // The probes for a debugger record the same tasks as the usual ones, and the program behaves the same.
 
-import { byEffort } from '../../support/thorough.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -12,6 +11,7 @@ import { waitsOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { outcomes, taskKinds, waitReasons } from '../../../src/model/vocabulary.ts';
 import { nodes } from '../../support/nodes.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import { program } from '../../unit/transform/randomProgram.ts';
 import { makeFolder, programs, run } from '../support/runs.ts';
