@@ -1,5 +1,6 @@
 // Parses command-line arguments into options and positional arguments.
 
+import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
 import { suggest } from './suggest.ts';
 import { UsageError } from './usageError.ts';
 
@@ -33,15 +34,16 @@ export function parseOptions(args: readonly string[], kinds: OptionKinds, stopAt
       positionals.push(argument);
       continue;
     }
-    const [name, attached] = splitOption(argument);
+    const [given, attached] = splitOption(argument);
+    const name = currentName(deprecatedNames.options, given);
     const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
     if (kind === undefined) throw new UsageError(unknownOption(argument, kinds));
     if (kind === 'flag') {
-      if (attached !== undefined) throw new UsageError(`--${name} takes no value, found ${JSON.stringify(attached)}`);
+      if (attached !== undefined) throw new UsageError(`--${given} takes no value, found ${JSON.stringify(attached)}`);
       flags.add(name);
     } else {
       const value = attached ?? args[++at];
-      if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
+      if (value === undefined || value === '') throw new UsageError(`--${given} needs a value`);
       if (values.has(name)) throw new UsageError(`--${name} is given twice`);
       values.set(name, value);
     }

@@ -1,8 +1,9 @@
 // The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
 
 import type { RunRequest } from '../host/runTraced.ts';
+import { parseLevel } from '../model/deprecatedNames.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../model/launch.ts';
-import { defaultLevel, isLevelOption, levelOptions } from '../model/levels.ts';
+import { defaultLevel, levelOptions } from '../model/levels.ts';
 import { parseCount, parseDuration, parseSize } from '../model/quantities.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
 import { parseSaveOn } from './saveOnOption.ts';
@@ -27,8 +28,8 @@ export function readRecordingOptions({
   values,
   flags,
 }: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
-  const level = values.get('level') ?? defaultLevel;
-  if (!isLevelOption(level)) throw new UsageError(`unknown level "${level}", expected one of ${levelOptions.join(', ')}`);
+  const level = parseLevel(values.get('level') ?? defaultLevel);
+  if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
   const quantity = readQuantity.bind(null, { values });
   const saveOn = values.get('save-on');
   const limits: RecordingLimits = {

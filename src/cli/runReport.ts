@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { summarize } from '../analysis/summary.ts';
 import { loadTotals, loadTrace } from '../host/loadTrace.ts';
 import type { PackedRun } from '../host/superviseRun.ts';
+import { levelInJson } from '../model/deprecatedNames.ts';
 import { endOfRun } from '../model/excerpt.ts';
 import { isDetached } from '../model/launch.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
@@ -12,8 +13,9 @@ import { formatBytes, formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, createCheckReport } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
 import { endOf } from './outcome.ts';
-import { printable, printableJson } from './printable.ts';
+import { printable } from './printable.ts';
 import { indent, showPath, styleFor, type TextStyle, wrap } from './style.ts';
+import { summaryJson } from './summaryJson.ts';
 import { missingTexts } from './summaryText.ts';
 
 /** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
@@ -33,8 +35,12 @@ export function hasTrace(result: PackedRun): result is RunWithTrace {
   return result.trace !== null;
 }
 
-/** Writes the report as text, or the summary as one line of JSON. `page`: path of the HTML file, if it was written. */
-export function reportRun(result: RunWithTrace, page: string | null, json: boolean, stream: NodeJS.WriteStream): void {
+/**
+ * Writes the report as text, or the summary as one line of JSON.
+ * @param page - path of the HTML file, if it was written
+ * @param level - the value of `--level`
+ */
+export function reportRun(result: RunWithTrace, page: string | null, json: boolean, stream: NodeJS.WriteStream, level?: string): void {
   const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxRecords ? run : endOfRun(run, maxEndRecords));
   const { trace, damage } = loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage);
@@ -48,11 +54,12 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
       trace: result.trace,
       html: page,
       ...summarize(loadTotals(result.trace, choosePart).totals),
+      level: levelInJson(header, level),
       gaps,
       headline: report.headline,
       findings: report.findings,
     };
-    stream.write(`${printableJson(fields)}\n`);
+    stream.write(`${summaryJson(fields)}\n`);
     return;
   }
   const style = styleFor(stream);

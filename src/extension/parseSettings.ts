@@ -1,7 +1,8 @@
 // Validates the values of the extension's settings. Missing or invalid values get their defaults.
 
+import { parseLevel } from '../model/deprecatedNames.ts';
 import { tracesFolderName } from '../model/launch.ts';
-import { defaultLevel, type LevelOption, levelOptions } from '../model/levels.ts';
+import { defaultLevel, type LevelOption } from '../model/levels.ts';
 import { defaultRuns } from '../model/schedule/report.ts';
 import type { LimitTexts } from './runs/limitArguments.ts';
 
@@ -48,7 +49,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     openTimeline: asMoment(getValue('openTimeline')),
     findings: asMoment(getValue('findings')),
     ignoredRules: asTexts(getValue('ignoredRules')),
-    level: levelOptions.find((level) => level === getValue('level')) ?? defaultLevel,
+    level: parseLevel(getValue('level')) ?? defaultLevel,
     limits: { keep: text('keep'), limit: text('limit'), rate: text('rate') },
     startPaused: getValue('startPaused') === true,
     recordOutput: getValue('recordOutput') !== false,

@@ -5,16 +5,16 @@ import { join } from 'node:path';
 import { pauseFileName } from '../model/launch.ts';
 
 /** Takes effect within a tenth of a second. @throws the Node.js system error if the folder is not writable */
-export function pauseRecording(folder: string): void {
+export function pauseRecording(folder: string, fileName: string = pauseFileName): void {
   try {
     // `wx` does not follow a link: the folder may have come from another machine.
-    writeFileSync(join(folder, pauseFileName), '', { flag: 'wx' });
+    writeFileSync(join(folder, fileName), '', { flag: 'wx' });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
 }
 
 /** Has no effect unless recording is paused. @throws the Node.js system error if the folder is not writable */
-export function resumeRecording(folder: string): void {
-  rmSync(join(folder, pauseFileName), { force: true });
+export function resumeRecording(folder: string, fileName: string = pauseFileName): void {
+  rmSync(join(folder, fileName), { force: true });
 }

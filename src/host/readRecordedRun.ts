@@ -6,6 +6,7 @@ import { crc32 } from 'node:zlib';
 import { TraceFormatError } from '../model/errors.ts';
 import { manifestFileName, type RunManifest, type SegmentName } from '../model/launch.ts';
 import { parseManifest } from '../model/manifest.ts';
+import { convertFrames } from '../model/olderLayouts/convert.ts';
 import { type RecordedRun, type RecordedThread, readRunFrom } from '../model/recordedRun.ts';
 import { describeSystemError, HostError } from './errors.ts';
 import { openSource } from './fileBytes.ts';
@@ -43,7 +44,7 @@ export function readThreads(manifest: RunManifest, listed: readonly (readonly Li
   const damage: string[] = [];
   const threads = listed.map((segments) => {
     const thread = joinSegments(segments.map((segment) => tryReadSegment(segment, damage)));
-    return { ...thread, endNs: thread.endNs ?? endOf?.(segments[0]!) };
+    return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(segments[0]!) };
   });
   return { manifest, threads: threads.filter(({ frames }) => frames.length > 0), damage: damage.length === 0 ? null : damage.join('; ') };
 }

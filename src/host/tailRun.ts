@@ -4,6 +4,7 @@ import { type FSWatcher, statSync, watch } from 'node:fs';
 import { basename } from 'node:path';
 import { TraceFormatError } from '../model/errors.ts';
 import { manifestFileName, parseSegmentFileName, type RunManifest, segmentFileName } from '../model/launch.ts';
+import { convertFrames } from '../model/olderLayouts/convert.ts';
 import type { Frame } from '../model/segment.ts';
 import { describeSystemError } from './errors.ts';
 import { readManifest } from './readRecordedRun.ts';
@@ -180,7 +181,7 @@ class RunTail {
         if (unread > 0) incomplete.add(thread);
         if (frames.length === 0) continue;
         this.#lastWriteMs = performance.now();
-        this.#onUpdate({ kind: 'frames', segment: thread, frames });
+        this.#onUpdate({ kind: 'frames', segment: thread, frames: convertFrames(this.#manifest, frames) });
       } catch (error) {
         segment.close();
         this.#damage(name, error instanceof TraceFormatError ? error.message : `cannot be read: ${describeSystemError(error)}`);

@@ -1,6 +1,7 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
 import { formatVersion } from '../model/container.ts';
+import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
 import type { EventIndex } from '../model/indexes.ts';
 import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { Trace, TraceHeader } from '../model/trace.ts';
@@ -41,11 +42,12 @@ export function* exportNdjson(trace: Trace): Generator<string, void> {
 }
 
 function traceLine(header: TraceHeader): string {
-  const { startedAt, durationNs, clockErrorNs, lost, lostAtMost, dropped, command, cwd, level, machine, processes, ended, excerpt, gaps } =
-    header;
+  const { startedAt, durationNs, clockErrorNs, lost, lostAtMost, dropped, command, cwd, machine, processes, ended, excerpt, gaps } = header;
   const losses = lost === lostAtMost ? { lost } : { lostAtMost };
   const times = { durationNs: Math.round(durationNs), clockErrorNs: Math.round(clockErrorNs), ...(excerpt === null ? {} : { excerpt }) };
-  return `${JSON.stringify({ type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, command, cwd, level, machine, processes, ended, trigger: header.trigger, gaps })}\n`;
+  const run = { command, cwd, level: levelInJson(header), machine, processes, ended, trigger: header.trigger, gaps };
+  const fields = { type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, ...run };
+  return `${JSON.stringify(withDeprecatedFields(fields, deprecatedNames.traceLineFields))}\n`;
 }
 
 function* laneLines(trace: Trace): Generator<string, void> {
@@ -137,9 +139,14 @@ function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> 
 function* spanLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { spans } = trace;
   for (let span = 0; span < spans.count; span++) {
-    yield `{"type":"span","id":"s${span}","kind":"${nameOf(spanKinds, spans.kind[span])}","thread":${text.threadLane(spans.thread[span])}` +
-      `,"task":${text.task(spans.task[span])},"name":${text.string(spans.name[span])}` +
+    const kind = nameOf(spanKinds, spans.kind[span]);
+    const rest =
+      `"thread":${text.threadLane(spans.thread[span])},"task":${text.task(spans.task[span])},"name":${text.string(spans.name[span])}` +
       `,"startNs":${text.time(spans.startNs.at(span))},"endNs":${text.time(spans.endNs.at(span))}${activityFields(trace, span, text)}}\n`;
+    yield `{"type":"span","id":"s${span}","kind":"${kind}",${rest}`;
+    // A line has only one kind, so a deprecated kind needs its own.
+    const deprecated = deprecatedNameOf(deprecatedNames.spanKinds, kind);
+    if (deprecated !== undefined) yield `{"type":"span","id":"s${span}-${deprecated}","kind":"${deprecated}",${rest}`;
   }
 }
 

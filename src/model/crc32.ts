@@ -1,7 +1,7 @@
 // CRC-32 (IEEE 802.3, as in gzip and PNG) in plain JavaScript, for Node.js and browsers.
 
-/** Computes a CRC-32. The host passes that of `node:zlib`, which is faster than {@link crc32}. */
-export type Checksum = (bytes: Uint8Array) => number;
+/** Computes a CRC-32, or continues the one in `seed`. The host passes that of `node:zlib`, which is faster than {@link crc32}. */
+export type Checksum = (bytes: Uint8Array, seed?: number) => number;
 
 const polynomial = 0xedb88320;
 const tables = buildTables();

@@ -25,6 +25,9 @@ export interface DecodedContainer {
   readonly damage: string | null;
 }
 
+/** Returns the chunk at offset `at` and the offset after it, or a description of the damage there. */
+export type ChunkFinder = (at: number) => { readonly chunk: Chunk; readonly end: number } | string;
+
 /** The file with its first damage, and the checksum that finds it. */
 class CheckedFile {
   readonly source: ByteSource;
@@ -41,7 +44,7 @@ class CheckedFile {
     const payload = this.source.read(start, length);
     const found = this.checksum(payload);
     if (found === expected) return payload;
-    const damage = `byte ${start}: expected a chunk with checksum ${hex32(expected)}, found ${hex32(found)}`;
+    const damage = describeChecksum(start, expected, found);
     this.damage ??= damage;
     throw new TraceFormatError('TRACE_DAMAGED', damage);
   }
@@ -50,13 +53,14 @@ class CheckedFile {
 /**
  * Reads the headers of the chunks. Reports damage after the header of the file in the result instead of throwing, so that the chunks
  * before it stay usable. O(chunks).
+ * @param finder - for chunks of an older layout
  * @throws TraceFormatError TRACE_EMPTY, TRACE_NOT_A_TRACE or TRACE_VERSION_NEWER if the header of the file is invalid
  */
-export function decodeContainer(source: ByteSource, checksum: Checksum = crc32): DecodedContainer {
-  const version = readVersion(source.read(0, containerHeaderBytes));
+export function decodeContainer(source: ByteSource, checksum: Checksum = crc32, finder?: ChunkFinder): DecodedContainer {
+  const version = readVersion(source);
   const file = new CheckedFile(source, checksum);
   const chunks: Chunk[] = [];
-  file.damage = findChunks(file, chunks);
+  file.damage = findChunks(source.size, finder ?? ((at) => findChunk(file, at)), chunks);
   return {
     version,
     chunks,
@@ -67,11 +71,10 @@ export function decodeContainer(source: ByteSource, checksum: Checksum = crc32):
 }
 
 /** Adds the chunks up to the first damaged header to `chunks`. Returns the damage. */
-function findChunks(file: CheckedFile, chunks: Chunk[]): string | null {
-  const { size } = file.source;
+function findChunks(size: number, finder: ChunkFinder, chunks: Chunk[]): string | null {
   let at = containerHeaderBytes;
   while (at < size) {
-    const found = findChunk(file, at);
+    const found = finder(at);
     if (typeof found === 'string') return found;
     chunks.push(found.chunk);
     at = found.end;
@@ -81,7 +84,9 @@ function findChunks(file: CheckedFile, chunks: Chunk[]): string | null {
   return `byte ${size}: expected another chunk, found the end of the file`;
 }
 
-function readVersion(header: Uint8Array): number {
+/** @throws like {@link decodeContainer} */
+export function readVersion(source: ByteSource): number {
+  const header = source.read(0, containerHeaderBytes);
   if (header.length === 0) throw new TraceFormatError('TRACE_EMPTY', 'byte 0: expected a trace, found an empty file');
   const magic = encodeUtf8(containerMagic);
   const common = header.subarray(0, magic.length);
@@ -106,16 +111,12 @@ function readVersion(header: Uint8Array): number {
   return version;
 }
 
-/** Returns the chunk at offset `at` and the offset after it, or a description of the damage there. */
-function findChunk(file: CheckedFile, at: number): { readonly chunk: Chunk; readonly end: number } | string {
+function findChunk(file: CheckedFile, at: number): ReturnType<ChunkFinder> {
   const { size } = file.source;
   const header = file.source.read(at, chunkHeaderBytes);
-  if (header.length < chunkHeaderBytes)
-    return `byte ${at}: expected a chunk's header of ${chunkHeaderBytes} bytes, found ${header.length} bytes`;
+  const problem = describeChunkStart(header, chunkHeaderBytes, at);
+  if (problem !== null) return problem;
   const view = viewOf(header);
-  const kind = header[0]!;
-  if (kind < chunkKinds.manifest || kind > chunkKinds.end || header[1]! + header[2]! + header[3]! !== 0)
-    return `byte ${at}: expected a chunk of kind 1 to 3, found ${hex(header.subarray(0, 4))}`;
   const expected = view.getUint32(headerChecksumOffset, true);
   const found = file.checksum(header.subarray(0, headerChecksumOffset));
   if (found !== expected) return `byte ${at}: expected a header with checksum ${hex32(expected)}, found ${hex32(found)}`;
@@ -124,7 +125,7 @@ function findChunk(file: CheckedFile, at: number): { readonly chunk: Chunk; read
   if (length > size - start) return `byte ${start}: expected a chunk of ${length} bytes, found ${size - start}`;
   const startNs = view.getFloat64(16, true);
   const chunk: Chunk = {
-    kind,
+    kind: header[0]!,
     thread: view.getUint32(4, true),
     // A record has at least one byte. This limits what a reader allocates for a file that promises more.
     records: Math.min(view.getUint32(8, true), length),
@@ -135,6 +136,19 @@ function findChunk(file: CheckedFile, at: number): { readonly chunk: Chunk; read
     },
   };
   return { chunk, end: start + length };
+}
+
+/** Describes what is wrong with the size or the kind of the chunk header at offset `at`; null if nothing is. */
+export function describeChunkStart(header: Uint8Array, expectedBytes: number, at: number): string | null {
+  if (header.length < expectedBytes) return `byte ${at}: expected a chunk's header of ${expectedBytes} bytes, found ${header.length} bytes`;
+  const kind = header[0]!;
+  const isKnown = kind >= chunkKinds.manifest && kind <= chunkKinds.end && header[1]! + header[2]! + header[3]! === 0;
+  return isKnown ? null : `byte ${at}: expected a chunk of kind 1 to 3, found ${hex(header.subarray(0, 4))}`;
+}
+
+/** `start`: the offset of the payload. */
+export function describeChecksum(start: number, expected: number, found: number): string {
+  return `byte ${start}: expected a chunk with checksum ${hex32(expected)}, found ${hex32(found)}`;
 }
 
 function viewOf(bytes: Uint8Array): DataView {

@@ -35,7 +35,7 @@ export function encodeChunkHeader({ kind, thread, records, payload, startNs = -1
   return header;
 }
 
-export function manifestChunk(manifest: RunManifest): Chunk {
+export function manifestChunk({ convertedFrom: _, ...manifest }: RunManifest): Chunk {
   return { kind: chunkKinds.manifest, thread: 0, records: 0, payload: encodeUtf8(JSON.stringify(manifest)) };
 }
 

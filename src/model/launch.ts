@@ -145,7 +145,12 @@ export interface RunManifest {
   readonly trigger?: Trigger;
   /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
   readonly savedNs?: number;
+  /** Set by a reader if the run is stored in an older layout. It is not stored itself. */
+  readonly convertedFrom?: OlderLayout;
 }
+
+/** `first`: the first layout of format 1. */
+export type OlderLayout = 'first';
 
 /** Node.js exits with this code if nothing is left that could end a top-level `await`. */
 export const unsettledExitCode = 13;

@@ -6,15 +6,15 @@ import { TraceFormatError } from './errors.ts';
 import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from './launch.ts';
 import { isLevelOption, levelOptions } from './levels.ts';
 import type { MachineDescription } from './machine.ts';
+import { convertManifest } from './olderLayouts/convert.ts';
+import type { Fields } from './olderLayouts/converter.ts';
 import { parseOptionalMachine } from './parseMachine.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import { type Trigger, triggerKinds } from './triggers.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid, TRACE_VERSION_NEWER if the format is not supported yet */
 export function parseManifest(json: string): RunManifest {
-  const fields = asFields(parse(json), 'manifest');
+  const { fields, layout } = convertManifest(asFields(parse(json), 'manifest'));
   const version = asNumber(fields, 'version');
   if (version > formatVersion) {
     throw new TraceFormatError('TRACE_VERSION_NEWER', `format ${version}; this build reads up to ${formatVersion}`);
@@ -38,6 +38,7 @@ export function parseManifest(json: string): RunManifest {
     ...(fields.excerpt === undefined ? {} : { excerpt: asExcerpt(asFields(fields.excerpt, 'excerpt')) }),
     ...(fields.trigger === undefined ? {} : { trigger: asTrigger(asFields(fields.trigger, 'trigger')) }),
     ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
+    ...(layout === undefined ? {} : { convertedFrom: layout }),
   };
 }
 

@@ -2,11 +2,11 @@
 
 import { type ByteSource, sourceOfBytes } from './byteSource.ts';
 import { type Chunk, chunkKinds, type FileEnd } from './container.ts';
-import type { Checksum } from './crc32.ts';
-import { decodeContainer } from './decodeContainer.ts';
+import { type Checksum, crc32 } from './crc32.ts';
 import { TraceFormatError } from './errors.ts';
 import type { RunManifest } from './launch.ts';
 import { parseManifest } from './manifest.ts';
+import { convertFrames, decodeAnyContainer } from './olderLayouts/convert.ts';
 import type { Frame } from './segment.ts';
 import { decodeUtf8 } from './wire/utf8.ts';
 
@@ -42,11 +42,11 @@ export function readRun(bytes: Uint8Array): RecordedRun {
  * Reads the structure of a `.ctrace` file up to its first damage. O(chunks).
  * @throws TraceFormatError if the file is empty, not a trace or of a newer version, if its manifest is damaged, or if it has too many threads
  */
-export function readRunFrom(file: ByteSource, checksum?: Checksum): RecordedRun {
-  const container = decodeContainer(file, checksum);
+export function readRunFrom(file: ByteSource, checksum: Checksum = crc32): RecordedRun {
+  const container = decodeAnyContainer(file, checksum);
   const { chunks } = container;
-  const manifest = chunks[0];
-  if (manifest?.kind !== chunkKinds.manifest) {
+  const first = chunks[0];
+  if (first?.kind !== chunkKinds.manifest) {
     throw new TraceFormatError('TRACE_DAMAGED', container.damage ?? 'byte 12: expected the manifest, found another chunk');
   }
   const { cutBytes, endNs, damage } = readEnd(chunks.at(-1));
@@ -54,9 +54,14 @@ export function readRunFrom(file: ByteSource, checksum?: Checksum): RecordedRun 
   for (const chunk of chunks) {
     if (chunk.kind === chunkKinds.frame) frames[checkedThread(chunk, frames, file.size)]!.push(chunk);
   }
+  const manifest = parseManifest(decodeUtf8(first.payload));
   return {
-    manifest: parseManifest(decodeUtf8(manifest.payload)),
-    threads: frames.map((own, thread) => ({ frames: own, cutBytes: cutBytes.get(thread) ?? 0, endNs: endNs.get(thread) })),
+    manifest,
+    threads: frames.map((own, thread) => ({
+      frames: convertFrames(manifest, own),
+      cutBytes: cutBytes.get(thread) ?? 0,
+      endNs: endNs.get(thread),
+    })),
     get damage() {
       return container.damage ?? damage;
     },

@@ -21,7 +21,7 @@ import type {
   ThreadIndex,
   WaitIndex,
 } from './indexes.ts';
-import type { RunExcerpt, WriteMode } from './launch.ts';
+import type { OlderLayout, RunExcerpt, WriteMode } from './launch.ts';
 import type { TraceLevel } from './levels.ts';
 import type { MachineDescription, ProcessDescription, SamplerDescription } from './machine.ts';
 import type { PendingPromiseTable } from './pendingPromise.ts';
@@ -94,6 +94,8 @@ export interface TraceHeader {
   readonly excerpt: RunExcerpt | null;
   /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */
   readonly gaps: readonly string[];
+  /** Set if the run is stored in an older layout. */
+  readonly convertedFrom?: OlderLayout;
 }
 
 /** Locations in user code. Index 0 is "none". */

@@ -195,5 +195,6 @@ function describeRun(
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
     ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
     excerpt: manifest.excerpt ?? null,
+    ...(manifest.convertedFrom === undefined ? {} : { convertedFrom: manifest.convertedFrom }),
   };
 }

@@ -25,8 +25,13 @@ export class Levels {
   }
 
   get level(): TraceLevel {
-    if (this.#spans.length === 0) return 'full';
-    return this.#hasFullDetail ? 'mixed' : 'watch';
+    if (!this.#hasFullDetail) return 'watch';
+    return this.hasSpans ? 'mixed' : 'full';
+  }
+
+  /** Whether the thread has recorded a level. One at level `watch` without such a record has all its calls, callbacks and messages. */
+  get hasSpans(): boolean {
+    return this.#spans.length > 0;
   }
 
   get isWatching(): boolean {

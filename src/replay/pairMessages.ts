@@ -24,7 +24,7 @@ export function pairMessages(
       process: metadata.parts[thread].process,
       threadId: header.threadId,
       complete: metadata.parts[thread].complete,
-      hasWatched: replay.levels.level !== 'full',
+      hasWatched: replay.levels.hasSpans,
       clockErrorNs: header.clockErrorNs,
       endedNs: replay.state.nowNs,
     }),

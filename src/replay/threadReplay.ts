@@ -619,7 +619,7 @@ export class ThreadReplay implements Records {
 
   lookStart(time: number, reason: number): void {
     this.state.nowNs = time;
-    if (this.levels.isWatching || this.levels.level === 'full') this.#coroutines.endWatch();
+    if (this.levels.isWatching || !this.levels.hasSpans) this.#coroutines.endWatch();
     this.levels.startLook(time, reason, this.records);
   }
 

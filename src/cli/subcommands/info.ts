@@ -3,15 +3,17 @@
 import { type Summary, summarize } from '../../analysis/summary.ts';
 import { loadTotals } from '../../host/loadTrace.ts';
 import { formatVersion } from '../../model/container.ts';
+import { levelInJson } from '../../model/deprecatedNames.ts';
 import type { RunTotals } from '../../model/runTotals.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { infoHelp } from '../help.ts';
 import { machineText, processTexts } from '../machineText.ts';
 import type { ParsedOptions } from '../options.ts';
-import { printable, printableJson } from '../printable.ts';
+import { printable } from '../printable.ts';
 import { styleFor } from '../style.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { summaryJson } from '../summaryJson.ts';
 import { summaryLines } from '../summaryText.ts';
 import { traceArgument } from '../traceArgument.ts';
 import { warnOfDamage } from '../warnings.ts';
@@ -23,7 +25,7 @@ function info(parsed: ParsedOptions): void {
   const { totals, damage } = loadTotals(path);
   warnOfDamage(path, damage);
   const summary = summarize(totals);
-  const text = parsed.flags.has('json') ? printableJson(infoFields(path, totals, summary)) : infoLines(totals, summary).join('\n');
+  const text = parsed.flags.has('json') ? summaryJson(infoFields(path, totals, summary)) : infoLines(totals, summary).join('\n');
   process.stdout.write(`${text}\n`);
 }
 
@@ -53,6 +55,7 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
     lanes,
     writeModes: totals.threads.map(({ pid, threadId, writeMode }) => ({ pid, threadId, writeMode })),
     ...summary,
+    level: levelInJson(totals.header),
   };
 }
 

@@ -1,6 +1,7 @@
 // `trace-concurrency pause` and `resume`: control the recording of a running program from another terminal.
 
 import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
+import { pauseFileOf } from '../../model/olderLayouts/convert.ts';
 import { pauseHelp, resumeHelp } from '../help.ts';
 import { changeRun } from '../runArgument.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -9,11 +10,11 @@ export const pauseSubcommand: Subcommand = {
   help: pauseHelp,
   options: {},
   stopsAtPositional: false,
-  run: ({ positionals }) => changeRun(positionals, pauseRecording),
+  run: ({ positionals }) => changeRun(positionals, (folder, manifest) => pauseRecording(folder, pauseFileOf(manifest))),
 };
 export const resumeSubcommand: Subcommand = {
   help: resumeHelp,
   options: {},
   stopsAtPositional: false,
-  run: ({ positionals }) => changeRun(positionals, resumeRecording),
+  run: ({ positionals }) => changeRun(positionals, (folder, manifest) => resumeRecording(folder, pauseFileOf(manifest))),
 };

@@ -51,7 +51,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   if (result.failure !== null) printError(result.failure);
   if (hasTrace(result)) {
     const page = html === undefined ? null : await tryExportPage(html, result, installation);
-    if (!parsed.flags.has('quiet')) tryReport(result, page, parsed.flags.has('json'));
+    if (!parsed.flags.has('quiet')) tryReport(result, page, parsed);
   }
   exitLike(result.ended, (signal) => systemConstants.signals[signal as NodeJS.Signals] ?? 0);
 }
@@ -86,9 +86,9 @@ async function tryExportPage(html: string, result: RunWithTrace, installation: I
   }
 }
 
-function tryReport(result: RunWithTrace, page: string | null, json: boolean): void {
+function tryReport(result: RunWithTrace, page: string | null, { flags, values }: ParsedOptions): void {
   try {
-    reportRun(result, page, json, process.stderr);
+    reportRun(result, page, flags.has('json'), process.stderr, values.get('level'));
   } catch (error) {
     printError(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
   }

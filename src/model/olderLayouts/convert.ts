@@ -1,0 +1,49 @@
+// Leads traces and run folders of older layouts through their converters, so that all other code knows only the current layout.
+
+import type { ByteSource } from '../byteSource.ts';
+import type { Checksum } from '../crc32.ts';
+import { type DecodedContainer, decodeContainer, readVersion } from '../decodeContainer.ts';
+import { type OlderLayout, pauseFileName, type RunManifest } from '../launch.ts';
+import type { Frame } from '../segment.ts';
+import type { Converter, Fields } from './converter.ts';
+import { firstLayout } from './firstLayout.ts';
+
+/** Oldest first. Each converts into the next one, and the last into the current layout. */
+const converters: Readonly<Record<OlderLayout, Converter>> = { first: firstLayout };
+const layouts = Object.keys(converters) as readonly OlderLayout[];
+
+function convertersFrom(layout: OlderLayout | undefined): readonly Converter[] {
+  return layout === undefined ? [] : layouts.slice(layouts.indexOf(layout)).map((name) => converters[name]);
+}
+
+/** Like {@link decodeContainer}, for a file of any layout. The payloads are not converted. */
+export function decodeAnyContainer(file: ByteSource, checksum: Checksum): DecodedContainer {
+  const version = readVersion(file);
+  const older = Object.values(converters).find((converter) => converter.hasFile(version, file));
+  return decodeContainer(file, checksum, older?.chunkFinder(file, checksum));
+}
+
+/** Returns the fields of a manifest in the current layout, and the layout that they had, unless that is the current one. */
+export function convertManifest(stored: Fields): { readonly fields: Fields; readonly layout: OlderLayout | undefined } {
+  const layout = layouts.find((name) => converters[name].hasManifest(stored));
+  return { fields: convertersFrom(layout).reduce((fields, converter) => converter.convertManifest(fields), stored), layout };
+}
+
+/** Returns stored frames of the manifest's run in the current layout. A payload is converted when it is read. */
+export function convertFrames({ convertedFrom }: RunManifest, frames: readonly Frame[]): readonly Frame[] {
+  const chain = convertersFrom(convertedFrom);
+  if (chain.length === 0) return frames;
+  return frames.map((frame) => ({
+    records: frame.records,
+    startNs: frame.startNs,
+    ...(frame.payloadBytes === undefined ? {} : { payloadBytes: frame.payloadBytes }),
+    get payload() {
+      return chain.reduce((payload, converter) => converter.convertRecords(payload), frame.payload);
+    },
+  }));
+}
+
+/** The file that the threads of this run check. An earlier release may have started it. */
+export function pauseFileOf({ convertedFrom }: RunManifest): string {
+  return convertedFrom === undefined ? pauseFileName : converters[convertedFrom].pauseFileName;
+}
