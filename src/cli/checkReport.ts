@@ -9,7 +9,7 @@ import { condensePath, type PathPart } from '../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../analysis/path/predictions.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
 import type { TimeRange } from '../model/excerpt.ts';
-import type { RunExcerpt } from '../model/launch.ts';
+import type { OlderLayout, RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -61,6 +61,10 @@ export interface ReportedStep {
 
 const maxEvidence = 100;
 
+const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
+  first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
+};
+
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
 export function withoutFindings({ missing }: CheckReport): string {
   return missing.length === 0 ? 'No findings' : 'No findings in the checked part';
@@ -82,6 +86,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
       ...(trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
       ...missingTexts(trace.header),
+      ...(trace.header.convertedFrom === undefined ? [] : [olderLayoutTexts[trace.header.convertedFrom]]),
     ],
   };
 }

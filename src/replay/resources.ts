@@ -24,6 +24,8 @@ const unknownType = resourceType('');
 const connectTypes: ReadonlySet<ResourceType> = new Set(['TCPCONNECTWRAP', 'PIPECONNECTWRAP'].map(resourceType));
 
 export class Resources {
+  /** Whether closing a server has a record. Otherwise servers are like other handles, so that closed ones don't seem to listen. */
+  knowsServerEnds = true;
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
   readonly #stalls: Stalls;
@@ -77,7 +79,8 @@ export class Resources {
 
   init(time: number, asyncId: number, typeName: string, trigger: number, site: number): void {
     const thread = this.#thread;
-    const type = resourceType(typeName);
+    const named = resourceType(typeName);
+    const type: ResourceType = named.life === 'listener' && !this.knowsServerEnds ? { ...named, life: 'handle' } : named;
     const creator = this.#find(trigger);
     const isAccepted = creator !== undefined && this.#isAccepted(type, creator);
     if (isAccepted) {

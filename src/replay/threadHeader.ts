@@ -30,6 +30,7 @@ export function parseThreadHeader(json: string): ThreadHeader {
     clockErrorNs: number('clockErrorNs', 0),
     writeMode: fields.writeMode === 'mapped' ? 'mapped' : 'buffered',
     bufferBytes: number('bufferBytes', 0),
+    ...(fields.omitsEnds === true ? { omitsEnds: true } : {}),
   };
 }
 

@@ -246,6 +246,7 @@ export class ThreadReplay implements Records {
     const { state } = this;
     this.header = header;
     this.bufferBytes = header.bufferBytes;
+    this.#resources.knowsServerEnds = header.omitsEnds !== true;
     state.nowNs = header.startNs;
     const start = state.events.add(header.startNs, eventCode.start, state.tasks.length, 0, -1, state.texts.intern(header.name));
     const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, topLevelName, 0), -1, header.startNs);
@@ -420,10 +421,17 @@ export class ThreadReplay implements Records {
     const { state } = this;
     state.suspendIterations();
     state.nowNs = time;
+    if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
     while (state.stack.depth > 0) state.pop();
     if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
     state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
     this.ended = { exitCode, lost };
+  }
+
+  /** Whether code is running. The first slice of top-level code does not count, because its end may have no record. */
+  #isInCall(): boolean {
+    const { stack, tasks, root } = this.state;
+    return stack.top !== undefined && stack.top.event !== tasks.createEvent[root];
   }
 
   /** Adds an event with a name to the running task. */

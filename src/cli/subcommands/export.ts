@@ -58,7 +58,8 @@ function* convertedParts(path: string, range: TimeRange, convert: (trace: Trace)
   const { trace, damage } = loadTrace(path, (run) => {
     const part = excerptOf(run, range);
     const records = countRecords(part);
-    if (records <= maxLoadedRecords) return part;
+    // The first layout has sections only with `--keep`, so a time range may not help, and its release exported runs of any size.
+    if (records <= maxLoadedRecords || run.manifest.convertedFrom === 'first') return part;
     const { fromNs } = divideRun(part, maxLoadedRecords).at(-1)!;
     const limit = `found ${formatCount(records)} records, but at most ${formatCount(maxLoadedRecords)} can be exported at a time`;
     throw new UsageError(`${path}: ${limit}; choose a time range, such as --from ${(fromNs / 1e9).toFixed(3)}s`);

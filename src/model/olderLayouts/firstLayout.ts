@@ -80,7 +80,8 @@ function convertHeader(payload: Uint8Array): Uint8Array {
   if (fields === null) return payload;
   // `argv` is dropped: it has unmasked secrets, and no export would show that the trace contains them.
   const { run, recording, argv: _, ...rest } = fields;
-  const json = encodeUtf8(JSON.stringify({ runId: run, writeMode: recording, ...rest }));
+  const ofThread = payload[0] === op.thread ? { writeMode: recording, omitsEnds: true } : {};
+  const json = encodeUtf8(JSON.stringify({ runId: run, ...ofThread, ...rest }));
   // Spaces keep the size of the records.
   const length = Math.max(json.length, new ByteReader(payload, 1).unsigned());
   const start = Uint8Array.of(payload[0], 0, 0, 0, 0, 0, 0, 0, 0);
