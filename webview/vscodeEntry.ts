@@ -9,10 +9,11 @@ import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
-import type { SavedView, ViewHost } from './view/host.ts';
+import type { ViewHost } from './view/host.ts';
 import { showMarks } from './view/showMarks.ts';
 import { showCompleteExcerpt } from './view/showTrace.ts';
 import { startView } from './view/startView.ts';
+import { type PersistedState, readStoredView } from './view/storedView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
 interface EditorApi {
@@ -21,11 +22,6 @@ interface EditorApi {
   setState(state: unknown): void;
 }
 declare function acquireVsCodeApi(): EditorApi;
-
-/** State that VS Code keeps while the tab is hidden. */
-interface PersistedState {
-  readonly savedView: SavedView;
-}
 
 const editor = acquireVsCodeApi();
 const root = document.getElementById('root')!;
@@ -80,7 +76,7 @@ function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNo
     // F1 opens the Command Palette.
     keys: { help: ['?'] },
     doubleClick: 'source',
-    savedView: (editor.getState() as PersistedState | undefined)?.savedView ?? null,
+    savedView: readStoredView(editor.getState()),
     saveView(savedView) {
       clearTimeout(saveTimer);
       saveTimer = setTimeout(() => editor.setState({ savedView } satisfies PersistedState), 100);

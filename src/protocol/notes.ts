@@ -3,6 +3,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark } from './bookmark.ts';
 import { type Check, isBoolean, isNumber, listOf, nullOr, shape, text } from './checks.ts';
+import { isOfLaterVersion } from './storedVersions.ts';
 
 export interface Note {
   readonly timeNs: Nanoseconds;
@@ -45,20 +46,21 @@ const isRunNotes: Check<RunNotes> = shape({ startedAt: text(), notes: listOf(isN
 
 /** The valid entries of a host's storage. */
 export function storedNotes(stored: unknown): readonly RunNotes[] {
-  return Array.isArray(stored) ? stored.filter(isRunNotes) : [];
+  return Array.isArray(stored) ? stored.filter(isRunNotes).filter((run) => !isOfLaterVersion(run, 'notes')) : [];
 }
 
 export function notesOfRun(runs: readonly RunNotes[], startedAt: string): RunNotes {
   return runs.find((run) => run.startedAt === startedAt) ?? { startedAt, notes: [], dismissed: [] };
 }
 
-/** Returns the new content of a host's storage. */
-export function applyNoteChange(stored: unknown, change: NoteChange): readonly RunNotes[] {
+/** Returns the new content of a host's storage. Keeps the entries of later releases, because exported pages share their storage. */
+export function applyNoteChange(stored: unknown, change: NoteChange): readonly unknown[] {
   const runs = storedNotes(stored);
   const run = notesOfRun(runs, change.startedAt);
   const notes = replaceNote(run.notes, change.removed, change.added);
   const dismissed = replaceNote(run.dismissed, change.added, change.wasShared ? change.removed : null);
-  const others = runs.filter((other) => other !== run);
+  const later = Array.isArray(stored) ? stored.filter((entry) => isOfLaterVersion(entry, 'notes')) : [];
+  const others = [...runs.filter((other) => other !== run), ...later];
   return notes.length + dismissed.length === 0 ? others : [{ ...run, notes, dismissed }, ...others];
 }
 

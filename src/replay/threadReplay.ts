@@ -428,10 +428,11 @@ export class ThreadReplay implements Records {
     this.ended = { exitCode, lost };
   }
 
-  /** Whether code is running. The first slice of top-level code does not count, because its end may have no record. */
+  /** Whether code is running. The end of top-level code has no record; only after an `await`, at level `full`, a reaction shows it. */
   #isInCall(): boolean {
     const { stack, tasks, root } = this.state;
-    return stack.top !== undefined && stack.top.event !== tasks.createEvent[root];
+    if (stack.top === undefined) return false;
+    return stack.task !== root || (this.levels.level === 'full' && stack.top.event !== tasks.createEvent[root]);
   }
 
   /** Adds an event with a name to the running task. */

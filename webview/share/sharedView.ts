@@ -4,6 +4,7 @@ import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
 import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/protocol/checks.ts';
 import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
+import { isOfLaterVersion } from '../../src/protocol/storedVersions.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Notebook } from '../notes/notebook.ts';
@@ -62,7 +63,7 @@ export async function captureSharedView({ context: { store, source }, trace }: V
 /** Rejects, and changes nothing, unless `json` is a valid view of this run. */
 export async function showSharedView(parts: ViewParts, notebook: Notebook, json: string): Promise<void> {
   const { source, store, navigation, selecting } = parts.context;
-  const view = parse(json);
+  const view = parseSharedView(json);
   if (view?.startedAt !== parts.trace.overview.startedAt) throw new Error(t('The shared view is damaged, or belongs to another run.'));
   notebook.addShared(view.notes);
   selecting.clear();
@@ -76,10 +77,11 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, json:
   if (selection !== null) await selecting.select(selection, { reveal: 'no', reference });
 }
 
-function parse(json: string): SharedView | null {
+/** Null if it is damaged, or if a later release has saved it. */
+export function parseSharedView(json: string): SharedView | null {
   try {
     const view: unknown = JSON.parse(json);
-    return isSharedView(view) ? view : null;
+    return isSharedView(view) && !isOfLaterVersion(view, 'sharedView') ? view : null;
   } catch {
     return null;
   }

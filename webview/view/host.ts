@@ -9,7 +9,9 @@ import type { KeyBindings } from '../input/commands.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
 
 /** The state of a view, saved to restore it later. */
-export interface SavedView extends Pick<Overview, 'startedAt' | 'numbering'> {
+export interface SavedView extends Pick<Overview, 'numbering'> {
+  /** Identifies the run. Null if the first release has saved the view; it then belongs to the run of its tab. */
+  readonly startedAt: string | null;
   readonly window: TimeWindow;
   readonly scrollTop: number;
   readonly rowOptions: RowOptions;

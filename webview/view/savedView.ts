@@ -14,7 +14,7 @@ export function captureView(state: ViewState, { startedAt, numbering }: Overview
 
 /** The part of the saved state that is still valid; null if it belongs to another run. */
 export function restoreView(saved: SavedView, { startedAt, numbering }: Overview): SavedView | null {
-  if (saved.startedAt !== startedAt) return null;
+  if (saved.startedAt !== null && saved.startedAt !== startedAt) return null;
   // An earlier version may have saved fewer options.
   const rowOptions = { ...defaultRowOptions, ...saved.rowOptions };
   if (saved.numbering === numbering) return { ...saved, rowOptions };

@@ -1,0 +1,106 @@
+// Uses the command line as a program does that was written for an earlier release, and on what that release has stored.
+
+import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type Fields, fieldPaths, firstRelease, readJson, releasedInfo, releasesFolder, secondRelease } from '../support/releases.ts';
+import { commandLine, type Ending, makeFolder, run } from './support/runs.ts';
+
+/** A folder with the programs of the fixtures. */
+function makeProject(): string {
+  const folder = makeFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(join(releasesFolder, 'programs'), folder, { recursive: true });
+  return folder;
+}
+
+const call = (cwd: string, ...args: readonly string[]): Promise<Ending> => run(process.execPath, [commandLine, ...args], { cwd });
+
+function missingFields(released: unknown, json: string): readonly string[] {
+  return [...new Set(fieldPaths(released)).difference(new Set(fieldPaths(JSON.parse(json))))];
+}
+
+describe('a program for an earlier release', () => {
+  it('finds the fields of both releases in run --json', async () => {
+    const { stderr } = await call(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
+    // Stalls, warnings and findings depend on the load of the machine.
+    const fields = { stalls: [], findings: [] };
+    for (const release of [firstRelease, secondRelease])
+      expect(missingFields({ ...readJson(release, 'full.run.json'), ...fields }, stderr)).toEqual([]);
+  });
+
+  it('records with --level light and --recording', async () => {
+    const cwd = makeProject();
+    const { code, stderr } = await call(
+      cwd,
+      'run',
+      '--json',
+      '--level',
+      'light',
+      '--recording',
+      'buffered',
+      '-o',
+      'a.ctrace',
+      'steps.mjs',
+      '0',
+    );
+    expect([code, JSON.parse(stderr).level]).toEqual([0, 'light']);
+    const info: unknown = JSON.parse((await call(cwd, 'info', 'a.ctrace', '--json')).stdout);
+    expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });
+  });
+
+  it.each(['6ffe40f/full.ctrace', '6ffe40f/light.ctrace', '65a7b36e/full.ctrace'])(
+    'finds the fields of info --json for %s',
+    async (name) => {
+      const released = releasedInfo(name);
+      const { stdout, stderr } = await call(releasesFolder, 'info', name, '--json');
+      // The stalls of the first release were times in which the machine was busy, not the program.
+      expect([missingFields({ ...released, stalls: [] }, stdout), stderr]).toEqual([[], '']);
+      const { format, level, counts, lanes, transports, machine, neverSettled, recordings, run: id, leftOut } = released;
+      const values = { format, level, counts, lanes, transports, neverSettled, recordings, run: id, leftOut };
+      const { processors, processes } = machine as Fields;
+      const defined = (fields: Fields): Fields => JSON.parse(JSON.stringify(fields)) as Fields;
+      expect(JSON.parse(stdout)).toMatchObject(defined({ ...values, machine: { processors, processes } }));
+    },
+  );
+
+  it('finds the fields of check --json', async () => {
+    const { stdout } = await call(secondRelease, 'check', 'full.ctrace', '--json');
+    expect(missingFields(readJson(secondRelease, 'full.check.json'), stdout)).toEqual([]);
+  });
+
+  it('pauses and resumes a run of the first release with stop and start', async () => {
+    const cwd = makeProject();
+    cpSync(join(firstRelease, 'folder'), join(cwd, 'run'), { recursive: true });
+    await call(cwd, 'stop', 'run');
+    expect(existsSync(join(cwd, 'run/stopped'))).toBe(true);
+    await call(cwd, 'start', 'run');
+    expect(existsSync(join(cwd, 'run/stopped'))).toBe(false);
+  });
+});
+
+describe('what a release has stored', () => {
+  it('is explained, compared, searched and exported', async () => {
+    const cwd = makeProject();
+    const trace = join(firstRelease, 'full.ctrace');
+    const [explained, compared, searched, exported] = [
+      await call(cwd, 'tool', 'explain_wait', JSON.stringify({ trace, target: 'echo' })),
+      await call(cwd, 'diff', trace, trace),
+      await call(cwd, 'find', '1'.repeat(32), firstRelease),
+      await call(cwd, 'export', join(firstRelease, 'folder'), '--format', 'html', '-o', 'run.html'),
+    ];
+    expect(explained).toMatchObject({ code: 0, stderr: '', stdout: expect.stringContaining('app.mjs:15') });
+    expect([compared, exported]).toMatchObject([
+      { code: 0, stderr: '' },
+      { code: 0, stderr: '' },
+    ]);
+    expect(searched.stderr).toMatch(/^No recorded request.*Traces searched: 8\n$/);
+    expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toContain('id="trace"');
+  });
+
+  it('replays the failure of a schedule', async () => {
+    const schedule = join(secondRelease, 'bank.schedule.json');
+    const { code, stderr } = await call(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
+    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
+  });
+});

@@ -1,0 +1,99 @@
+// Opens the schedule, the notes, the views and the data of templates that the releases have stored.
+
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { parseScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
+import { applyNoteChange, type RunNotes, storedNotes } from '../../../src/protocol/notes.ts';
+import { storedVersions } from '../../../src/protocol/storedVersions.ts';
+import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
+import { Store as FetchStore } from '../../../src/templates/fetch/src/storage/store.ts';
+import { Store as KeyValueStore } from '../../../src/templates/raft/src/kv/store.ts';
+import { decodeLog } from '../../../src/templates/raft/src/storage/format.ts';
+import { openRun } from '../../../src/viewmodel/openRun.ts';
+import { parseSharedView } from '../../../webview/share/sharedView.ts';
+import { restoreView } from '../../../webview/view/savedView.ts';
+import { type PersistedState, readStoredView } from '../../../webview/view/storedView.ts';
+import { firstRelease, readJson, secondRelease } from '../../support/releases.ts';
+import { makeTemporaryFolder } from '../host/recordedFolder.ts';
+
+const open = (release: string): TimelineSource => openRun(readRecordedRun(join(release, 'full.ctrace')), async () => {})();
+const readText = (name: string): string => readFileSync(join(secondRelease, name), 'utf8');
+
+describe('a released schedule', () => {
+  it('is read whole', () => {
+    expect(parseScheduleFile(readText('bank.schedule.json'), 'bank')).toEqual(readJson(secondRelease, 'bank.schedule.json'));
+  });
+});
+
+describe('released notes', () => {
+  const stored = readJson<readonly RunNotes[]>(secondRelease, 'notes.json');
+
+  it('are read whole, and each one finds its item', async () => {
+    const source = open(secondRelease);
+    expect(storedNotes(stored)).toEqual(stored);
+    const bookmarks = stored[0]!.notes.flatMap(({ item }) => item?.bookmark ?? []);
+    const found = await Promise.all(bookmarks.map((bookmark) => source.findBookmark(bookmark)));
+    expect(found.map((item) => item?.kind)).toEqual(['task', 'slice', 'wait', 'event', 'message', 'lane']);
+    expect(await Promise.all(found.map((item) => source.bookmark(item!)))).toEqual(bookmarks);
+  });
+
+  it('of a later version are not shown, and survive the saving of another note', () => {
+    const later = { ...stored[0], version: storedVersions.notes + 1 };
+    const added = { timeNs: 1, text: 'New', item: null };
+    expect(storedNotes([later])).toEqual([]);
+    expect(applyNoteChange([later], { startedAt: 'another run', removed: null, added, wasShared: false })).toContainEqual(later);
+  });
+});
+
+describe('a released view', () => {
+  it('that was shared is read whole, and finds its selection and its rows', async () => {
+    const [view, source] = [parseSharedView(readText('sharedView.json'))!, open(secondRelease)];
+    expect(view).toEqual(readJson(secondRelease, 'sharedView.json'));
+    expect(await source.bookmark((await source.findBookmark(view.selection!))!)).toEqual(view.selection);
+    expect(await source.bookmarkRows(await source.findRows(view.rows))).toEqual(view.rows);
+  });
+
+  it('of a tab is restored whole', async () => {
+    const state = readJson<PersistedState>(secondRelease, 'savedView.json');
+    expect(restoreView(readStoredView(state)!, await open(secondRelease).overview())).toEqual(state.savedView);
+  });
+
+  it('of a tab of the first release keeps its position, and drops its indexes', async () => {
+    const view = restoreView(readStoredView(readJson(firstRelease, 'savedView.json'))!, await open(firstRelease).overview());
+    const position = { window: { fromNs: 2e8, toNs: 5e8 }, scrollTop: 24, following: false };
+    expect(view).toMatchObject({ ...position, selection: null, rowOptions: { hideIdle: true, toggled: [] } });
+  });
+
+  it('of a later version is not shown', () => {
+    const { savedView } = readJson<PersistedState>(secondRelease, 'savedView.json');
+    const shared = { ...readJson(secondRelease, 'sharedView.json'), version: storedVersions.sharedView + 1 };
+    expect(readStoredView({ savedView: { ...savedView, version: storedVersions.savedView + 1 } })).toBeNull();
+    expect(parseSharedView(JSON.stringify(shared))).toBeNull();
+  });
+});
+
+describe('the released data of a template', () => {
+  it('has the keys of its snapshot and of its log in raft', () => {
+    const { saved } = decodeLog('raft.log', readFileSync(join(secondRelease, 'raft.log')));
+    const store = new KeyValueStore();
+    store.restore(saved.snapshot.state);
+    for (const entry of saved.entries) if (entry.kind === 'command') store.apply(entry.command);
+    expect(saved).toMatchObject({ currentTerm: 2, votedFor: 'a' });
+    expect(store.read({ key: 'a', rangeEnd: 'z' }).results).toMatchObject([
+      { keyValues: [{ value: 'in the snapshot' }, { value: 'in the log' }] },
+    ]);
+  });
+
+  it('has its results and finished lines in fetch', () => {
+    const path = join(makeTemporaryFolder(), 'fetch.sqlite');
+    copyFileSync(join(secondRelease, 'fetch.sqlite'), path);
+    const results = [...FetchStore.readBatches(path)].flat();
+    const store = new FetchStore(path);
+    const [counts, done] = [store.counts(), store.donePages().get(0)!];
+    store.close();
+    expect(results.map(({ line, body }) => `${line} ${body}`)).toEqual(['1 first', '3 third']);
+    expect([counts, [1, 2, 3].map((line) => done[line] !== 0)]).toEqual([{ ok: 2 }, [true, false, true]]);
+  });
+});
