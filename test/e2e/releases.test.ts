@@ -3,8 +3,8 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Fields, fieldPaths, firstRelease, readJson, releasedInfo, releasesFolder, secondRelease } from '../support/releases.ts';
-import { commandLine, type Ending, makeFolder, run } from './support/runs.ts';
+import { type Fields, firstRelease, missingFields, readJson, releasedInfo, releasesFolder, secondRelease } from '../support/releases.ts';
+import { commandLine, type Ending, makeFolder, programs, run } from './support/runs.ts';
 
 /** A folder with the programs of the fixtures. */
 function makeProject(): string {
@@ -16,17 +16,13 @@ function makeProject(): string {
 
 const call = (cwd: string, ...args: readonly string[]): Promise<Ending> => run(process.execPath, [commandLine, ...args], { cwd });
 
-function missingFields(released: unknown, json: string): readonly string[] {
-  return [...new Set(fieldPaths(released)).difference(new Set(fieldPaths(JSON.parse(json))))];
-}
-
 describe('a program for an earlier release', () => {
   it('finds the fields of both releases in run --json', async () => {
     const { stderr } = await call(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
-    // Stalls, warnings and findings depend on the load of the machine.
+    // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
     for (const release of [firstRelease, secondRelease])
-      expect(missingFields({ ...readJson(release, 'full.run.json'), ...fields }, stderr)).toEqual([]);
+      expect(missingFields({ ...readJson<Fields>(release, 'full.run.json'), ...fields }, JSON.parse(stderr))).toEqual([]);
   });
 
   it('records with --level light and --recording', async () => {
@@ -55,7 +51,7 @@ describe('a program for an earlier release', () => {
       const released = releasedInfo(name);
       const { stdout, stderr } = await call(releasesFolder, 'info', name, '--json');
       // The stalls of the first release were times in which the machine was busy, not the program.
-      expect([missingFields({ ...released, stalls: [] }, stdout), stderr]).toEqual([[], '']);
+      expect([missingFields({ ...released, stalls: [] }, JSON.parse(stdout)), stderr]).toEqual([[], '']);
       const { format, level, counts, lanes, transports, machine, neverSettled, recordings, run: id, leftOut } = released;
       const values = { format, level, counts, lanes, transports, neverSettled, recordings, run: id, leftOut };
       const { processors, processes } = machine as Fields;
@@ -66,7 +62,7 @@ describe('a program for an earlier release', () => {
 
   it('finds the fields of check --json', async () => {
     const { stdout } = await call(secondRelease, 'check', 'full.ctrace', '--json');
-    expect(missingFields(readJson(secondRelease, 'full.check.json'), stdout)).toEqual([]);
+    expect(missingFields(readJson(secondRelease, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
   });
 
   it('pauses and resumes a run of the first release with stop and start', async () => {
@@ -102,5 +98,15 @@ describe('what a release has stored', () => {
     const schedule = join(secondRelease, 'bank.schedule.json');
     const { code, stderr } = await call(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
+  });
+
+  it('is read by the templates raft and fetch', async () => {
+    const cwd = makeProject();
+    for (const name of ['raft.log', 'fetch.sqlite']) cpSync(join(secondRelease, name), join(cwd, name));
+    const { stdout } = await run(process.execPath, [join(programs, 'releases/templateData.mjs')], { cwd });
+    expect(JSON.parse(stdout)).toEqual({
+      raft: { currentTerm: 2, votedFor: 'a', values: ['in the snapshot', 'in the log'] },
+      fetch: { bodies: ['1 first', '3 third'], counts: { ok: 2 }, done: [true, false, true] },
+    });
   });
 });

@@ -38,8 +38,14 @@ export function releasedLines(run: string): readonly Fields[] {
     .map((line) => JSON.parse(line) as Fields);
 }
 
+/** The paths of the fields that `released` has and `current` lacks. */
+export function missingFields(released: unknown, current: unknown): readonly string[] {
+  const present = new Set(fieldPaths(current, ''));
+  return fieldPaths(released, '').filter((path) => !present.has(path));
+}
+
 /** The paths of all fields, such as `.threads[].name`. The keys of a vector clock are data. */
-export function fieldPaths(value: unknown, path = ''): readonly string[] {
+function fieldPaths(value: unknown, path: string): readonly string[] {
   if (typeof value !== 'object' || value === null || path.endsWith('.clock')) return [];
   const paths = Array.isArray(value)
     ? value.flatMap((item) => fieldPaths(item, `${path}[]`))

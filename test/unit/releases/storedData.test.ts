@@ -1,6 +1,6 @@
-// Opens the schedule, the notes, the views and the data of templates that the releases have stored.
+// Opens the schedule, the notes and the views that the releases have stored.
 
-import { copyFileSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
@@ -8,15 +8,11 @@ import { parseScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
 import { applyNoteChange, type RunNotes, storedNotes } from '../../../src/protocol/notes.ts';
 import { storedVersions } from '../../../src/protocol/storedVersions.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
-import { Store as FetchStore } from '../../../src/templates/fetch/src/storage/store.ts';
-import { Store as KeyValueStore } from '../../../src/templates/raft/src/kv/store.ts';
-import { decodeLog } from '../../../src/templates/raft/src/storage/format.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { parseSharedView } from '../../../webview/share/sharedView.ts';
 import { restoreView } from '../../../webview/view/savedView.ts';
 import { type PersistedState, readStoredView } from '../../../webview/view/storedView.ts';
 import { firstRelease, readJson, secondRelease } from '../../support/releases.ts';
-import { makeTemporaryFolder } from '../host/recordedFolder.ts';
 
 const open = (release: string): TimelineSource => openRun(readRecordedRun(join(release, 'full.ctrace')), async () => {})();
 const readText = (name: string): string => readFileSync(join(secondRelease, name), 'utf8');
@@ -71,29 +67,5 @@ describe('a released view', () => {
     const shared = { ...readJson(secondRelease, 'sharedView.json'), version: storedVersions.sharedView + 1 };
     expect(readStoredView({ savedView: { ...savedView, version: storedVersions.savedView + 1 } })).toBeNull();
     expect(parseSharedView(JSON.stringify(shared))).toBeNull();
-  });
-});
-
-describe('the released data of a template', () => {
-  it('has the keys of its snapshot and of its log in raft', () => {
-    const { saved } = decodeLog('raft.log', readFileSync(join(secondRelease, 'raft.log')));
-    const store = new KeyValueStore();
-    store.restore(saved.snapshot.state);
-    for (const entry of saved.entries) if (entry.kind === 'command') store.apply(entry.command);
-    expect(saved).toMatchObject({ currentTerm: 2, votedFor: 'a' });
-    expect(store.read({ key: 'a', rangeEnd: 'z' }).results).toMatchObject([
-      { keyValues: [{ value: 'in the snapshot' }, { value: 'in the log' }] },
-    ]);
-  });
-
-  it('has its results and finished lines in fetch', () => {
-    const path = join(makeTemporaryFolder(), 'fetch.sqlite');
-    copyFileSync(join(secondRelease, 'fetch.sqlite'), path);
-    const results = [...FetchStore.readBatches(path)].flat();
-    const store = new FetchStore(path);
-    const [counts, done] = [store.counts(), store.donePages().get(0)!];
-    store.close();
-    expect(results.map(({ line, body }) => `${line} ${body}`)).toEqual(['1 first', '3 third']);
-    expect([counts, [1, 2, 3].map((line) => done[line] !== 0)]).toEqual([{ ok: 2 }, [true, false, true]]);
   });
 });

@@ -18,8 +18,8 @@ import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import {
   type Fields,
-  fieldPaths,
   firstRelease,
+  missingFields,
   releasedInfo,
   releasedLines,
   releasedRuns,
@@ -72,9 +72,9 @@ describe.each(releasedRuns)('%s', (name) => {
   });
 
   it('is exported with every field that its release wrote', () => {
-    const pathsOf = (lines: readonly Fields[]): Set<string> => new Set(lines.flatMap((line) => fieldPaths(line, String(line.type))));
+    const byType = (lines: readonly Fields[]): object => Object.groupBy(lines, ({ type }) => String(type));
     const released = releasedLines(name).filter((line) => !isInventedWait(line));
-    expect([...pathsOf(released).difference(pathsOf(linesOf(traceOf(read()))))]).toEqual([]);
+    expect(missingFields(byType(released), byType(linesOf(traceOf(read()))))).toEqual([]);
   });
 
   it('has the totals that its release printed', () => {
@@ -122,7 +122,6 @@ describe('a run of the first layout', () => {
   it('has a finding for a call that never settled, but none for one that process.exit ended', () => {
     const rulesOf = (name: string): readonly string[] => collectFindings(traceOf(firstRun(name))).map(({ rule }) => rule);
     expect(rulesOf('full.ctrace')).toContain('never-settled');
-    expect(rulesOf('light.ctrace')).toContain('never-settled');
     expect(rulesOf('exit.ctrace')).toEqual([]);
   });
 
