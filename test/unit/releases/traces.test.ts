@@ -12,8 +12,11 @@ import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import { type RunUpdate, tailRun } from '../../../src/host/tailRun.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { divideRun, excerptOf } from '../../../src/model/excerpt.ts';
+import { firstLayout } from '../../../src/model/olderLayouts/firstLayout.ts';
 import { countRecords, type RecordedRun, readRun } from '../../../src/model/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace.ts';
+import { codeOf, gapReasons } from '../../../src/model/vocabulary.ts';
+import { op } from '../../../src/model/wire/opcodes.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import {
@@ -109,10 +112,9 @@ describe('a run of the first layout', () => {
   });
 
   it('is converted without changing the bytes of its file', () => {
-    const file = readFileSync(join(firstRelease, 'rate.ctrace'));
-    const before = Buffer.from(file);
-    traceOf(readRun(file));
-    expect(file).toEqual(before);
+    const stored = Buffer.of(op.gapStart, 5, 3);
+    expect([...firstLayout.convertRecords(stored)]).toEqual([op.gapStart, 5, codeOf(gapReasons, 'rate')]);
+    expect([...stored]).toEqual([op.gapStart, 5, 3]);
   });
 
   it('counts as level watch for the rules if it was recorded at level light', () => {
@@ -123,6 +125,8 @@ describe('a run of the first layout', () => {
     const rulesOf = (name: string): readonly string[] => collectFindings(traceOf(firstRun(name))).map(({ rule }) => rule);
     expect(rulesOf('full.ctrace')).toContain('never-settled');
     expect(rulesOf('exit.ctrace')).toEqual([]);
+    const { manifest, threads } = firstRun('exit.ctrace');
+    expect(summarize(totalsOf(manifest, threads)).neverSettled).toEqual([]);
   });
 
   it('is checked with a note on what its release did not record', () => {
