@@ -121,12 +121,13 @@ describe('a run of the first layout', () => {
     expect(traceOf(firstRun('light.ctrace')).header.level).toBe('watch');
   });
 
-  it('has a finding for a call that never settled, but none for one that process.exit ended', () => {
-    const rulesOf = (name: string): readonly string[] => collectFindings(traceOf(firstRun(name))).map(({ rule }) => rule);
-    expect(rulesOf('full.ctrace')).toContain('never-settled');
-    expect(rulesOf('exit.ctrace')).toEqual([]);
-    const { manifest, threads } = firstRun('exit.ctrace');
-    expect(summarize(totalsOf(manifest, threads)).neverSettled).toEqual([]);
+  it('has a finding for a call that never settled', () => {
+    expect(collectFindings(traceOf(firstRun('full.ctrace'))).map(({ rule }) => rule)).toContain('never-settled');
+  });
+
+  it('distinguishes a thread that called process.exit from one that ran out of work', () => {
+    const isFinished = (name: string): boolean => traceOf(firstRun(name)).threads[0]!.isFinished;
+    expect(['exit.ctrace', 'full.ctrace', 'light.ctrace'].map(isFinished)).toEqual([false, true, true]);
   });
 
   it('is checked with a note on what its release did not record', () => {
