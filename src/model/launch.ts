@@ -150,7 +150,12 @@ export interface RunManifest {
   readonly trigger?: Trigger;
   /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
   readonly savedNs?: number;
+  /** Set by a reader if the run is stored in an older layout. It is not stored itself. */
+  readonly convertedFrom?: OlderLayout;
 }
+
+/** `first`: the first layout of format 1. */
+export type OlderLayout = 'first';
 
 /** Node.js exits with this code if nothing is left that could end a top-level `await`. */
 export const unsettledExitCode = 13;
@@ -220,4 +225,6 @@ export interface ThreadHeader {
   readonly writeMode: WriteMode;
   /** Size of the write buffer in bytes: the maximum that is lost if the process is killed. 0 in `mapped` mode. */
   readonly bufferBytes: number;
+  /** Set only by the converter of the first layout, which has no records for calls of `process.exit` and for closing a server. */
+  readonly omitsEnds?: true;
 }

@@ -246,6 +246,7 @@ export class ThreadReplay implements Records {
     const { state } = this;
     this.header = header;
     this.bufferBytes = header.bufferBytes;
+    this.#resources.knowsServerEnds = header.omitsEnds !== true;
     state.nowNs = header.startNs;
     const start = state.events.add(header.startNs, eventCode.start, state.tasks.length, 0, -1, state.texts.intern(header.name));
     const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, topLevelName, 0), -1, header.startNs);
@@ -420,10 +421,18 @@ export class ThreadReplay implements Records {
     const { state } = this;
     state.suspendIterations();
     state.nowNs = time;
+    if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
     while (state.stack.depth > 0) state.pop();
     if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
     state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
     this.ended = { exitCode, lost };
+  }
+
+  /** Whether code is running. The end of top-level code has no record; only after an `await`, at level `full`, a reaction shows it. */
+  #isInCall(): boolean {
+    const { stack, tasks, root } = this.state;
+    if (stack.top === undefined) return false;
+    return stack.task !== root || (this.levels.level === 'full' && stack.top.event !== tasks.createEvent[root]);
   }
 
   /** Adds an event with a name to the running task. */
@@ -619,7 +628,7 @@ export class ThreadReplay implements Records {
 
   lookStart(time: number, reason: number): void {
     this.state.nowNs = time;
-    if (this.levels.isWatching || this.levels.level === 'full') this.#coroutines.endWatch();
+    if (this.levels.isWatching || !this.levels.hasSpans) this.#coroutines.endWatch();
     this.levels.startLook(time, reason, this.records);
   }
 
