@@ -2,6 +2,7 @@
 // A Node.js that is too old also runs it, up to the point where the subcommand would start.
 
 import { canBeTraced } from '../host/nodeVersion.ts';
+import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
 import { failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { installationIn } from './installation.ts';
@@ -48,20 +49,14 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['tool', toolSubcommand],
 ]);
 
-/** Older names, which still work and are not listed. */
-const aliases: ReadonlyMap<string, string> = new Map([
-  ['stop', 'pause'],
-  ['start', 'resume'],
-]);
-
 async function main([first, ...rest]: readonly string[]): Promise<void> {
-  const name = aliases.get(first ?? '') ?? first;
-  const subcommand = subcommands.get(name ?? '');
+  const name = currentName(deprecatedNames.subcommands, first ?? '');
+  const subcommand = subcommands.get(name);
   try {
     if (subcommand === undefined) runWithoutSubcommand(first);
     else await runSubcommandWith(subcommand, rest);
   } catch (error) {
-    const failure = failureOf(error, subcommand === undefined ? null : name!);
+    const failure = failureOf(error, subcommand === undefined ? null : name);
     process.stderr.write(`${printable(failure.line)}\n`);
     process.exitCode = failure.code;
   }

@@ -12,9 +12,18 @@ export function commonJsTransformers({ path, project }: CompileRequest): ts.Cust
   const isLikeTsx = project.usesTsx || !/^(?:commonjs|node)/.test(module);
   const before = [replaceNodes((node) => (isImportMeta(node) ? describeFile(path) : node))];
   if (isLikeTsx || module !== 'commonjs') before.push(replaceNodes((node) => (isImportCall(node) ? keepImport(node, isLikeTsx) : node)));
+  if (project.usesTsx) before.push(hoistImports);
   const hasInterop = esModuleInterop ?? (isLikeTsx || module !== 'commonjs');
   return { before, after: hasInterop ? [] : [withoutNamespaceCopies] };
 }
+
+const hoistImports: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
+  const isFirst = (statement: ts.Statement): boolean =>
+    ts.isImportDeclaration(statement) ||
+    (ts.isExportDeclaration(statement) && statement.moduleSpecifier !== undefined) ||
+    (ts.isExpressionStatement(statement) && ts.isStringLiteral(statement.expression));
+  return factory.updateSourceFile(file, [...file.statements.filter(isFirst), ...file.statements.filter((each) => !isFirst(each))]);
+};
 
 function replaceNodes(replace: (node: ts.Node) => ts.Node): ts.TransformerFactory<ts.SourceFile> {
   return (context) => {

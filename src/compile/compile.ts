@@ -16,11 +16,12 @@ export function compile(request: CompileRequest): Compiled {
 const jsxModes: Readonly<Record<string, ts.JsxEmit>> = { 'react-jsx': ts.JsxEmit.ReactJSX, 'react-jsxdev': ts.JsxEmit.ReactJSXDev };
 
 function optionsFor({ format, project }: CompileRequest): ts.CompilerOptions {
-  const { module: _module, target: _target, jsx = '', verbatimModuleSyntax = false, ...options } = project.options;
+  const { module: _module, target, jsx = '', verbatimModuleSyntax = false, alwaysStrict = false, ...options } = project.options;
   return {
     ...options,
-    // The newest target without decorators and `using`. An older one would only replace what Node.js can run.
-    target: ts.ScriptTarget.ES2022,
+    // ES5 changes how classes and variables behave. Later targets only replace what Node.js can run; ES2022 lacks decorators and `using`.
+    target: target === 'es5' ? ts.ScriptTarget.ES5 : ts.ScriptTarget.ES2022,
+    alwaysStrict,
     module: format === 'module' ? ts.ModuleKind.ESNext : ts.ModuleKind.CommonJS,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     jsx: jsxModes[jsx] ?? ts.JsxEmit.React,

@@ -1,7 +1,7 @@
-// Compiles a file whose output depends on the types that it imports: decorator metadata, and exported names that may be types.
+// Compiles a file whose output depends on the types that it imports: decorator metadata, exported types, and `const enum`.
 
-import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { globSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import ts from 'typescript6';
 import type { Compiled, CompileRequest } from '../model/typeScript.ts';
 
@@ -51,18 +51,38 @@ function createProgram(request: CompileRequest, library: string, options: ts.Com
     writeFile: () => {},
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
   };
-  const configured = project.tsconfig === null ? {} : readResolutionOptions(project.tsconfig);
-  return ts.createProgram([path], { ...configured, ...options, noCheck: true, types: [], resolveJsonModule: true }, host);
+  const configured = project.tsconfig === null ? { options: {}, declarations: [] } : readConfig(project.tsconfig);
+  return ts.createProgram(
+    [path, ...configured.declarations],
+    { ...configured.options, ...options, noCheck: true, types: [], resolveJsonModule: true },
+    host,
+  );
 }
 
 const resolutionOptions = ['baseUrl', 'paths', 'pathsBasePath', 'rootDirs', 'customConditions', 'strict', 'strictNullChecks'];
 
 /** `strictNullChecks` decides whether the metadata of `string | null` is `String` or `Object`. */
-function readResolutionOptions(tsconfig: string): ts.CompilerOptions {
-  const host = { ...files, useCaseSensitiveFileNames: true, readDirectory: () => [] };
+function readConfig(tsconfig: string): { readonly options: ts.CompilerOptions; readonly declarations: readonly string[] } {
+  const host = { ...files, useCaseSensitiveFileNames: true, readDirectory: findDeclarations };
   const { config } = ts.readConfigFile(tsconfig, files.readFile);
-  const { options } = ts.parseJsonConfigFileContent(config, host, dirname(tsconfig), undefined, tsconfig);
-  return { strict: false, ...Object.fromEntries(Object.entries(options).filter(([name]) => resolutionOptions.includes(name))) };
+  const { options, fileNames } = ts.parseJsonConfigFileContent(config, host, dirname(tsconfig), undefined, tsconfig);
+  return {
+    options: { strict: false, ...Object.fromEntries(Object.entries(options).filter(([name]) => resolutionOptions.includes(name))) },
+    declarations: fileNames.filter((name) => name.endsWith('.d.ts')),
+  };
+}
+
+/** The declaration files that `include` matches. An entry is a folder or a pattern. */
+function findDeclarations(
+  cwd: string,
+  _extensions: readonly string[],
+  excluded: readonly string[] = [],
+  included: readonly string[],
+): string[] {
+  const patterns = included.map((entry) => (/\.\w+$/.test(entry) ? entry : `${entry.replace(/\/?\*\*?(?:\/\*)?$/, '') || '.'}/**/*.d.ts`));
+  const outputs = excluded.map((entry) => resolve(cwd, entry));
+  const exclude = (path: string): boolean => path.endsWith('node_modules') || outputs.includes(resolve(cwd, path));
+  return (attempt(() => globSync(patterns, { cwd, exclude })) ?? []).map((path) => resolve(cwd, path));
 }
 
 const files = {

@@ -27,6 +27,8 @@ export interface ModuleFacts {
   readonly hasUsing: boolean;
   /** Whether it exports a name of another file. That name may be a type. */
   readonly exportsImportedName: boolean;
+  /** Whether it reads `A.B`, where `A` is from a package or is declared nowhere. That may be a `const enum` of a declaration file. */
+  readonly mayReadDeclaredEnum: boolean;
   /** The specifiers of static imports, except those marked as `type`. */
   readonly imports: readonly string[];
 }
@@ -43,6 +45,8 @@ export interface CompilerOptions {
   readonly emitDecoratorMetadata?: boolean;
   readonly useDefineForClassFields?: boolean;
   readonly esModuleInterop?: boolean;
+  readonly alwaysStrict?: boolean;
+  readonly downlevelIteration?: boolean;
   readonly isolatedModules?: boolean;
   readonly verbatimModuleSyntax?: boolean;
 }
@@ -51,9 +55,9 @@ export interface CompilerOptions {
 export interface Project {
   /** Absolute path; null if the file has no tsconfig.json. */
   readonly tsconfig: string | null;
-  /** With the defaults of the project's tool for `module` and `useDefineForClassFields`. */
+  /** With the defaults of the project's tool for `module`, `esModuleInterop` and `useDefineForClassFields`. */
   readonly options: CompilerOptions;
-  /** Whether package.json depends on tsx, which keeps `import()` in CommonJS. */
+  /** Whether package.json depends on tsx, which keeps `import()` in CommonJS, hoists imports, and knows no types of other files. */
   readonly usesTsx: boolean;
   /** What the configuration asks for and only the project's own tool does, such as a compiler plugin. */
   readonly unsupported: readonly string[];

@@ -46,17 +46,23 @@ export function projectOf(folder: string): Project {
   // Before version 6, the default target of TypeScript is ES5. That of tsx is the running Node.js.
   const hasOldDefaults = !usesTsx && Number.parseInt(installedPackage('typescript', folder)?.manifest.version ?? '', 10) < 6;
   const target = options.target ?? (hasOldDefaults && !options.module?.startsWith('node') ? 'es5' : 'esnext');
-  const defaults = { useDefineForClassFields: !/^es(?:\d|201\d|202[01])$/.test(target), ...(target === 'es5' && { module: 'commonjs' }) };
+  const defaults = {
+    useDefineForClassFields: !/^es(?:\d|201\d|202[01])$/.test(target),
+    ...(target === 'es5' && { module: 'commonjs' }),
+    ...(hasOldDefaults && { esModuleInterop: false }),
+  };
   const plugins = (compilerOptions.plugins ?? []).flatMap((plugin) => ('transform' in plugin ? [String(plugin.transform)] : []));
   const preloads = (tsNode.require ?? []).filter((name) => !/^(?:tsconfig-paths|source-map-support)\//.test(name));
-  return { tsconfig: found.path, options: { ...defaults, ...options }, usesTsx, unsupported: [...plugins, ...preloads] };
+  const unsupported = [...plugins, ...preloads, ...(compilerOptions.outFile === undefined ? [] : ['outFile'])];
+  // tsx ignores the target, except for class fields.
+  return { tsconfig: found.path, options: { ...defaults, ...options, ...(usesTsx && { target: 'esnext' }) }, usesTsx, unsupported };
 }
 
 const keywords = ['module', 'target', 'jsx'] as const;
 const names = ['jsxFactory', 'jsxFragmentFactory', 'jsxImportSource'] as const;
 const flags = [
   ...['experimentalDecorators', 'emitDecoratorMetadata', 'useDefineForClassFields'],
-  ...['esModuleInterop', 'isolatedModules', 'verbatimModuleSyntax'],
+  ...['esModuleInterop', 'isolatedModules', 'verbatimModuleSyntax', 'alwaysStrict', 'downlevelIteration'],
 ];
 
 function selectOptions(all: Readonly<Record<string, unknown>>): CompilerOptions {

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { createPathsMatcher } from 'get-tsconfig';
-import type { ImportTarget, ModuleFormat } from '../model/typeScript.ts';
+import { type ImportTarget, isTypeScriptFile, type ModuleFormat } from '../model/typeScript.ts';
 import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
 import { configOf } from './project.ts';
 
@@ -27,7 +27,20 @@ const sourceExtensions: Readonly<Record<string, readonly string[]>> = {
  */
 export function resolveAsTypeScript(specifier: string, folder: string, condition: Condition = 'import'): string | null {
   if (isPath(specifier)) return findFile(resolve(folder, specifier));
-  return findFirst(matchPaths(specifier, folder), findFile) ?? resolveInPackage(specifier, folder, condition);
+  // tsx and ts-node apply one tsconfig.json to all files: that of the current folder or of the entry point.
+  const folders = [folder, dirname(process.argv[1] ?? folder), process.cwd()];
+  const aliased = findFirst(folders, (each) => findFirst(matchPaths(specifier, each), findFile));
+  return aliased ?? resolveInPackage(specifier, folder, condition);
+}
+
+/** The TypeScript file beside a JavaScript file, which is then taken for its outdated output; else the file itself. */
+export function preferSource(path: string): string {
+  return sourcesOf(path).find((source) => isTypeScriptFile(source) && isFile(source)) ?? path;
+}
+
+function sourcesOf(path: string): readonly string[] {
+  const extension = extname(path);
+  return (sourceExtensions[extension] ?? []).map((source) => path.slice(0, -extension.length) + source);
 }
 
 /** `type` of the nearest package.json; null if it has none. */
@@ -39,7 +52,8 @@ export function packageTypeOf(folder: string): ModuleFormat | null {
 export function describeImport(specifier: string, folder: string): ImportTarget {
   if (isBuiltin(specifier)) return { kind: 'other' };
   const path = resolveAsTypeScript(specifier, folder);
-  if (path !== null && !/[\\/]node_modules[\\/]/.test(path)) return { kind: 'file', path, isExact: path === resolve(folder, specifier) };
+  if (path !== null && !/[\\/]node_modules[\\/]/.test(path))
+    return { kind: 'file', path: preferSource(path), isExact: preferSource(path) === resolve(folder, specifier) };
   const required = isPath(specifier) ? null : findPackageTargets(specifier, folder, 'require');
   if (required === null) return { kind: 'other' };
   const [entry] = required.paths;
@@ -90,11 +104,9 @@ function findFirst(candidates: readonly string[], find: (candidate: string) => s
 
 function findFile(path: string): string | null {
   if (isFile(path)) return path;
-  const extension = extname(path);
-  const sourcePaths = (sourceExtensions[extension] ?? []).map((source) => path.slice(0, -extension.length) + source);
   const withExtension = extensions.map((ending) => path + ending);
   const indexFiles = extensions.map((ending) => join(path, `index${ending}`));
-  return [...sourcePaths, ...withExtension, ...indexFiles].find(isFile) ?? null;
+  return [...sourcesOf(path), ...withExtension, ...indexFiles].find(isFile) ?? null;
 }
 
 function isFile(path: string): boolean {

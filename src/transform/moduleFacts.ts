@@ -22,17 +22,22 @@ export function findModuleFacts(source: string, fileName: string): ModuleFacts {
   const program = parse(source, fileName, 'unambiguous');
   const statements: readonly ModuleStatement[] = program.body.filter(({ type }) => /^(?:Import|Export)/.test(type));
   const values = statements.filter(({ importKind, exportKind }) => importKind !== 'type' && exportKind !== 'type');
+  const fromPackages = values.filter((statement) => is(statement, 'ImportDeclaration') && !statement.source?.value.startsWith('.'));
   return {
-    ...findSyntax(program),
+    ...findSyntax(program, new Set(fromPackages.flatMap(localNames))),
     hasModuleSyntax: statements.length > 0,
     exportsImportedName: exportsImportedName(values),
     imports: values.flatMap(({ source: specifier }) => specifier?.value ?? []),
   };
 }
 
+function localNames({ specifiers = [] }: ModuleStatement): readonly string[] {
+  return specifiers.flatMap(({ local }) => local?.name ?? []);
+}
+
 function exportsImportedName(statements: readonly ModuleStatement[]): boolean {
   const imports = statements.filter((statement) => is(statement, 'ImportDeclaration'));
-  const imported = new Set(imports.flatMap(({ specifiers }) => specifiers.map(({ local }) => local!.name)));
+  const imported = new Set(imports.flatMap(localNames));
   return statements.some(({ source, declaration, specifiers = [] }) => {
     if (is(declaration, 'Identifier')) return imported.has(declaration.name);
     const names = specifiers.filter(({ type, exportKind }) => type === 'ExportSpecifier' && exportKind !== 'type');
@@ -40,17 +45,22 @@ function exportsImportedName(statements: readonly ModuleStatement[]): boolean {
   });
 }
 
-function findSyntax(program: Node): Omit<ModuleFacts, 'hasModuleSyntax' | 'exportsImportedName' | 'imports'> {
+function findSyntax(
+  program: Node,
+  fromPackages: ReadonlySet<string>,
+): Omit<ModuleFacts, 'hasModuleSyntax' | 'exportsImportedName' | 'imports'> {
   const types = new Set<string>();
   const used = new Set<string>();
   /** Names that the file declares, or tests with `typeof`. */
   const optional = new Set<string>();
+  const mayBeEnums = new Set<string>();
   const found = { hasTopLevelAwait: false, usesImportMeta: false, hasUsing: false };
   const visit = (node: Node, parent: Node, isTopLevel: boolean): void => {
     if (!existsAtRuntime(node)) return;
     types.add(node.type);
     for (const name of optionalNames(node)) optional.add(name);
     if (is(node, 'Identifier') && commonJsVariables.has(node.name) && isReference(node, parent)) used.add(node.name);
+    if (is(node, 'MemberExpression') && is(node.object, 'Identifier') && readsEnumMember(node, parent)) mayBeEnums.add(node.object.name);
     found.hasTopLevelAwait ||= isTopLevel && awaits(node);
     found.usesImportMeta ||= is(node, 'MetaProperty') && node.meta.name === 'import';
     found.hasUsing ||= is(node, 'VariableDeclaration') && node.kind.endsWith('using');
@@ -62,8 +72,17 @@ function findSyntax(program: Node): Omit<ModuleFacts, 'hasModuleSyntax' | 'expor
     usesCommonJs:
       types.has('TSExportAssignment') || types.has('TSExternalModuleReference') || [...used].some((name) => !optional.has(name)),
     hasDecorators: types.has('Decorator') || types.has('ClassAccessorProperty'),
+    mayReadDeclaredEnum: [...mayBeEnums].some((name) => fromPackages.has(name) || !(optional.has(name) || name in globalThis)),
     hasClassFields: types.has('ClassProperty'),
   };
+}
+
+/** By the usual spelling of enums, `Color.Red` or `Color.RED`. Asking the compiler about every member would take seconds. */
+function readsEnumMember(node: NodeOf<'MemberExpression'>, parent: Node): boolean {
+  const isCapitalized = (part: Node): boolean => is(part, 'Identifier') && /^[A-Z]/.test(part.name);
+  return (
+    isCapitalized(node.object) && isCapitalized(node.property) && !(is(parent, 'CallExpression', 'NewExpression') && parent.callee === node)
+  );
 }
 
 function awaits(node: Node): boolean {
@@ -73,7 +92,7 @@ function awaits(node: Node): boolean {
 
 function optionalNames(node: Node): readonly string[] {
   if (is(node, 'UnaryExpression')) return node.operator === 'typeof' ? boundNames(node.argument) : [];
-  if (is(node, 'VariableDeclarator', 'ClassDeclaration')) return boundNames(node.id);
+  if (is(node, 'VariableDeclarator', 'ClassDeclaration', 'TSEnumDeclaration', 'TSModuleDeclaration')) return boundNames(node.id);
   if (is(node, 'CatchClause')) return boundNames(node.param);
   if (is(node, 'ImportSpecifier', 'ImportDefaultSpecifier', 'ImportNamespaceSpecifier')) return [node.local.name];
   return isFunction(node) ? [...boundNames(node.id), ...node.params.flatMap(boundNames)] : [];

@@ -6,13 +6,16 @@ import { applyEdits, type Edit, type Instrumentation } from '../../model/edits.t
 import { runtimeGlobal } from '../../model/launch.ts';
 import { needsTransform } from '../../model/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
+import { isTypeScriptFile } from '../../model/typeScript.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
 import { recordIgnoredRules } from './ignoredRules.ts';
 import type { LoadedSources } from './loadedSources.ts';
+import { matchSites } from './matchSites.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
+import { readSource } from './sourceFiles.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { NoteUninstrumented } from './uninstrumented.ts';
 
@@ -26,6 +29,8 @@ export interface InstrumentRequest {
   readonly typescript: boolean;
   /** Whether an import is removed if none of its names is used as a value, as compilers do. */
   readonly removesUnusedImports?: boolean | undefined;
+  /** Whether a loader may have changed the source. */
+  readonly isCompiled?: boolean;
   /** JSON, if the source has a map but doesn't refer to it. */
   readonly sourceMap?: string | undefined;
 }
@@ -36,22 +41,21 @@ export interface InstrumentDependencies {
   readonly isDebugged?: boolean;
   defineSourceFile(path: string, sites: readonly Site[]): number;
   readonly noteUninstrumented: NoteUninstrumented;
+  note(text: string): void;
 }
 
 /**
  * @returns undefined if the file needs no changes
  * @throws SyntaxError if the source does not parse
  */
-export function instrument(
-  request: InstrumentRequest,
-  { transform, files, defineSourceFile, noteUninstrumented, isDebugged }: InstrumentDependencies,
-): string | undefined {
+export function instrument(request: InstrumentRequest, dependencies: InstrumentDependencies): string | undefined {
+  const { transform, files, defineSourceFile, noteUninstrumented, isDebugged } = dependencies;
   const { source, path, url, format, typescript } = request;
   const previous = files.findUnchanged(url ?? path, source);
   if (previous !== undefined) return previous.code;
   const map = createLazyMap(request);
   const transformed = findEdits(request, transform, map);
-  const usedMap = transformed?.sites.length ? map() : undefined;
+  const usedMap = transformed?.sites.length ? (map() ?? matchOriginal(request, transformed.sites, dependencies)) : undefined;
   if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
   if (transformed === undefined) return undefined;
   for (const { name, line, column, reason } of transformed.skipped ?? []) {
@@ -86,6 +90,26 @@ function findEdits(request: InstrumentRequest, transform: Transform, map: LazyMa
   // The extension selects the syntax, and a compiler has removed the types.
   const fileName = typescript ? path : 'compiled.js';
   return transform({ source, fileName, format, typescript, removesUnusedImports, isLibraryAt }) ?? undefined;
+}
+
+/** For the output of a loader that has no source map. */
+function matchOriginal(
+  { source, path, isCompiled }: InstrumentRequest,
+  sites: readonly Site[],
+  { transform, note }: InstrumentDependencies,
+): SourceMapLookup | undefined {
+  const original = isCompiled === true ? readSource(path) : undefined;
+  if (original === undefined || original === source) return undefined;
+  let originalSites: readonly Site[] = [];
+  try {
+    originalSites = transform({ source: original, fileName: path, format: 'unambiguous', typescript: isTypeScriptFile(path) })?.sites ?? [];
+  } catch {
+    // The loader compiles another language.
+  }
+  const match = matchSites(sites, originalSites, path);
+  if (match.hasMovedLines)
+    note("The program's loader makes no source maps, so some lines may be wrong. Enable sourceMap in its configuration.");
+  return match;
 }
 
 function createLazyMap(request: InstrumentRequest): LazyMap {

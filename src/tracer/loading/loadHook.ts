@@ -44,7 +44,7 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
       path,
       url,
       isImported,
-      isCompiled: isJsxFile(path) && !isOriginal(),
+      isCompiled: (isJsxFile(path) || options.hasCustomizationHooks()) && !isOriginal(),
     });
     return routeToCommonJsLoader({ ...loaded, ...prepared }, loaded.source);
   };

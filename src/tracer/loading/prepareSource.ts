@@ -1,6 +1,5 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
-import { mayHaveDecorators } from '../../model/needsTransform.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/typeScript.ts';
 import type { SourceFormat } from './editCache.ts';
 import type { InstrumentRequest } from './instrument.ts';
@@ -16,7 +15,7 @@ export interface ModuleSource {
 export interface SourceFile extends ModuleSource {
   readonly path: string;
   readonly url: string;
-  /** Whether a loader of the program has compiled the source. */
+  /** Whether a loader of the program may have compiled the source. */
   readonly isCompiled: boolean;
   /** Whether Node's loader for ES modules has read the file. */
   readonly isImported: boolean;
@@ -27,6 +26,8 @@ export interface PrepareDependencies {
   instrument(request: InstrumentRequest): string | undefined;
   /** Never throws. Returns undefined if it has failed. */
   planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined;
+  /** Never throws. Returns undefined unless the file must be compiled. */
+  planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined;
   /** Called before the imports of the file are resolved. Never throws. */
   beforeImports(source: string, path: string, isTypeScript: boolean): void;
   noteUninstrumented(path: string, reason: string): void;
@@ -34,13 +35,20 @@ export interface PrepareDependencies {
 
 /** Returns undefined if the file runs as it is. Never throws. */
 export function prepareSource(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
-  const { source, path, url, format } = file;
+  const { source, path, url, format, isCompiled } = file;
   const isTypeScript = format?.endsWith('typescript') === true || (isJsxFile(path) && !file.isCompiled);
   dependencies.beforeImports(source, path, isTypeScript);
   if (isTypeScript) return prepareTypeScript(file, dependencies);
-  const plan = mayHaveDecorators(source) ? dependencies.planTypeScript(source, path, declaredFormat(format)) : undefined;
+  const plan = isCompiled ? undefined : dependencies.planJavaScript(source, path, declaredFormat(format));
   if (plan?.compiled !== undefined) return instrumentCompiled(plan.compiled, plan.format, file, dependencies);
-  const code = dependencies.instrument({ source, path, url, format: declaredFormat(format) ?? 'unambiguous', typescript: false });
+  const code = dependencies.instrument({
+    source,
+    path,
+    url,
+    format: declaredFormat(format) ?? 'unambiguous',
+    typescript: false,
+    isCompiled,
+  });
   return code === undefined ? undefined : { source: code, format };
 }
 

@@ -47,7 +47,7 @@ function folderOf(firstPath: unknown): string | undefined {
 }
 
 /** The last group is set if the import has attributes. */
-const specifiers = /(?:\bfrom\s*|\bimport\s*\(?\s*|\brequire\s*\(\s*(?=.#))(['"])([^'"\n]+)\1(\s*(?:with\b|,))?/g;
+const specifiers = /(?:\bfrom\s*|\bimport\s*\(?\s*|\brequire\s*\(\s*)(['"])([^'"\n]+)\1(\s*(?:with\b|,))?/g;
 const computedImport = /\bimport\s*\(\s*(?:[^\s'"]|['"][^'"\n]*['"]\s*\+)/;
 
 export class ImportResolution {
@@ -56,16 +56,19 @@ export class ImportResolution {
   readonly #typeScriptFiles = new Set<string>();
   /** URLs of the JSON files that those import without an attribute. */
   readonly #jsonModules = new Set<string>();
+  readonly #preferSource: Resolver['preferSource'] | undefined;
   #isRegistered = false;
 
-  constructor(resolveAsTypeScript: ResolveAsTypeScript) {
+  /** @param preferSource - given if TypeScript files import `x.ts` even if `x.js` exists */
+  constructor(resolveAsTypeScript: ResolveAsTypeScript, preferSource?: Resolver['preferSource']) {
     this.#resolve = resolveAsTypeScript;
+    this.#preferSource = preferSource;
   }
 
   /** Registers the resolve hook if this file needs it. To be called before the file's imports are resolved. O(source). */
   prepareFor(source: string, path: string, isTypeScript: boolean): void {
     if (isTypeScript) this.#typeScriptFiles.add(path);
-    if (this.#isRegistered || !needsHook(source, path, isTypeScript, this.#resolve)) return;
+    if (this.#isRegistered || !this.#needsHook(source, path, isTypeScript)) return;
     this.#isRegistered = true;
     registerTracerHooks({
       resolve: (specifier, context, next) => {
@@ -79,21 +82,43 @@ export class ImportResolution {
     });
   }
 
+  #needsHook(source: string, path: string, isTypeScript: boolean): boolean {
+    if ((isTypeScriptFile(path) || isJsxFile(path)) && computedImport.test(source)) return true;
+    const folder = dirname(path);
+    const preferSource = isTypeScript ? this.#preferSource : undefined;
+    for (const [text, , specifier = '', attributes] of source.matchAll(specifiers)) {
+      const isRequire = text.startsWith('require');
+      if (isRequire && preferSource === undefined && !specifier.startsWith('#')) continue;
+      if (isTypeScript && !isRequire && specifier.endsWith('.json') && attributes === undefined) return true;
+      if (
+        specifier.startsWith('.') &&
+        preferSource !== undefined &&
+        preferSource(resolve(folder, specifier)) !== resolve(folder, specifier)
+      )
+        return true;
+      if (canNodeResolve(specifier, folder, isTypeScript)) continue;
+      if (attempt(() => this.#resolve(specifier, folder, 'import'))) return true;
+    }
+    return false;
+  }
+
   #resolveOrThrow(specifier: string, context: ResolveHookContext, next: Parameters<ResolveHookSync>[2]): ResolveFnOutput {
     const isImport = context.importAttributes !== undefined;
-    const find = (): string | undefined => this.#find(specifier, pathOf(context.parentURL), isImport);
+    const parent = pathOf(context.parentURL);
+    const redirect = (url: string): ResolveFnOutput => (isImport ? next(url, context) : { url, shortCircuit: true });
     let resolved: ResolveFnOutput;
     try {
       resolved = next(specifier, context);
     } catch (error) {
-      const found = find();
+      const found = this.#find(specifier, parent, isImport);
       if (found === undefined) throw error;
-      return isImport ? next(found, context) : { url: found, shortCircuit: true };
+      return redirect(found);
     }
-    // `require` prefers x.json and x/index.js to x.ts.
-    const isShadowing = !isImport && specifier.startsWith('.') && this.#typeScriptFiles.has(pathOf(context.parentURL) ?? '');
-    const found = isShadowing && /(?:\.json|\/index\.js)$/.test(resolved.url) ? find() : undefined;
-    return found !== undefined && isTypeScriptFile(found) ? { url: found, shortCircuit: true } : resolved;
+    // `require` prefers x.js, x.json and x/index.js to x.ts.
+    const mayHideSource =
+      this.#typeScriptFiles.has(parent ?? '') && /\.(?:[cm]?js|json)$/.test(resolved.url) && !resolved.url.includes('/node_modules/');
+    const found = mayHideSource ? this.#find(specifier, parent, isImport) : undefined;
+    return found !== undefined && isTypeScriptFile(found) ? redirect(found) : resolved;
   }
 
   /** Returns a URL. */
@@ -101,7 +126,9 @@ export class ImportResolution {
     if (parent === undefined || (isPackage(dirname(parent)) && !this.#typeScriptFiles.has(parent))) return undefined;
     return attempt(() => {
       const found = this.#resolve(pathOf(specifier) ?? specifier, dirname(parent), isImport ? 'import' : 'require');
-      return found === null ? undefined : pathToFileURL(realpathSync(found)).href;
+      if (found === null) return undefined;
+      const preferred = this.#typeScriptFiles.has(parent) && !isPackage(found) ? this.#preferSource?.(found) : undefined;
+      return pathToFileURL(realpathSync(preferred ?? found)).href;
     });
   }
 }
@@ -113,17 +140,6 @@ function lacksType({ importAttributes }: Pick<ResolveHookContext, 'importAttribu
 
 function pathOf(url: string | undefined): string | undefined {
   return url?.startsWith('file:') ? attempt(() => fileURLToPath(url)) : undefined;
-}
-
-function needsHook(source: string, path: string, isTypeScript: boolean, resolveAsTypeScript: ResolveAsTypeScript): boolean {
-  const folder = dirname(path);
-  if ((isTypeScriptFile(path) || isJsxFile(path)) && computedImport.test(source)) return true;
-  for (const [, , specifier = '', attributes] of source.matchAll(specifiers)) {
-    if (isTypeScript && specifier.endsWith('.json') && attributes === undefined) return true;
-    if (canNodeResolve(specifier, folder, isTypeScript)) continue;
-    if (attempt(() => resolveAsTypeScript(specifier, folder, 'import'))) return true;
-  }
-  return false;
 }
 
 /** An estimate. If it is false for a specifier that Node can resolve, the only cost is a call of the resolver. */

@@ -65,7 +65,10 @@ export class SourcePipeline implements PrepareDependencies {
     this.#dependencies = dependencies;
     this.#triggers = triggers;
     this.#resolver = new LazyBundle(join(bundles, 'resolve.cjs'));
-    this.#imports = new ImportResolution(this.resolveAsTypeScript);
+    this.#imports = new ImportResolution(
+      this.resolveAsTypeScript,
+      replacesTool ? (path) => this.#resolver.exports.preferSource(path) : undefined,
+    );
     const transform = skipInstrumentation(cached, isCoverageCollected, note);
     this.#instrumenting = { ...dependencies, transform, files, noteUninstrumented: this.noteUninstrumented };
     this.#typeScript = new TypeScriptFiles({
@@ -91,6 +94,10 @@ export class SourcePipeline implements PrepareDependencies {
 
   planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
     return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, isUserFile(path)));
+  }
+
+  planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
+    return this.#isScheduler(path) ? undefined : this.#attempt(path, () => this.#typeScript.planJavaScript(source, path, declared));
   }
 
   formatOf(path: string): ModuleFormat | undefined {

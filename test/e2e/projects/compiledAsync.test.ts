@@ -85,7 +85,7 @@ const compilers: Readonly<Record<string, readonly [(text: string) => string, rea
 
 it.each(Object.entries(compilers))(
   'the async functions from %s are tasks with their names and lines',
-  async (_name, [compile, lanes, hasRaces]) => {
+  async (name, [compile, lanes, hasRaces]) => {
     const files = { 'app.ts': source, 'app.js': compile(source) };
     const cwd = writeProject(files);
     const { trace, ...traced } = await record(['app.js'], { node, cwd });
@@ -93,9 +93,12 @@ it.each(Object.entries(compilers))(
     expect(traced.stdout).toBe('refused 8\na\n');
     const result = check(trace);
     const race = hasRaces ? [`read-await-write ${markedLine(files, '// RACE')}`] : [];
-    expect(result).toMatchObject({ findings: [`never-settled ${markedLine(files)}`, ...race], missing: [] });
+    expect(result).toMatchObject({
+      findings: [`never-settled ${markedLine(files)}`, ...race],
+      missing: name.includes('ES5') ? [expect.stringMatching(/shared state.*compiled to ES5/)] : [],
+    });
     expect(result.names).toEqual(expect.arrayContaining([...lanes]));
-    expect(result.names.filter((name) => name.includes('.then('))).toEqual([]);
+    expect(result.names.filter((lane) => lane.includes('.then('))).toEqual([]);
   },
 );
 

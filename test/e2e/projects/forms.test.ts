@@ -26,7 +26,8 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     // The tracer needs no compiler of the project.
     const { trace, ...traced } = await record([form.entry ?? 'app.ts'], { node, cwd: writeProject(form.files, false) });
     expect(traced).toEqual({ ...own, stderr: '' });
-    expect(check(trace)).toMatchObject({ findings: [`never-settled ${markedLine(form.files)}`], missing: [] });
+    const missing = form.missing === undefined ? [] : [expect.stringMatching(form.missing)];
+    expect(check(trace)).toMatchObject({ findings: [`never-settled ${markedLine(form.files)}`], missing });
   });
 
   it('compiles a decorated file again when a type that it imports has changed', async () => {

@@ -9,6 +9,8 @@ export interface Form {
   readonly entry?: string;
   /** What the tool prints, apart from the position that {@link hang} prints. */
   readonly output: string;
+  /** What the trace lacks. */
+  readonly missing?: RegExp;
   readonly files: Files;
 }
 
@@ -198,6 +200,49 @@ class B extends A { name!: string; twice = this.n * 2; constructor(readonly n: n
       'h.ts': 'export const h = (...all: unknown[]) => all;',
       'app.tsx': `import { h } from './h';\nconst log = (_: unknown, { kind }: DecoratorContext) => console.log(kind);\nclass A { @log run() {} }
 { using held = { [Symbol.dispose]: () => console.log('disposed') }; console.log(<b n={1} />); }${hang}`,
+    },
+  },
+  'outdated output beside its source, JavaScript with exports, hoisted imports and the aliases of the entry point': {
+    tool: 'tsx',
+    output: 'first\nsecond\nnew new string 5 function',
+    files: {
+      'package.json': { devDependencies: { tsx: '*' } },
+      'tsconfig.json': { compilerOptions: { allowJs: true, paths: { '@x/*': ['./libs/*'] } } },
+      'b.ts': 'export const b = "new";',
+      'b.js': 'exports.b = "old";',
+      'c.ts': 'export const c = "new";',
+      'c.js': 'exports.c = "old";',
+      'plain.js': 'export const kind = typeof __dirname;',
+      'first.ts': 'console.log("first");',
+      'libs/one/tsconfig.json': {},
+      'libs/one/index.ts': "export { five } from '@x/two';",
+      'libs/two.ts': 'export const five = 5;',
+      'app.ts': `console.log('second');\nimport './first';\nimport { b } from './b';\nimport { c } from './c.js';\nimport { kind } from './plain';
+import { five } from '@x/one';\nconsole.log(b, c, kind, five, typeof require.extensions['.ts']);${hang}`,
+    },
+  },
+  'constant enums of declaration files, in a strict script': {
+    tool: 'tsc',
+    output: '7 8\nundefined',
+    files: {
+      'package.json': {},
+      'tsconfig.json': { compilerOptions: { module: 'commonjs', target: 'es2022', strict: true } },
+      'node_modules/typed/index.js': '',
+      'node_modules/typed/index.d.ts': 'export declare const enum Code { Seven = 7 }',
+      'node_modules/typed/package.json': {},
+      'types/global.d.ts': 'declare const enum Ambient { Eight = 8 }',
+      'b.ts': "import { Code } from 'typed';\nconsole.log(Code.Seven, Ambient.Eight);",
+      'app.ts': `require('./b');\nconsole.log((function (this: unknown) { return typeof this; })());${hang}`,
+    },
+  },
+  'classes for the target ES5, in a sloppy script': {
+    tool: 'tsc',
+    output: "[ 'run' ] object",
+    missing: /compiled to ES5/,
+    files: {
+      'package.json': {},
+      'tsconfig.json': { compilerOptions: { target: 'ES5' } },
+      'app.ts': `class A { run() {} }\nA.call({});\nconsole.log(Object.keys(A.prototype), (function (this: unknown) { return typeof this; })());${hang}`,
     },
   },
   'a child process': {

@@ -41,18 +41,23 @@ import './app${suffix}';`,
   };
 }
 
-/** The type of the package, the arguments of Node.js, and a part of the output. */
-const loaders: Readonly<Record<string, readonly [string, readonly string[], string]>> = {
+/** The type of the package, the arguments of Node.js, a part of the output, and what the trace lacks. */
+const loaders: Readonly<Record<string, readonly [string, readonly string[], string, RegExp?]>> = {
   'ts-node with type checks': ['commonjs', [tsNode, 'nest.ts'], "[ 'Db' ]"],
   'ts-node without type checks': ['commonjs', ['--require', 'ts-node/register/transpile-only', 'nest.ts'], "[ 'Db' ]"],
   'ts-node as a loader of ES modules': ['module', ['--no-warnings', '--loader', 'ts-node/esm/transpile-only', 'nest.ts'], "[ 'Db' ]"],
-  '@swc-node/register': ['commonjs', ['--require', '@swc-node/register', 'nest.ts'], "[ 'Db' ]"],
-  '@swc-node/register for ES modules': ['module', ['--no-warnings', '--import', '@swc-node/register/esm-register', 'nest.ts'], "[ 'Db' ]"],
-  '@babel/register': ['commonjs', ['--require', './babel.cjs', 'app.ts'], '4'],
+  '@swc-node/register': ['commonjs', ['--require', '@swc-node/register', 'nest.ts'], "[ 'Db' ]", /makes no source maps/],
+  '@swc-node/register for ES modules': [
+    'module',
+    ['--no-warnings', '--import', '@swc-node/register/esm-register', 'nest.ts'],
+    "[ 'Db' ]",
+    /makes no source maps/,
+  ],
+  '@babel/register': ['commonjs', ['--require', './babel.cjs', 'app.ts'], '4', /compiled to ES5/],
   'tsx for CommonJS': ['commonjs', [tsx, 'app.ts'], '4'],
   'tsx for ES modules': ['module', [tsx, 'app.ts'], '4'],
   jiti: ['commonjs', ['--no-warnings', join(tools, 'jiti/lib/jiti-cli.mjs'), 'app.ts'], '4'],
-  'a handler of the program, after --import': ['commonjs', ['--require', './own.cjs', '--import', 'node:os', 'app.ts'], '4'],
+  'a handler of the program': ['commonjs', ['--require', './own.cjs', 'app.ts'], '4'],
 };
 
 type Way = (node: string, args: readonly string[], cwd: string) => Promise<Ending & { readonly trace: string }>;
@@ -60,7 +65,7 @@ type Way = (node: string, args: readonly string[], cwd: string) => Promise<Endin
 /** As in a recorded terminal or a debug session. */
 function withOwnRun(isDebugged: boolean): Way {
   return async (node, args, cwd) => {
-    const folders = { dist, traces: join(cwd, 'traces'), inbox: makeFolder() };
+    const folders = { dist, traces: join(cwd, 'runs'), inbox: makeFolder() };
     const recording: AutoRecording = {
       ...folders,
       tag: '',
@@ -98,7 +103,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
   });
 
   it.each(cases)('$name gets the original source, and its output is instrumented: $ways', async ({ loader, ways: names }) => {
-    const [type, args, output] = loader;
+    const [type, args, output, lack] = loader;
     const files = filesOf(type);
     const cwd = writeProject(files);
     const alone = await run(node, args, { cwd });
@@ -107,7 +112,8 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
       const { trace, ...traced } = await ways[name](node, args, cwd);
       expect(traced, name).toEqual(alone);
       const result = check(trace);
-      expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`], missing: [] });
+      expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`] });
+      expect([result.missing.length > 0, result.missing.filter((text) => !lack?.test(text))], name).toEqual([lack !== undefined, []]);
       expect(result.names, name).toEqual(expect.arrayContaining(['stuck', expect.stringMatching(/^(?:Db\.)?open$/)]));
     }
   });

@@ -13,6 +13,7 @@ it.each([
   ['hasDecorators', 'class A { constructor(@dec private a: number) {} }', '/** @dec */ class A {}'],
   ['hasDecorators', 'class A { accessor a = 1 }', 'class A { accessor = 1 }'],
   ['hasClassFields', 'class A { a!: 1 }', 'abstract class A { declare a: 1; abstract b: 1 }'],
+  ['mayReadDeclaredEnum', 'f(Level.High)', 'enum Level { High } import { A } from "./a"; f(Level.High, Math.PI, A.B, Pkg.Make())'],
   ['hasUsing', '{ using a = b }', 'const using = 1'],
   ['exportsImportedName', 'export { A } from "a"', 'export { type A } from "a"; export * from "b"; const c = 1; export { c }'],
   ['exportsImportedName', 'import A from "a"; export default A', 'import type A from "a"; export { A }'],

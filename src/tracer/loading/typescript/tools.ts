@@ -9,6 +9,7 @@ import { type LazyBundle, versionOf } from '../tracerBundle.ts';
 /** As in src/resolve, which is a separate bundle. */
 export interface Resolver {
   resolveAsTypeScript(specifier: string, folder: string, condition: 'import' | 'require'): string | null;
+  preferSource(path: string): string;
   describeImport(specifier: string, folder: string): ImportTarget;
   packageTypeOf(folder: string): ModuleFormat | null;
   projectOf(folder: string): Project;

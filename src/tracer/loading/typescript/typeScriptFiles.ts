@@ -31,6 +31,7 @@ export class TypeScriptFiles {
   readonly #dependencies: TypeScriptDependencies;
   readonly #formats: ModuleFormats;
   readonly #projects = new Map<string, Project>();
+  #isCompilingCommonJs = false;
 
   constructor(dependencies: TypeScriptDependencies) {
     this.#dependencies = dependencies;
@@ -55,26 +56,48 @@ export class TypeScriptFiles {
   }
 
   /**
-   * A JavaScript file is compiled only for its decorators.
    * @param declared - the format that the extension or package.json gives the file
    * @param isStrippable - false if Node.js refuses to strip the types of this file
    */
   plan(source: string, path: string, declared: ModuleFormat | undefined, isStrippable: boolean): TypeScriptPlan {
-    const { replacesTool, compile } = this.#dependencies;
+    const { replacesTool } = this.#dependencies;
     const format = declared ?? this.formatOf(source, path);
-    const isJavaScript = !isTypeScriptFile(path) && !isJsxFile(path);
     // Otherwise Node.js is the program's tool, which ignores tsconfig.json.
-    const tool = replacesTool && !isJavaScript ? this.#projectOf(path) : noProject;
+    const tool = replacesTool ? this.#projectOf(path) : noProject;
     const removesUnusedImports = replacesTool && tool.options.verbatimModuleSyntax !== true;
-    const isForced = !isStrippable || isJsxFile(path);
+    const isForced = !isStrippable || isJsxFile(path) || tool.options.target === 'es5';
     const facts = isForced || mayNeedCompiler(source, format, tool) ? this.#factsOf(source, path) : undefined;
-    if (facts === undefined || !(isForced || (isJavaScript ? facts.hasDecorators : needsCompiler(facts, format, tool))))
+    if (facts === undefined || !(isForced || needsCompiler(facts, format, tool)))
       return { format, compiled: undefined, removesUnusedImports };
+    if (replacesTool && !this.#isCompilingCommonJs && format === 'commonjs') this.#actAsLoader();
+    return { format, compiled: this.#compile(source, path, format, facts), removesUnusedImports };
+  }
+
+  /** JavaScript is compiled for its decorators, and for its `import` and `export` in a program whose TypeScript is CommonJS. */
+  planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
+    const mayBecomeCommonJs = this.#isCompilingCommonJs && declared !== 'module' && /\b(?:import|export)\b/.test(source);
+    const facts = mayBecomeCommonJs || mayHaveDecorators(source) ? this.#factsOf(source, path) : undefined;
+    if (facts === undefined) return undefined;
+    const becomesCommonJs = mayBecomeCommonJs && facts.hasModuleSyntax && !facts.hasTopLevelAwait && !facts.usesImportMeta;
+    if (!becomesCommonJs && !facts.hasDecorators) return undefined;
+    const format = becomesCommonJs ? 'commonjs' : (declared ?? this.formatOf(source, path));
+    return { format, compiled: this.#compile(source, path, format, facts), removesUnusedImports: false };
+  }
+
+  #compile(source: string, path: string, format: ModuleFormat, facts: ModuleFacts): string {
     const project = this.#projectOf(path);
     const hasMetadata = facts.hasDecorators && project.options.emitDecoratorMetadata === true;
-    const needsTypes = isTypeScriptFile(path) && (hasMetadata || (facts.exportsImportedName && mayExportTypes(format, project)));
-    enableSourceMaps();
-    return { format, compiled: compile({ source, path, format, project }, needsTypes), removesUnusedImports };
+    // As with tsx and ts-node, stacks show the positions in the source.
+    if (!process.sourceMapsEnabled) Module.setSourceMapsSupport(true, { nodeModules: false, generatedCode: false });
+    const needsTypes = isTypeScriptFile(path) && (hasMetadata || dependsOnOtherFiles(facts, format, project));
+    return this.#dependencies.compile({ source, path, format, project }, needsTypes);
+  }
+
+  /** Libraries that load migrations or routes look at `require.extensions` to find out whether TypeScript files can be required. */
+  #actAsLoader(): void {
+    this.#isCompilingCommonJs = true;
+    const handlers = Reflect.get(Module, '_extensions') as Record<string, unknown>;
+    handlers['.ts'] ??= handlers['.js'];
   }
 
   #factsOf(source: string | undefined, path: string): ModuleFacts | undefined {
@@ -118,22 +141,24 @@ export function adviseOwnCommand(command: string | null): string {
 function mayNeedCompiler(source: string, format: ModuleFormat, project: Project): boolean {
   if (mayHaveDecorators(source) || (lacksUsing && /\busing\s/.test(source))) return true;
   if (project.options.useDefineForClassFields === false && /\bclass\b/.test(source)) return true;
-  return format === 'commonjs' ? /\b(?:import|export)\b/.test(source) : mayExportTypes(format, project) && /\bexport\s*[{d]/.test(source);
+  if (format === 'commonjs' && (project.options.alwaysStrict === true || /\b(?:import|export)\b/.test(source))) return true;
+  return isCompiledAsWhole(project) && /\bexport\s*[{d]|\b[A-Z]\w*\.[A-Z]/.test(source);
 }
 
 function needsCompiler(facts: ModuleFacts, format: ModuleFormat, project: Project): boolean {
   if (facts.hasDecorators || (lacksUsing && facts.hasUsing)) return true;
   if (facts.hasClassFields && project.options.useDefineForClassFields === false) return true;
-  if (format === 'commonjs') return facts.hasModuleSyntax || facts.usesImportMeta;
-  return facts.exportsImportedName && mayExportTypes(format, project);
+  if (format === 'commonjs' && (facts.hasModuleSyntax || facts.usesImportMeta || project.options.alwaysStrict === true)) return true;
+  return dependsOnOtherFiles(facts, format, project);
 }
 
-/** Whether `export { A } from` may name a type. tsc removes such a name; in an ES module it would be an error. */
-function mayExportTypes(format: ModuleFormat, { tsconfig, options }: Project): boolean {
-  return format === 'module' && tsconfig !== null && options.isolatedModules !== true && options.verbatimModuleSyntax !== true;
+/** tsc removes an exported name that is a type, which would be an error in an ES module. It also inlines the members of `const enum`. */
+function dependsOnOtherFiles(facts: ModuleFacts, format: ModuleFormat, project: Project): boolean {
+  return (
+    isCompiledAsWhole(project) && ((format === 'module' && facts.exportsImportedName) || (facts.mayReadDeclaredEnum && !project.usesTsx))
+  );
 }
 
-/** As with tsx and ts-node, stacks show the positions in the source. */
-function enableSourceMaps(): void {
-  if (!process.sourceMapsEnabled) Module.setSourceMapsSupport(true, { nodeModules: false, generatedCode: false });
+function isCompiledAsWhole({ tsconfig, options }: Project): boolean {
+  return tsconfig !== null && options.isolatedModules !== true && options.verbatimModuleSyntax !== true;
 }
