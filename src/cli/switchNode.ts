@@ -14,6 +14,9 @@ import type { OptionKinds, ParsedOptions } from './options.ts';
 /** Set for the second command line, which removes it. */
 const switchedVariable = 'TRACE_CONCURRENCY_SWITCHED';
 
+/** Among the flags if this Node.js has replaced the user's own. No option has this name. */
+export const switchedFlag = ' switched';
+
 /** The second command line has the streams of this process, gets its signals, and decides how it ends. @throws HostError */
 export async function continueWithSupportedNode(parsed: ParsedOptions, { commandLine }: Installation): Promise<void> {
   // The executable has reported a supported version before, as the shim of a version manager could.
@@ -30,7 +33,7 @@ export function takeOverFromOldNode(parsed: ParsedOptions, kinds: OptionKinds): 
   process.argv[1] = startedAs;
   if (!('node' in kinds) || parsed.values.has('node')) return parsed;
   const node = linkNode(process.execPath, process.env) ?? process.execPath;
-  return { ...parsed, values: new Map([...parsed.values, ['node', node]]) };
+  return { ...parsed, values: new Map([...parsed.values, ['node', node]]), flags: new Set([...parsed.flags, switchedFlag]) };
 }
 
 function runWith({ path }: NodeInUse, args: readonly string[]): Promise<Parameters<typeof exitLike>[0]> {

@@ -11,7 +11,7 @@ import { rememberRun } from './runHistory.ts';
 
 export interface RecordingOptions
   extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
-    Pick<LaunchContract, 'isDebugged' | 'replacesTool'> {
+    Pick<LaunchContract, 'isDebugged' | 'replacesTool' | 'replacesOldNode'> {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
   /** Default: `mapped`, or `buffered` where that is not supported. */
@@ -57,6 +57,7 @@ export function prepareRun(
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
     ...(options.replacesTool === true ? { replacesTool: true } : {}),
+    ...(options.replacesOldNode === true ? { replacesOldNode: true } : {}),
   };
   rememberRun(contract.cache, manifest);
   return { manifest, contract };

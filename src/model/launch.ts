@@ -53,6 +53,8 @@ export interface LaunchContract {
    * what Node.js would refuse.
    */
   readonly replacesTool?: boolean;
+  /** Set if the user's own Node.js is too old, and so strips no types. */
+  readonly replacesOldNode?: boolean;
   /**
    * Operating system names of the pipes that connect the program's stdio to processes outside the run. Set by the first process of the
    * run.

@@ -27,6 +27,8 @@ export interface ModuleFacts {
   readonly hasUsing: boolean;
   /** Whether it exports a name of another file. That name may be a type. */
   readonly exportsImportedName: boolean;
+  /** Whether `export { A }` or `export default A` names a type of this file. Node.js would keep that name. */
+  readonly exportsOwnType: boolean;
   /** Whether it reads `A.B`, where `A` is from a package or is declared nowhere. That may be a `const enum` of a declaration file. */
   readonly mayReadDeclaredEnum: boolean;
   /** The specifiers of static imports, except those marked as `type`. */

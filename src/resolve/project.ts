@@ -1,7 +1,7 @@
 // Finds the configuration that applies to a file, and the command with which its project runs it.
 
 import { statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { dirname, extname, join, relative, resolve } from 'node:path';
 import { createFilesMatcher, getTsconfig, parseTsconfig, type TsConfigResult } from 'get-tsconfig';
 import type { CompilerOptions, Project } from '../model/typeScript.ts';
 import { dependsOn, installedPackage, nearestPackage } from './packages.ts';
@@ -43,13 +43,13 @@ export function projectOf(folder: string): Project {
   if (found === null) return { tsconfig: null, options: {}, usesTsx, unsupported: [] };
   const { compilerOptions = {}, 'ts-node': tsNode = {} } = found.config as TsConfigResult['config'] & { 'ts-node'?: TsNodeSection };
   const options = selectOptions({ ...compilerOptions, ...tsNode.compilerOptions });
-  // Before version 6, the default target of TypeScript is ES5. That of tsx is the running Node.js.
-  const hasOldDefaults = !usesTsx && Number.parseInt(installedPackage('typescript', folder)?.manifest.version ?? '', 10) < 6;
+  // Before version 6, the default target of TypeScript is ES5. tsx also takes its defaults from the installed version.
+  const hasOldDefaults = Number.parseInt(installedPackage('typescript', folder)?.manifest.version ?? '', 10) < 6;
   const target = options.target ?? (hasOldDefaults && !options.module?.startsWith('node') ? 'es5' : 'esnext');
   const defaults = {
     useDefineForClassFields: !/^es(?:\d|201\d|202[01])$/.test(target),
     ...(target === 'es5' && { module: 'commonjs' }),
-    ...(hasOldDefaults && { esModuleInterop: false }),
+    ...(hasOldDefaults && !usesTsx && { esModuleInterop: false }),
   };
   const plugins = (compilerOptions.plugins ?? []).flatMap((plugin) => ('transform' in plugin ? [String(plugin.transform)] : []));
   const preloads = (tsNode.require ?? []).filter((name) => !/^(?:tsconfig-paths|source-map-support)\//.test(name));
@@ -86,8 +86,10 @@ const tools: Readonly<Record<string, string>> = {
 /** A script of package.json that names the file, else a tool on which the project depends, else `npm start`; null if there is none. */
 export function findOwnCommand(file: string, cwd: string): string | null {
   const folder = dirname(file);
-  const scripts = nearestPackage(folder)?.manifest.scripts ?? {};
-  const namesFile = (command: string): boolean => command.split(/[\s"'/]/).includes(basename(file));
+  const owner = nearestPackage(folder);
+  const scripts = owner?.manifest.scripts ?? {};
+  const spellings = [file, file.slice(0, file.length - extname(file).length)];
+  const namesFile = (command: string): boolean => command.split(/[\s"']/).some((word) => spellings.includes(resolve(owner!.folder, word)));
   const script = Object.keys(scripts).find((name) => namesFile(String(scripts[name])));
   if (script !== undefined) return `npm run ${script}`;
   const tool = Object.keys(tools).find((name) => dependsOn(name, folder));

@@ -213,6 +213,7 @@ function load(recorder: Recorder, levels: Levels | undefined, contract: LaunchCo
     cache: contract.cache,
     isDebugged: contract.isDebugged === true,
     replacesTool: contract.replacesTool === true,
+    replacesOldNode: contract.replacesOldNode === true,
     isAttached: contract.attached?.program === process.pid,
     defineSourceFile: (path, sites) => {
       const first = recorder.sourceFile(path, sites);

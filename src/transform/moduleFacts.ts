@@ -1,7 +1,7 @@
 // Finds the syntax of a file that decides its module format, and whether it needs a compiler.
 
 import type { ModuleFacts } from '../model/typeScript.ts';
-import { boundNames } from './declarations.ts';
+import { boundNames, declarationOf, declaredNames } from './declarations.ts';
 import { parse } from './parse.ts';
 import { existsAtRuntime } from './structure.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from './syntax.ts';
@@ -22,11 +22,16 @@ export function findModuleFacts(source: string, fileName: string): ModuleFacts {
   const program = parse(source, fileName, 'unambiguous');
   const statements: readonly ModuleStatement[] = program.body.filter(({ type }) => /^(?:Import|Export)/.test(type));
   const values = statements.filter(({ importKind, exportKind }) => importKind !== 'type' && exportKind !== 'type');
-  const fromPackages = values.filter((statement) => is(statement, 'ImportDeclaration') && !statement.source?.value.startsWith('.'));
+  const imports = values.filter(({ type }) => type === 'ImportDeclaration');
+  const fromPackages = imports.filter(({ source: specifier }) => !specifier?.value.startsWith('.'));
+  const imported = new Set(imports.flatMap(localNames));
+  const declared = new Set(program.body.map(declarationOf).filter(existsAtRuntime).flatMap(declaredNames));
+  const exported = values.flatMap(exportedNames);
   return {
     ...findSyntax(program, new Set(fromPackages.flatMap(localNames))),
     hasModuleSyntax: statements.length > 0,
-    exportsImportedName: exportsImportedName(values),
+    exportsImportedName: exported.some((name) => name === null || imported.has(name)),
+    exportsOwnType: exported.some((name) => name !== null && !imported.has(name) && !declared.has(name)),
     imports: values.flatMap(({ source: specifier }) => specifier?.value ?? []),
   };
 }
@@ -35,20 +40,17 @@ function localNames({ specifiers = [] }: ModuleStatement): readonly string[] {
   return specifiers.flatMap(({ local }) => local?.name ?? []);
 }
 
-function exportsImportedName(statements: readonly ModuleStatement[]): boolean {
-  const imports = statements.filter((statement) => is(statement, 'ImportDeclaration'));
-  const imported = new Set(imports.flatMap(localNames));
-  return statements.some(({ source, declaration, specifiers = [] }) => {
-    if (is(declaration, 'Identifier')) return imported.has(declaration.name);
-    const names = specifiers.filter(({ type, exportKind }) => type === 'ExportSpecifier' && exportKind !== 'type');
-    return names.some(({ local }) => Boolean(source) || imported.has(local!.name));
-  });
+/** The local names in `export { a }` and `export default a`; `null` for each name in `export { a } from`. */
+function exportedNames({ source, declaration, specifiers = [] }: ModuleStatement): readonly (string | null)[] {
+  if (is(declaration, 'Identifier')) return [declaration.name];
+  const names = specifiers.filter(({ type, exportKind }) => type === 'ExportSpecifier' && exportKind !== 'type');
+  return names.map(({ local }) => (source ? null : local!.name));
 }
 
 function findSyntax(
   program: Node,
   fromPackages: ReadonlySet<string>,
-): Omit<ModuleFacts, 'hasModuleSyntax' | 'exportsImportedName' | 'imports'> {
+): Omit<ModuleFacts, 'hasModuleSyntax' | 'exportsImportedName' | 'exportsOwnType' | 'imports'> {
   const types = new Set<string>();
   const used = new Set<string>();
   /** Names that the file declares, or tests with `typeof`. */

@@ -7,6 +7,7 @@ import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers } from './compilerHelpers.ts';
+import { hideCompilerWrappers } from './compilerWrappers.ts';
 import { EditList } from './editList.ts';
 import { findKnownFunctions } from './knownFunctions.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
@@ -54,6 +55,7 @@ export function transform(request: TransformRequest): Instrumentation | null {
   if (!needsTransform(source, typescript)) return null;
   const program = parse(source, fileName, format);
   const isModule = format === 'module' || (format === 'unambiguous' && hasModuleSyntax(program));
+  hideCompilerWrappers(program, source);
   const helpers = findCompilerHelpers(program, source);
   const compiled = restoreAsyncFunctions(program, helpers);
   const isLibrary = (node: Node): boolean =>

@@ -22,6 +22,7 @@ import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../runReport.ts';
 import { printSaves } from '../savedText.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { switchedFlag } from '../switchNode.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,
@@ -60,6 +61,7 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
     ...readProgram(parsed),
     out: parsed.values.get('out'),
     ...readRecordingOptions(parsed),
+    replacesOldNode: parsed.flags.has(switchedFlag),
     saving: printSaves(parsed.flags.has('quiet')),
     preload: installation.preload,
   };

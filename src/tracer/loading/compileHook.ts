@@ -1,7 +1,7 @@
 // Instruments the output of loaders that use `require.extensions`, such as ts-node, in `Module.prototype._compile`.
 //
 // Such a loader takes the source from Node's own handler, and so from the load hook, which must therefore leave it unchanged.
-// The method is patched only when the program has such a loader, because the patch is on the stack of every required module.
+// The method is patched only when some source may bypass the load hook, because the patch is on the stack of every required module.
 
 import { extname } from 'node:path';
 import { runtimeGlobal } from '../../model/launch.ts';
@@ -33,7 +33,11 @@ export class CompileHook {
 
   /** To be called before the handler of a file runs, because a handler may save `_compile` first. */
   prepareFor(path: string): void {
-    if (this.#isInstalled || !this.hasLoaderFor(path)) return;
+    if (!this.#isInstalled && this.hasLoaderFor(path)) this.install();
+  }
+
+  install(): void {
+    if (this.#isInstalled) return;
     this.#isInstalled = true;
     replaceFunction(Module.prototype, '_compile', this.#registerPatch, (original) => ({
       apply: (_target, self: unknown, args: unknown[]) => Reflect.apply(original, self, this.#prepareArguments(args)),

@@ -109,7 +109,9 @@ export class ErrorPlaces {
     const file = script.startsWith('file:') ? fileURLToPath(script) : script;
     if (!isAbsolute(file) && this.#files.get(script) === undefined) return undefined;
     const name = simpleName(qualifiedName);
-    const original = this.#mapOf(script, file)?.find(line, column);
+    const map = this.#mapOf(script, file);
+    const original = map?.find(line, column);
+    if (map !== undefined && isHelperFrame(qualifiedName, original === undefined)) return undefined;
     // Compilers that replace a file while it is loaded also map the positions in the text.
     return original === undefined || (isFormatted && original.file === file) ? { file, line, column, name } : { ...original, name };
   }
@@ -119,6 +121,11 @@ export class ErrorPlaces {
     if (comment !== undefined && !this.#maps.has(file)) this.#maps.set(file, readSourceMap(comment, file, maxMapLength));
     return this.#maps.get(file);
   }
+}
+
+/** The frames of `__awaiter` and `__generator`, which TypeScript puts before the first line of a file. Their lines are not in the source. */
+function isHelperFrame(name: string, isUnmapped: boolean): boolean {
+  return name === '__awaiter' || (isUnmapped && /^(?:|step|fulfilled|rejected|Object\.(?:next|throw))$/.test(name));
 }
 
 /** `run` for `async Pool.run` and `Pool.execute [as run]`. */

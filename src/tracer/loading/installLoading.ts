@@ -31,6 +31,8 @@ import { installUtilCallSites } from './utilCallSites.ts';
 export interface LoadingDependencies extends SourceDependencies {
   /** Whether the program was running before the tracer was loaded. */
   readonly isAttached?: boolean;
+  /** See `LaunchContract.replacesOldNode`. */
+  readonly replacesOldNode?: boolean;
   readonly scope: ModuleScope;
   /** Stops recording until the returned function is called. */
   suppressRecording(): () => void;
@@ -80,11 +82,14 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   );
   const load = createLoadHook({
     replacesTool: dependencies.replacesTool === true,
+    replacesOldNode: dependencies.replacesOldNode === true,
     compileHook,
     prepare: (file) => prepareSource(file, pipeline),
     beforeLoad: (url) => {
       triggers.beforeLoad(url);
       unsettled.beforeLoad(url);
+      if (url.startsWith('data:text/javascript') && /\basync\b/.test(url.replaceAll(/%\w\w/g, ' ')))
+        pipeline.noteUninstrumented('a module in a data: URL', 'it is not in a file');
     },
     formatOf: (path) => pipeline.formatOf(path),
     hasCustomizationHooks: () => unsettled.hasCustomizationHooks,

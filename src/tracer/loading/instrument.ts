@@ -27,6 +27,8 @@ export interface InstrumentRequest {
   readonly format: SourceFormat;
   /** Whether Node will strip the file's types. */
   readonly typescript: boolean;
+  /** Whether syntax that Node can't strip is left as it is. */
+  readonly keepsSyntax?: boolean;
   /** Whether an import is removed if none of its names is used as a value, as compilers do. */
   readonly removesUnusedImports?: boolean | undefined;
   /** Whether a loader may have changed the source. */
@@ -57,7 +59,8 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   const transformed = findEdits(request, transform, map);
   const usedMap = transformed?.sites.length ? (map() ?? matchOriginal(request, transformed.sites, dependencies)) : undefined;
   if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
-  if (transformed === undefined) return undefined;
+  // A top-level `await` in CommonJS is a syntax error, which must show the original line.
+  if (transformed === undefined || (format === 'commonjs' && hasTopLevelAwait(transformed.edits))) return undefined;
   for (const { name, line, column, reason } of transformed.skipped ?? []) {
     const place = map()?.find(line, column) ?? { file: path, line };
     noteUninstrumented(`${name} at ${place.file}:${place.line}`, reason);
@@ -89,7 +92,10 @@ function findEdits(request: InstrumentRequest, transform: Transform, map: LazyMa
     map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
   // The extension selects the syntax, and a compiler has removed the types.
   const fileName = typescript ? path : 'compiled.js';
-  return transform({ source, fileName, format, typescript, removesUnusedImports, isLibraryAt }) ?? undefined;
+  return (
+    transform({ source, fileName, format, typescript: typescript && request.keepsSyntax !== true, removesUnusedImports, isLibraryAt }) ??
+    undefined
+  );
 }
 
 /** For the output of a loader that has no source map. */
@@ -135,12 +141,16 @@ export function selectEdits(transform: Transform, select: SelectEdits): Transfor
 
 const topLevelAwait = [callSyntax, debugSyntax].map(({ open }) => open('r', `${runtimeGlobal}.m`));
 
+function hasTopLevelAwait(edits: readonly Edit[]): boolean {
+  return edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)));
+}
+
 /**
  * Node first compiles a file without a declared format as CommonJS, and recognizes a module by the resulting error. A top-level
  * `await` statement causes such an error, but an `await` in the arguments of a probe doesn't. Inserting `export{}` does.
  */
 function keepDetectable(source: string, edits: readonly Edit[]): readonly Edit[] {
-  if (!edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)))) return edits;
+  if (!hasTopLevelAwait(edits)) return edits;
   const at = /^#!.*(?:\r\n|[\n\r\u2028\u2029])/.exec(source)?.[0].length ?? 0;
   const first = edits[0]!;
   const joined = first.at === at ? { ...first, text: `export{};${first.text}` } : { at, remove: 0, text: 'export{};' };

@@ -1,6 +1,7 @@
 // The module load hook: decides which files are user code, and returns their instrumented source to Node.
 
 import type { LoadFnOutput, LoadHookContext, LoadHookSync } from 'node:module';
+import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/typeScript.ts';
 import type { CompileHook } from './compileHook.ts';
@@ -10,6 +11,8 @@ import { isUserFile, readSource, textOf } from './sourceFiles.ts';
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
   readonly replacesTool: boolean;
+  /** See `LaunchContract.replacesOldNode`. */
+  readonly replacesOldNode: boolean;
   readonly compileHook: CompileHook;
   /** Never throws. Returns undefined if the file runs as it is. */
   prepare(file: SourceFile): ModuleSource | undefined;
@@ -29,25 +32,50 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     const path = pathOf(url);
     if (path !== undefined) options.compileHook.prepareFor(path);
     // Node.js refuses TypeScript in packages, and the tools run it.
-    if (path === undefined || !(isUserFile(path) || (options.replacesTool && isTypeScriptFile(path))))
-      return routeToCommonJsLoader(loadNext(url, context, next, options));
-    const loaded = loadUserFile(url, path, context, next, options);
-    const source = textOf(loaded.source);
-    if (source === undefined || !isScript(loaded.format)) return loaded;
-    const isImported = context.importAttributes !== undefined;
-    const isOriginal = (): boolean => source === readSource(path);
-    const isForLoader = options.compileHook.hasLoaderFor(path) && (!isImported || (isCommonJs(loaded.format) && isOriginal()));
-    if (isForLoader) return routeToCommonJsLoader(loaded);
-    const prepared = options.prepare({
-      source,
-      format: loaded.format,
-      path,
-      url,
-      isImported,
-      isCompiled: (isJsxFile(path) || options.hasCustomizationHooks()) && !isOriginal(),
-    });
-    return routeToCommonJsLoader({ ...loaded, ...prepared }, loaded.source);
+    const isPrepared = path !== undefined && (isUserFile(path) || (options.replacesTool && isTypeScriptFile(path)));
+    if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
+    const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
+    // Such a file, as in require-from-string, compiles modules itself.
+    if (typeof loaded.source === 'string' && loaded.source.includes('._compile(')) options.compileHook.install();
+    return isPrepared
+      ? prepareUserFile(loaded, { path, url, isImported: context.importAttributes !== undefined }, options)
+      : routeToCommonJsLoader(loaded);
   };
+}
+
+function prepareUserFile(
+  loaded: LoadFnOutput,
+  file: Pick<SourceFile, 'path' | 'url' | 'isImported'>,
+  options: LoadHookOptions,
+): LoadFnOutput {
+  const { path, isImported } = file;
+  const source = textOf(loaded.source);
+  // An asynchronous hook leaves the file to the CommonJS loader, which then calls no hooks.
+  if ((source === undefined && isCommonJs(loaded.format)) || loaded.format === 'commonjs-sync') options.compileHook.install();
+  if (source === undefined || !isScript(loaded.format)) return loaded;
+  const isOriginal = (): boolean => source === readSource(path);
+  const hasLoader = options.compileHook.hasLoaderFor(path);
+  if (hasLoader && (!isImported || (isCommonJs(loaded.format) && isOriginal()))) return routeToCommonJsLoader(loaded);
+  const isCompiled = (isJsxFile(path) || options.hasCustomizationHooks()) && !isOriginal();
+  const prepared = options.prepare({
+    ...file,
+    source,
+    format: loaded.format,
+    isCompiled,
+    mustFailAsInNode: mustFailAsInNode(path, options),
+  });
+  return routeToCommonJsLoader({ ...loaded, ...prepared }, loaded.source);
+}
+
+/** A program with a loader in `require.extensions` may try `import()` first, and rely on its error to fall back to that loader. */
+function mustFailAsInNode(path: string, { replacesTool, compileHook, hasCustomizationHooks }: LoadHookOptions): boolean {
+  return !replacesTool && (isTypeScriptFile(path) || isJsxFile(path)) && compileHook.hasLoaderFor(path) && !hasCustomizationHooks();
+}
+
+/** The user's own Node.js would refuse every TypeScript file. */
+function refuseLikeOldNode(path: string, options: LoadHookOptions): void {
+  if (!options.replacesOldNode || !mustFailAsInNode(path, options)) return;
+  throw Object.assign(new TypeError(`Unknown file extension "${extname(path)}" for ${path}`), { code: 'ERR_UNKNOWN_FILE_EXTENSION' });
 }
 
 /** Also loads what Node.js refuses to import: JSX, and TypeScript whose format it can't detect because it can't strip the types. */
@@ -59,7 +87,7 @@ function loadUserFile(url: string, path: string, context: LoadHookContext, next:
   };
   // Detecting the format prints a warning, which the project's tool doesn't.
   if (isUndeclared && options.replacesTool && !options.hasCustomizationHooks()) return loadNext(url, withFormat(), next, options);
-  if (!isUndeclared && !isJsxFile(path)) return loadNext(url, context, next, options);
+  if ((!isUndeclared && !isJsxFile(path)) || mustFailAsInNode(path, options)) return loadNext(url, context, next, options);
   try {
     const loaded = loadNext(url, context, next, options);
     if (isUndeclared || isScript(loaded.format)) return loaded;

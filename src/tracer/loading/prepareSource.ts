@@ -19,6 +19,8 @@ export interface SourceFile extends ModuleSource {
   readonly isCompiled: boolean;
   /** Whether Node's loader for ES modules has read the file. */
   readonly isImported: boolean;
+  /** Set if TypeScript that Node.js can't run must not be made to run. */
+  readonly mustFailAsInNode?: boolean;
 }
 
 export interface PrepareDependencies {
@@ -37,6 +39,7 @@ export interface PrepareDependencies {
 export function prepareSource(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
   const { source, path, url, format, isCompiled } = file;
   const isTypeScript = format?.endsWith('typescript') === true || (isJsxFile(path) && !file.isCompiled);
+  if (isTypeScript && file.mustFailAsInNode === true) return instrumentOnly(file, dependencies);
   dependencies.beforeImports(source, path, isTypeScript);
   if (isTypeScript) return prepareTypeScript(file, dependencies);
   const plan = isCompiled ? undefined : dependencies.planJavaScript(source, path, declaredFormat(format));
@@ -48,6 +51,18 @@ export function prepareSource(file: SourceFile, dependencies: PrepareDependencie
     format: declaredFormat(format) ?? 'unambiguous',
     typescript: false,
     isCompiled,
+  });
+  return code === undefined ? undefined : { source: code, format };
+}
+
+function instrumentOnly({ source, path, url, format }: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
+  const code = dependencies.instrument({
+    source,
+    path,
+    url,
+    format: declaredFormat(format) ?? 'unambiguous',
+    typescript: true,
+    keepsSyntax: true,
   });
   return code === undefined ? undefined : { source: code, format };
 }

@@ -85,6 +85,7 @@ export class SourcePipeline implements PrepareDependencies {
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;
+    if (!isUserFile(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
     if (!isUserFile(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
     const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);

@@ -54,6 +54,8 @@ export function reaches(path: Path, { node: later, parent }: Path): boolean {
   return true;
 }
 
+/** In CommonJS, a compiler turns an exported variable into a property of `exports`. */
+const commonJsNames = ['exports', 'module'];
 const namesByScope = new WeakMap<Node, ReadonlySet<string>>();
 
 /** The block, function or loop that declares a variable; undefined for a global, which can be a getter. */
@@ -66,7 +68,7 @@ export function scopeOf(name: string, path: Path): Path | undefined {
 
 function namesIn(node: Node): readonly string[] {
   if (isFunction(node)) return [...node.params.flatMap(boundNames), ...variableNames(node)];
-  if (is(node, 'Program')) return [...node.body.flatMap(lexicalNames), ...variableNames(node)];
+  if (is(node, 'Program')) return [...node.body.flatMap(lexicalNames), ...variableNames(node), ...commonJsNames];
   if (is(node, 'BlockStatement')) return node.body.flatMap(lexicalNames);
   if (is(node, 'SwitchStatement')) return node.cases.flatMap(({ consequent }) => consequent.flatMap(lexicalNames));
   if (is(node, 'ForOfStatement', 'ForInStatement')) return lexicalNames(node.left);

@@ -12,14 +12,19 @@ export function placeOperands({ path, owner, name, keys }: Access): string | und
   return operands.includes(undefined) ? undefined : operands.join();
 }
 
-/** Vite turns an imported name into a getter of the module, so the module and the name stand for its value. */
+/** Vite and esbuild turn an imported name into a getter of the module, so the module and the name stand for its value. */
 function ownerOperands(owner: Node | undefined, at: Path): readonly (string | undefined)[] {
-  if (is(owner, 'MemberExpression') && isViteImport(owner.object)) return [operandOf(owner.object, at), literalOperand(lastName(owner))];
+  if (is(owner, 'MemberExpression') && hasGetters(owner.object)) return [operandOf(owner.object, at), literalOperand(lastName(owner))];
   return [owner ? operandOf(owner, at) : '[0]'];
 }
 
-function isViteImport(node: Node): boolean {
-  return /^__vi(?:te_ssr)?_import_/.test(lastName(node));
+function hasGetters(node: Node): boolean {
+  return /^(?:__vi(?:te_ssr)?_)?import_/.test(lastName(node));
+}
+
+/** Whether it is the object in which a compiler keeps imported or exported names. TypeScript numbers them. */
+function isModule(node: Node): boolean {
+  return is(node, 'Identifier') && (hasGetters(node) || /^exports$|\w_\d+$/.test(node.name));
 }
 
 /** `save(user)` has no key, and matches `load(id)`. Further arguments of a read are options. */
@@ -33,6 +38,6 @@ export function describeExpression(expression: Node): string {
   const node = unwrap(expression);
   if (is(node, 'ThisExpression')) return 'this';
   if (is(node, 'CallExpression')) return `${describeExpression(node.callee)}(${node.arguments.length > 0 ? '…' : ''})`;
-  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || isViteImport(node.object)) return lastName(node);
+  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || isModule(node.object)) return lastName(node);
   return describeExpression(node.object) + (node.computed ? '[…]' : `.${lastName(node)}`);
 }

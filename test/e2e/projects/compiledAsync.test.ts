@@ -1,9 +1,11 @@
 // Async functions that a compiler has turned into generators or state machines, compared with the same program without that.
 
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
+import { collectFindings } from '../../../src/analysis/findings.ts';
+import { loadTrace } from '../../../src/host/loadTrace.ts';
 import { record } from '../support/record.ts';
 import { run } from '../support/runs.ts';
 import { check, markedLine, tools, writeProject } from './project.ts';
@@ -18,7 +20,7 @@ class Store {
     return await new Promise<string>((resolve) => { if (key !== 'b') resolve(key); }); // HERE
   }
 }
-let balance = 10;
+export let balance = 10;
 const withdraw = async (amount: number) => {
   const seen = balance;
   await sleep(1);
@@ -39,8 +41,7 @@ async function main() {
   }
   await new Store().read('b');
 }
-main();
-export {};`;
+main();`;
 
 const withTypeScript = (options: object) => (text: string) =>
   load('typescript').transpileModule(text, {
@@ -114,3 +115,12 @@ it.each([withTypeScript({ target: 'es2016' }), withEsbuild({}), withSwc({ target
     });
   },
 );
+
+it.each(['es2022', 'es2016', 'es5'])('the callers of an error are only lines of the source, for the target %s', async (target) => {
+  const text = `async function send() {\n  throw new Error('no'); // 2\n}\nasync function main() {\n  await send(); // 5\n}\nmain(); // 7\n`;
+  const cwd = writeProject({ 'app.js': withTypeScript({ target })(text) });
+  const [{ location, related }] = collectFindings(loadTrace((await record(['app.js'], { node, cwd })).trace).trace);
+  const places = [location!, ...related.map((each) => each.location)].map(({ file, line }) => `${basename(file)}:${line}`);
+  expect(places[0]).toBe('app.ts:2');
+  expect(places.filter((place) => !/^app\.ts:[12457]$/.test(place))).toEqual([]);
+});

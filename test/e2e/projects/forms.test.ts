@@ -50,6 +50,11 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     expect(stdout).toBe((await run(node, ['app.ts'], { cwd })).stdout);
   });
 
+  it('shows no probes in the error for a top-level await in CommonJS', async () => {
+    const { stderr } = await record(['app.cts'], { node, cwd: writeProject({ 'app.cts': 'await 1;' }) });
+    expect(stderr).toMatch(/^await 1;$.*SyntaxError/ms);
+  });
+
   it('runs enums in a file without a format if the command is node', async () => {
     const { files } = forms['no "type", with enums and parameter properties'];
     expect((await record(['--', node, 'app.ts'], { node, cwd: writeProject(files) })).stdout).toContain('S { n: 1 } 0 2');

@@ -123,7 +123,7 @@ export const forms: Readonly<Record<string, Form>> = {
       'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./src/*'] } } },
       'node_modules/raw/package.json': { name: 'raw', type: 'module', exports: './index.ts' },
       'node_modules/raw/index.ts': 'export const raw: number = 4;',
-      'src/lib/b.ts': 'export const b = 1;',
+      'src/lib/b.ts': 'interface B {}\nconst b = 1;\nexport { B, b };',
       'src/c/index.ts': 'export const c = 2;',
       'src/effect.ts': 'console.log("must not run"); export interface Unused {}',
       'src/app.ts': `import manifest, { type } from '../package.json';\nimport { b } from '#lib/b';\nimport { c } from '@/c';

@@ -10,7 +10,7 @@ import { withPreload } from '../../../src/model/nodeOptions.ts';
 import { nodes } from '../../support/nodes.ts';
 import { isThorough } from '../../support/thorough.ts';
 import { record } from '../support/record.ts';
-import { type Ending, makeFolder, root, run } from '../support/runs.ts';
+import { commandLine, type Ending, makeFolder, root, run } from '../support/runs.ts';
 import { check, type Files, hang, markedLine, tools, tracesIn, tsNode, tsx, writeProject } from './project.ts';
 
 const dist = join(root, 'dist');
@@ -30,7 +30,8 @@ function filesOf(type: string): Files {
     'babel.cjs': `require('@babel/register')({ extensions: ['.ts'], cache: false, presets: ['@babel/preset-env', '@babel/preset-typescript'] });`,
     'own.cjs': `const ts = require('typescript');
 require.extensions['.ts'] = (module, file) => module._compile(ts.transpile(require('fs').readFileSync(file, 'utf8'), { module: 1, target: 9, inlineSourceMap: true }, file), file);`,
-    'db.ts': 'export class Db {\n  async open(): Promise<number> { await null; return 4; }\n}',
+    'fail.cjs': 'process.exitCode = 7;',
+    'db.ts': 'const four = async () => 4;\nexport class Db {\n  async open(): Promise<number> { return await four(); }\n}',
     'app.ts': `import { Db } from './db${suffix}';\nnew Db().open().then((n) => console.log(n));${hang}`,
     'nest.ts': `import { Db } from './db${suffix}';
 (Reflect as any).metadata = (key: string, types: any) => () => console.log(key, [types].flat().map((type) => type.name));
@@ -88,7 +89,7 @@ const ways: Readonly<Record<string, Way>> = {
   'the probes of the debugger': withOwnRun(true),
   async register(node, args, cwd) {
     // A trace is saved only if the program fails.
-    const options = `--require ${join(dist, 'register.cjs')} --import data:text/javascript,process.exitCode=7`;
+    const options = `--require ${join(dist, 'register.cjs')} --require ./fail.cjs`;
     const env = { ...process.env, NODE_OPTIONS: options, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };
     const { stdout, signal, code } = await run(node, args, { cwd, env });
     await expect.poll(() => tracesIn(join(cwd, 'traces'))).toHaveLength(1);
@@ -96,7 +97,35 @@ const ways: Readonly<Record<string, Way>> = {
   },
 };
 
+it('after a switch from an old Node.js, a test runner that tries to import a file falls back to its loader', async () => {
+  const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
+  const cwd = writeProject({ ...filesOf('commonjs'), 'runner.cjs': runner });
+  const env = { ...process.env, TRACE_CONCURRENCY_SWITCHED: commandLine };
+  const { stdout } = await run(process.execPath, [commandLine, 'run', '--', 'node', '-r', './own.cjs', 'runner.cjs'], { cwd, env });
+  expect(stdout).toMatch(/^ERR_UNKNOWN_FILE_EXTENSION\n4\n/);
+});
+
 describe.each(nodes)('under Node $version', ({ path: node }) => {
+  const stuck = 'async function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();';
+
+  it.each([
+    ['that an asynchronous hook leaves to Node.js', ['--no-warnings', '--loader', 'data:text/javascript,', 'a.cjs']],
+    ['that the program compiles itself', ['compiles.cjs']],
+  ])('a CommonJS file %s is instrumented', async (_name, args) => {
+    const compiles = "const file = require.resolve('./a.cjs'); module._compile(require('fs').readFileSync(file, 'utf8'), file);";
+    const cwd = writeProject({ 'a.cjs': stuck, 'compiles.cjs': compiles });
+    expect(check((await record(['--', node, ...args], { node, cwd })).trace).findings).toEqual(['never-settled a.cjs:2']);
+  });
+
+  it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
+    const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
+    const cwd = writeProject({ ...filesOf('commonjs'), 'package.json': {}, 'runner.cjs': runner });
+    const args = ['--no-warnings', '-r', './own.cjs', 'runner.cjs'];
+    const { stdout } = await record(['--', node, ...args], { node, cwd });
+    expect(stdout).toMatch(/^ERR_MODULE_NOT_FOUND\n/);
+    expect(stdout).toBe((await run(node, args, { cwd })).stdout);
+  });
+
   const cases = Object.entries(loaders).map(([name, loader], index) => {
     const all = Object.keys(ways);
     return { name, loader, ways: isThorough ? all : [all[index % all.length]] };
@@ -114,7 +143,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
       const result = check(trace);
       expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`] });
       expect([result.missing.length > 0, result.missing.filter((text) => !lack?.test(text))], name).toEqual([lack !== undefined, []]);
-      expect(result.names, name).toEqual(expect.arrayContaining(['stuck', expect.stringMatching(/^(?:Db\.)?open$/)]));
+      expect(result.names, name).toEqual(expect.arrayContaining(['stuck', 'four', expect.stringMatching(/^(?:Db\.)?open$/)]));
     }
   });
 });

@@ -15,6 +15,16 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]
     ['app.js'],
     /^Not instrumented: .*plugin\.js, because it runs through node:vm\.$/,
   ],
+  'a data: URL': [
+    { 'app.mjs': `import(${JSON.stringify(`data:text/javascript,${encodeURIComponent(stuck)}`)});` },
+    ['app.mjs'],
+    /a module in a data: URL, because/,
+  ],
+  'an entry point among the packages': [
+    { 'node_modules/a/app.ts': stuck },
+    ['node_modules/a/app.ts'],
+    /app\.ts, because it is in node_modules/,
+  ],
   'the code of --eval': [{ 'app.js': '' }, ['--', node, '-e', stuck], /^Not instrumented: the code of --eval, because/],
   'a function that declares an inner function twice': [
     { 'app.js': '\nasync function twice() { function a() {} function a() {} await 1; } twice();' },
@@ -28,7 +38,7 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], RegExp]
   ],
   'a plugin of the compiler': [
     {
-      'package.json': { scripts: { dev: 'ts-node -C ts-patch/compiler app.ts' } },
+      'package.json': { scripts: { dev: 'ts-node -C ts-patch/compiler ./app' } },
       'tsconfig.json': { compilerOptions: { plugins: [{ transform: 'typia/lib/transform' }, { name: 'editor-only' }] } },
       'app.ts': 'console.log(1);',
     },

@@ -142,11 +142,13 @@ function mayNeedCompiler(source: string, format: ModuleFormat, project: Project)
   if (mayHaveDecorators(source) || (lacksUsing && /\busing\s/.test(source))) return true;
   if (project.options.useDefineForClassFields === false && /\bclass\b/.test(source)) return true;
   if (format === 'commonjs' && (project.options.alwaysStrict === true || /\b(?:import|export)\b/.test(source))) return true;
-  return isCompiledAsWhole(project) && /\bexport\s*[{d]|\b[A-Z]\w*\.[A-Z]/.test(source);
+  const exportsName = /\bexport\s*(?:\{|default\s+[\w$]+\s*(?:;|$))/m.test(source);
+  if (exportsName && /\b(?:interface|type|namespace|declare)\s/.test(source)) return true;
+  return isCompiledAsWhole(project) && (exportsName || /\b[A-Z]\w*\.[A-Z]/.test(source));
 }
 
 function needsCompiler(facts: ModuleFacts, format: ModuleFormat, project: Project): boolean {
-  if (facts.hasDecorators || (lacksUsing && facts.hasUsing)) return true;
+  if (facts.hasDecorators || facts.exportsOwnType || (lacksUsing && facts.hasUsing)) return true;
   if (facts.hasClassFields && project.options.useDefineForClassFields === false) return true;
   if (format === 'commonjs' && (facts.hasModuleSyntax || facts.usesImportMeta || project.options.alwaysStrict === true)) return true;
   return dependsOnOtherFiles(facts, format, project);
