@@ -1,4 +1,4 @@
-// npm's `prepare`: builds dist/ for `npm pack` and for an installation from Git or from a folder. It runs on Node.js 20 as well.
+// The script `prepare` of npm: builds dist/ for `npm pack` and for an installation from Git or from a folder. It runs on Node.js 20 as well.
 
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -98,7 +98,10 @@ it('a run with code that was not instrumented has no tick, and says which code a
   const lines = opened.page.getByRole('region', { name: 'Findings' }).locator('p');
   await expect
     .poll(() => lines.allTextContents())
-    .toEqual(['No problems found in what was recorded', expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/)]);
+    .toEqual([
+      'No problems found in what was recorded',
+      expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/),
+    ]);
 });
 
 it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {

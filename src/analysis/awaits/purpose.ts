@@ -6,7 +6,8 @@ export type Purpose = 'pause' | 'assertion' | 'background' | 'setup' | 'change' 
 
 /** For the words of the object and the method, as in `user db.save all`. The first match decides. */
 const purposes: readonly (readonly [Purpose, RegExp])[] = [
-  ['pause', /^\.(?:sleep|delay|pause|wait|backoff)$/],
+  // Compiled to CommonJS, `import { setTimeout as sleep }` loses its alias.
+  ['pause', /^\.(?:sleep|delay|pause|wait|backoff|set timeout)$/],
   ['assertion', /\.(?:rejects|does not reject|throws async|to be|to equal|to throw|to match|to have)\b/],
   ['background', /\.(?:main|start|run|listen|serve|watch|poll|monitor|pump|drain|consume|schedule|prefetch|preload|warm|refresh)\b/],
   ['background', /\b(?:background|loop|next|queue|later|heartbeat|worker|cache|log|logger|audit|track|metrics?|analytics|telemetry)\b/],

@@ -4,7 +4,6 @@
 // and the code twice: comparing bytes detects more than a checksum does, in a fraction of the time that JavaScript needs for one.
 
 import { join } from 'node:path';
-import { Script } from 'node:vm';
 import type { CachedBundle } from '../../model/launch.ts';
 import { fstatUnobserved } from '../fstatUnobserved.ts';
 import { closeSync, openSync, readSync, writeSync } from '../originalFs.ts';
@@ -12,20 +11,23 @@ import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';
 
+// Captured at startup, because the program may replace them.
+const { Script } = process.getBuiltinModule('node:vm');
+const { cachedDataVersionTag } = process.getBuiltinModule('node:v8');
+const { isAscii } = process.getBuiltinModule('node:buffer');
+
 const comparedBytes = 65_536;
 
 /**
- * To be called before any code of the program runs.
- * @param path - the absolute path of a CommonJS file in ASCII that requires only builtin modules
+ * @param path - the absolute path of a CommonJS file that requires only builtin modules
  * @param filename - its name in stacks
  */
 export function loadCachedBundle(path: string, filename: string, folder: string): CachedBundle {
   const source = readAsFunction(path);
-  // Not imported, because the bundler would read the lazy properties of the module.
-  const version = process.getBuiltinModule('node:v8').cachedDataVersionTag();
+  const version = cachedDataVersionTag();
   const file = join(folder, `${contentKey(`${path} ${process.version} ${process.arch} ${version}`)}.code`);
   const cachedData = readCode(file, source);
-  const script = new Script(source.toString('latin1'), { filename, cachedData });
+  const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), { filename, cachedData });
   const createCode = script.createCachedData.bind(script);
   return {
     exports: runBundle(script.runInThisContext() as BundleBody),

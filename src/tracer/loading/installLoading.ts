@@ -1,6 +1,7 @@
 // Instruments modules while they are loaded, and hides the instrumentation in stacks, error excerpts and function texts.
 
 import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
 import type { ColumnEdits } from '../../model/columnEdits.ts';
 import { Module } from '../nodeModules.ts';
 import { guarded, type RegisterPatch } from '../patchMethod.ts';
@@ -109,7 +110,8 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     triggers,
     registerPatch,
     instrument: (request) => pipeline.instrument(request),
-    noteUninstrumented: pipeline.noteUninstrumented,
+    // The tracer's own bundles are scripts of `node:vm` too.
+    noteUninstrumented: (what, reason) => (dirname(what) === dependencies.bundles ? undefined : pipeline.noteUninstrumented(what, reason)),
     hideInstrumentation: (realm) => {
       callSites?.correctContext(realm.Error);
       installFunctionText(files, originals, realm.Function.prototype);

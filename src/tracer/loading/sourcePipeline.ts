@@ -15,6 +15,7 @@ import {
   type SelectEdits,
   selectEdits,
 } from './instrument.ts';
+import { LazyBundle } from './lazyBundle.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { PrepareDependencies } from './prepareSource.ts';
@@ -22,7 +23,6 @@ import { ImportResolution } from './resolution.ts';
 import { ResultCache } from './resultCache.ts';
 import { skipInstrumentation } from './skipInstrumentation.ts';
 import { isUserFile, readSource } from './sourceFiles.ts';
-import { LazyBundle } from './tracerBundle.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
 import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { canNodeParse, createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
@@ -51,37 +51,34 @@ export class SourcePipeline implements PrepareDependencies {
   readonly #dependencies: SourceDependencies;
   readonly #instrumenting: InstrumentDependencies;
   readonly #triggers: LoadTriggers;
-  readonly #resolver: LazyBundle<Resolver>;
+  readonly #resolverBundle: LazyBundle<Resolver>;
   readonly #typeScript: TypeScriptFiles;
   readonly #imports: ImportResolution;
 
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, isCoverageCollected: () => boolean) {
     const { bundles, note, isDebugged = false, replacesTool = false } = dependencies;
-    const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'));
-    const uncached: Transform = (request) => transformer.exports.transform({ ...request, isDebugged });
+    const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
+    const uncached: Transform = (request) => transformer.call(({ transform }) => transform({ ...request, isDebugged }));
     const cached = cacheTransform(uncached, dependencies.cache, `${transformer.version} ${isDebugged}`);
     const cache = new ResultCache(dependencies.cache);
     this.noteUninstrumented = createUninstrumentedNotes(note);
     this.#dependencies = dependencies;
     this.#triggers = triggers;
-    this.#resolver = new LazyBundle(join(bundles, 'resolve.cjs'));
-    this.#imports = new ImportResolution(
-      this.resolveAsTypeScript,
-      replacesTool ? (path) => this.#resolver.exports.preferSource(path) : undefined,
-    );
+    this.#resolverBundle = new LazyBundle(join(bundles, 'resolve.cjs'), dependencies.cache);
+    this.#imports = new ImportResolution(this.resolveAsTypeScript, replacesTool ? (path) => this.#resolver.preferSource(path) : undefined);
     const transform = skipInstrumentation(cached, isCoverageCollected, note);
     this.#instrumenting = { ...dependencies, transform, files, noteUninstrumented: this.noteUninstrumented };
     this.#typeScript = new TypeScriptFiles({
       replacesTool,
       note,
-      resolver: () => this.#resolver.exports,
+      resolver: () => this.#resolver,
       findModuleFacts: cacheFacts(transformer, cache),
-      compile: cacheCompiler(new LazyBundle<Compiler>(join(bundles, 'compile.cjs')), cache),
+      compile: cacheCompiler(new LazyBundle<Compiler>(join(bundles, 'compile.cjs'), dependencies.cache), cache),
     });
   }
 
   readonly resolveAsTypeScript: Resolver['resolveAsTypeScript'] = (specifier, folder, condition) =>
-    this.#dependencies.withoutRecording(() => this.#resolver.exports.resolveAsTypeScript(specifier, folder, condition));
+    this.#dependencies.withoutRecording(() => this.#resolver.resolveAsTypeScript(specifier, folder, condition));
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;
@@ -117,7 +114,7 @@ export class SourcePipeline implements PrepareDependencies {
   explainFailure(error: unknown): void {
     const { replacesTool, note, withoutRecording } = this.#dependencies;
     if (replacesTool !== true || !isLoadError(error)) return;
-    const command = withoutRecording(() => this.#resolver.exports.findOwnCommand(process.argv[1] ?? '', process.cwd()));
+    const command = withoutRecording(() => this.#resolver.findOwnCommand(process.argv[1] ?? '', process.cwd()));
     if (command !== null) note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
   }
 
@@ -133,6 +130,10 @@ export class SourcePipeline implements PrepareDependencies {
 
   acceptHandover(handover: string): void {
     acceptHandover(handover, this.#instrumenting);
+  }
+
+  get #resolver(): Resolver {
+    return this.#resolverBundle.call((resolver) => resolver);
   }
 
   /** It runs beside the tracer in a replay. */

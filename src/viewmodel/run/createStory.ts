@@ -60,7 +60,8 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     headline: headlineOf(trace, findings, totalsByAction(path, allTime)),
     lastOutput: endsWithReport ? null : lastOutputOf(index),
     noFindings: failure ?? describeNoFindings(trace),
-    missing: trace.header.gaps.slice(0, maxMissing),
+    // An empty trace has a page of its own, which says why.
+    missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
     hasFailures: failure !== null,
     program: binSteps(programSteps(index), binNs),
     path: binSteps(path, binNs),

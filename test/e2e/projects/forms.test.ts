@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { withCompileCache } from '../../support/compileCache.ts';
 import { nodes } from '../../support/nodes.ts';
 import { record } from '../support/record.ts';
 import { type Ending, run } from '../support/runs.ts';
@@ -13,9 +14,17 @@ async function runOwnTool({ tool, entry = 'app.ts', files }: Form, node: string)
   const cwd = writeProject(files);
   if (tool === 'tsx') return run(node, [tsx, entry], { cwd });
   if (tool === 'node') return run(node, ['--no-warnings', entry], { cwd });
-  if (tool === 'ts-node') return run(node, [tsNode, '--compilerOptions', '{"types":[],"skipLibCheck":true}', entry], { cwd });
+  if (tool === 'ts-node')
+    return run(node, [tsNode, '--compilerOptions', '{"types":[],"skipLibCheck":true,"skipDefaultLibCheck":true}', entry], {
+      cwd,
+      env: withCompileCache,
+    });
   const project = 'tsconfig.app.json' in files ? 'tsconfig.app.json' : 'tsconfig.json';
-  await run(process.execPath, [tsc, '-p', project, '--outDir', 'dist', '--sourceMap', '--noCheck', '--types', 'reflect-metadata'], { cwd });
+  await run(
+    process.execPath,
+    [tsc, '-p', project, '--outDir', 'dist', '--sourceMap', '--noCheck', '--lib', 'es5', '--types', 'reflect-metadata'],
+    { cwd, env: withCompileCache },
+  );
   return run(node, ['--enable-source-maps', join('dist', basename(entry).replace(/ts$/, 'js'))], { cwd });
 }
 

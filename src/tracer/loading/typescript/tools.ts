@@ -3,8 +3,8 @@
 import { dirname, extname, join } from 'node:path';
 import type { Compiled, CompileRequest, ImportTarget, ModuleFacts, ModuleFormat, Project } from '../../../model/typeScript.ts';
 import { contentKey } from '../contentKey.ts';
+import { type LazyBundle, versionOf } from '../lazyBundle.ts';
 import type { ResultCache } from '../resultCache.ts';
-import { type LazyBundle, versionOf } from '../tracerBundle.ts';
 
 /** As in src/resolve, which is a separate bundle. */
 export interface Resolver {
@@ -27,7 +27,9 @@ export interface Compiler {
 /** Returns a function that throws a SyntaxError if the source does not parse. */
 export function cacheFacts(transformer: LazyBundle<FactFinder>, cache: ResultCache): FactFinder['findModuleFacts'] {
   return (source, path) =>
-    cache.get(['facts', transformer.version, extname(path), source], () => transformer.exports.findModuleFacts(source, path));
+    cache.get(['facts', transformer.version, extname(path), source], () =>
+      transformer.call(({ findModuleFacts }) => findModuleFacts(source, path)),
+    );
 }
 
 /** `needsTypes`: whether the output depends on the types of other files. Returns JavaScript with an inline source map. */
@@ -58,7 +60,7 @@ export function cacheCompiler(compiler: LazyBundle<Compiler>, cache: ResultCache
     const { source, path, format, project } = request;
     const library = needsTypes ? join(dirname(compiler.path), 'lib.es5.d.ts') : null;
     const compile = (): CompiledEntry => {
-      const { code, inputs } = compiler.exports.compile({ ...request, library });
+      const { code, inputs } = compiler.call((exports) => exports.compile({ ...request, library }));
       return { code, inputs: inputs.length === 0 ? null : storeInputs(inputs) };
     };
     return cache.get(['compiled', compiler.version, path, format, needsTypes, JSON.stringify(project), source], compile, isCurrent).code;
