@@ -1,4 +1,4 @@
-// Makes the expressions that compilers put around a value look like parentheses, so that all visitors see the original.
+// Removes the expressions that compilers put around a value from the tree, so that all visitors see the original.
 
 import { forEachChild, is, type Node } from './syntax.ts';
 
@@ -8,7 +8,7 @@ export function hideCompilerWrappers(program: Node, source: string): void {
   const visit = (node: Node): void => {
     const expression = wrappedBy(node);
     const removed = { callee: null, arguments: null, left: null, right: null };
-    if (expression !== undefined) Object.assign(node, { ...removed, type: 'ParenthesizedExpression', expression });
+    if (expression !== undefined) Object.assign(node, removed, expression);
     forEachChild(node, visit);
   };
   visit(program);

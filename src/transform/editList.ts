@@ -3,9 +3,15 @@
 import type { Edit, Instrumentation, SkippedFunction } from '../model/edits.ts';
 import { codeOf, type SiteKind, siteKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
+import { is, type Node } from './syntax.ts';
 
-interface Position {
-  readonly loc: { readonly start: { readonly line: number; readonly column: number } };
+/** A source map may have no entry for the start of `(0, module.name)(…)`, which a compiler has added. */
+function startOf(node: Node): Node['loc']['start'] {
+  if (is(node, 'CallExpression')) return startOf(node.callee);
+  if (is(node, 'MemberExpression')) return startOf(node.object);
+  return is(node, 'ParenthesizedExpression') && is(node.expression, 'SequenceExpression')
+    ? node.expression.expressions.at(-1)!.loc.start
+    : node.loc.start;
 }
 
 /** Accepts edits at any offset, in any order. Texts at the same offset keep the order of the calls. */
@@ -20,13 +26,13 @@ export class EditList {
   }
 
   /** Adds a site. @returns its index, to be passed to {@link insert} */
-  site(kind: SiteKind, name: string, at: Position, callee?: string): number {
-    const { line, column } = at.loc.start;
+  site(kind: SiteKind, name: string, at: Node, callee?: string): number {
+    const { line, column } = startOf(at);
     return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...(callee !== undefined && { callee }) }) - 1;
   }
 
   /** Reports an async function that gets no probes. */
-  skip(name: string, { loc: { start } }: Position, reason: string): void {
+  skip(name: string, { loc: { start } }: Node, reason: string): void {
     this.#skipped.push({ name, line: start.line, column: start.column + 1, reason });
   }
 

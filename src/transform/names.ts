@@ -64,7 +64,13 @@ function sourceName(expression: Node): string | undefined {
   const node = withoutReceiver(expression);
   const name = lastSegment(node)?.name;
   const variable = name === 'default' && is(node, 'MemberExpression') && is(node.object, 'Identifier') ? node.object.name : '';
-  return moduleVariable.exec(variable)?.slice(1).find(Boolean) ?? name;
+  return (
+    moduleVariable
+      .exec(variable)
+      ?.slice(1)
+      .find(Boolean)
+      ?.replace(/^node_/, '') ?? name
+  );
 }
 
 /** Compilers turn the call of an imported function into `(0, module.name)(…)`. */

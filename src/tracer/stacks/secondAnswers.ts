@@ -101,5 +101,10 @@ class Answers {
 /** Whether both answers go through the same function, such as `sendJson`, so that only its callers differ. */
 function shareHelper(a: readonly Frame[], b: readonly Frame[]): boolean {
   if (a.length < 2 || b.length < 2) return false;
-  return a[0]!.name !== '' && a[0]!.name === b[0]!.name && a[0]!.script === b[0]!.script && a[1]!.line !== b[1]!.line;
+  return (
+    a[0]!.name !== '' &&
+    a[0]!.name === b[0]!.name &&
+    a[0]!.script === b[0]!.script &&
+    (a[1]!.line !== b[1]!.line || a[1]!.column !== b[1]!.column)
+  );
 }

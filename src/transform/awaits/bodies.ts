@@ -37,6 +37,8 @@ const harmless = [
 
 export function isHarmless({ callee }: CallNode): boolean {
   const name = calleeName(callee);
+  // Compiled to CommonJS, the alias of an import from `node:timers/promises` is lost.
+  if (name === 'setTimeout' && !is(callee, 'Identifier')) return false;
   return harmless.some((pattern) => pattern.test(name));
 }
 

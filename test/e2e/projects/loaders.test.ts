@@ -97,6 +97,26 @@ const ways: Readonly<Record<string, Way>> = {
   },
 };
 
+it('the rules see through the imports and wrappers in the CommonJS of tsx', async () => {
+  const source = `import { setTimeout as sleep } from 'node:timers/promises';
+import { store } from './store';
+const isAdmin = async () => false;
+async function add() {
+  const seen = store.n;
+  await sleep(1);
+  store.n = seen + 1;
+}
+async function main() {
+  sleep(1);
+  await Promise.all([add(), add()]);
+}
+if (isAdmin()) main();`;
+  const cwd = writeProject({ 'package.json': { type: 'commonjs' }, 'store.ts': 'export const store = { n: 0 };', 'app.ts': source });
+  const { findings, messages } = check((await record(['--', process.execPath, tsx, 'app.ts'], { node: process.execPath, cwd })).trace);
+  expect(findings.toSorted()).toEqual(['not-awaited app.ts:10', 'not-awaited app.ts:13', 'read-await-write app.ts:7']);
+  expect(messages).toContainEqual(expect.stringContaining('An update of store.n was lost'));
+});
+
 it('after a switch from an old Node.js, a test runner that tries to import a file falls back to its loader', async () => {
   const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
   const cwd = writeProject({ ...filesOf('commonjs'), 'runner.cjs': runner });
