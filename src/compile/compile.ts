@@ -21,6 +21,8 @@ function optionsFor({ format, project }: CompileRequest): ts.CompilerOptions {
     ...options,
     // ES5 changes how classes and variables behave. Later targets only replace what Node.js can run; ES2022 lacks decorators and `using`.
     target: target === 'es5' ? ts.ScriptTarget.ES5 : ts.ScriptTarget.ES2022,
+    // Without it, a loop over a Set would not run in ES5. tsc reports that as a type error, and types are not checked here.
+    downlevelIteration: true,
     alwaysStrict,
     module: format === 'module' ? ts.ModuleKind.ESNext : ts.ModuleKind.CommonJS,
     moduleResolution: ts.ModuleResolutionKind.Bundler,

@@ -48,7 +48,6 @@ export interface CompilerOptions {
   readonly useDefineForClassFields?: boolean;
   readonly esModuleInterop?: boolean;
   readonly alwaysStrict?: boolean;
-  readonly downlevelIteration?: boolean;
   readonly isolatedModules?: boolean;
   readonly verbatimModuleSyntax?: boolean;
 }

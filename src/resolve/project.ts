@@ -54,15 +54,20 @@ export function projectOf(folder: string): Project {
   const plugins = (compilerOptions.plugins ?? []).flatMap((plugin) => ('transform' in plugin ? [String(plugin.transform)] : []));
   const preloads = (tsNode.require ?? []).filter((name) => !/^(?:tsconfig-paths|source-map-support)\//.test(name));
   const unsupported = [...plugins, ...preloads, ...(compilerOptions.outFile === undefined ? [] : ['outFile'])];
-  // tsx ignores the target, except for class fields.
-  return { tsconfig: found.path, options: { ...defaults, ...options, ...(usesTsx && { target: 'esnext' }) }, usesTsx, unsupported };
+  // tsx ignores the target, except for class fields. With `noEmit`, tsc only checks the project, and a tool like tsx runs it.
+  return {
+    tsconfig: found.path,
+    options: { ...defaults, ...options, ...((usesTsx || compilerOptions.noEmit === true) && { target: 'esnext' }) },
+    usesTsx,
+    unsupported,
+  };
 }
 
 const keywords = ['module', 'target', 'jsx'] as const;
 const names = ['jsxFactory', 'jsxFragmentFactory', 'jsxImportSource'] as const;
 const flags = [
   ...['experimentalDecorators', 'emitDecoratorMetadata', 'useDefineForClassFields'],
-  ...['esModuleInterop', 'isolatedModules', 'verbatimModuleSyntax', 'alwaysStrict', 'downlevelIteration'],
+  ...['esModuleInterop', 'isolatedModules', 'verbatimModuleSyntax', 'alwaysStrict'],
 ];
 
 function selectOptions(all: Readonly<Record<string, unknown>>): CompilerOptions {

@@ -70,7 +70,8 @@ export function transform(request: TransformRequest): Instrumentation | null {
   for (const alias of walk.aliases) desugarAlias(alias, walk);
   for (const declaration of walk.imports) dropUnusedNames(declaration, removesUnusedImports, walk);
   const [inEs5] = [...compiled.restored].find(([node, machine]) => machine !== null && !isLibrary(node)) ?? [];
-  if (inEs5 !== undefined) walk.edits.skip('the shared state of the async functions', inEs5, 'they were compiled to ES5');
+  if (inEs5 !== undefined)
+    walk.edits.skip('the shared state and the missing awaits of the async functions', inEs5, 'they were compiled to ES5');
   const instrumentation = walk.edits.finish();
   return instrumentation.edits.length === 0 && instrumentation.skipped === undefined ? null : instrumentation;
 }

@@ -55,7 +55,9 @@ function prepareUserFile(
   if (source === undefined || !isScript(loaded.format)) return loaded;
   const isOriginal = (): boolean => source === readSource(path);
   const hasLoader = options.compileHook.hasLoaderFor(path);
-  if (hasLoader && (!isImported || (isCommonJs(loaded.format) && isOriginal()))) return routeToCommonJsLoader(loaded);
+  // In these cases, the loader for ES modules runs the file itself, without `require.extensions`.
+  const skipsLoader = loaded.format === 'commonjs-typescript' && (isNode22 || options.hasCustomizationHooks());
+  if (hasLoader && (!isImported || (isCommonJs(loaded.format) && !skipsLoader && isOriginal()))) return routeToCommonJsLoader(loaded);
   const isCompiled = (isJsxFile(path) || options.hasCustomizationHooks()) && !isOriginal();
   const prepared = options.prepare({
     ...file,

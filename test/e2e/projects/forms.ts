@@ -245,6 +245,15 @@ import { five } from '@x/one';\nconsole.log(b, c, kind, five, typeof require.ext
       'app.ts': `class A { run() {} }\nA.call({});\nconsole.log(Object.keys(A.prototype), (function (this: unknown) { return typeof this; })());${hang}`,
     },
   },
+  'the target ES5 of a project that tsc only checks': {
+    tool: 'tsx',
+    output: '1\n2',
+    files: {
+      'package.json': {},
+      'tsconfig.json': { compilerOptions: { target: 'es5', noEmit: true } },
+      'app.ts': `for (const n of new Set([1, 2])) console.log(n);${hang}`,
+    },
+  },
   'a child process': {
     tool: 'tsx',
     output: 'child true',

@@ -137,6 +137,12 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     expect(check((await record(['--', node, ...args], { node, cwd })).trace).findings).toEqual(['never-settled a.cjs:2']);
   });
 
+  it('a CommonJS file that Node.js strips although ts-node is its loader is instrumented', async () => {
+    const cwd = writeProject({ ...filesOf('module'), 'a.cts': stuck });
+    const { trace } = await record(['--', node, tsNode, '--esm', '--transpileOnly', 'a.cts'], { node, cwd });
+    expect(check(trace).findings).toEqual(['never-settled a.cts:2']);
+  });
+
   it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
     const runner = "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });";
     const cwd = writeProject({ ...filesOf('commonjs'), 'package.json': {}, 'runner.cjs': runner });
