@@ -3,7 +3,7 @@
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
 // `npm test -- unit/tracer vscode/runs` runs only the test files whose paths start with test/unit/tracer or test/vscode/runs.
 
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -68,6 +68,8 @@ async function runAll() {
   const namesBySuite = Map.groupBy(selected, suiteOf);
   const nodes = ensureNodes();
   const env = { ...process.env, CHROMIUM_PATH: ensureChromium(), NODE_22: nodes[22], NODE_26: nodes[26] };
+  // Here, because several test files would install them at the same time.
+  if (namesBySuite.has('e2e')) execFileSync(process.execPath, ['scripts/ensureTools.mjs', 'loaders']);
   if (namesBySuite.has('vscode')) ensureVscode();
   if (namesBySuite.has('templates')) findOrInstall(['redis-server'], 'redis-server');
   rmSync(dirname(reportOf('all')), { recursive: true, force: true });
