@@ -82,7 +82,8 @@ const childOf = ({ child }: Running): number => listProcesses().find(({ parentPi
 describe('a program under register', () => {
   it('saves a trace with its trigger for a slow request, a stall, an error and the signal, and continues', async () => {
     // The stall is the first turn of the event loop. On a busy machine, any turn before it could last long enough to be the trigger.
-    const cwd = makeFolder({ ...files, 'stalling.cjs': "setImmediate(require('./server.cjs').block);" });
+    // The first output loads the streams, which would be a second stall if it happened in a callback.
+    const cwd = makeFolder({ ...files, 'stalling.cjs': "console.log('starting', 1); setImmediate(require('./server.cjs').block);" });
     const server = startRegistered(cwd, '--save-on slow-request=250ms,stall=300ms,error,signal', ['stalling.cjs']);
     await server.output('port');
     const stall = await savedOn(cwd, 'stall');
@@ -210,7 +211,7 @@ describe('a program under register', () => {
     expect([stdout, stderr.split('\n'), readdirSync(cwd).length]).toEqual(['undefined\n', [expect.stringContaining(text), ''], 3]);
   });
 
-  it.runIf(process.platform !== 'win32')('caches the code that creates the run and that of the tracer, and reuses both', async () => {
+  it.runIf(process.platform !== 'win32')('caches the code of register, the tracer and the transformer, and reuses it', async () => {
     const cwd = makeFolder(files);
     const cache = join(cwd, 'trace-concurrency');
     const listEntriesAfterStart = async (): Promise<readonly number[]> => {
@@ -218,7 +219,7 @@ describe('a program under register', () => {
       return readdirSync(cache).flatMap((name) => (name.endsWith('.code') ? statSync(join(cache, name)).ino : []));
     };
     const entries = await listEntriesAfterStart();
-    expect([entries.length, await listEntriesAfterStart()]).toEqual([2, entries]);
+    expect([entries.length, await listEntriesAfterStart()]).toEqual([3, entries]);
   });
 
   it('records into its own run if it has inherited the contract of another one', async () => {

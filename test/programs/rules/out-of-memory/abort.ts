@@ -1,7 +1,7 @@
-// NODE_OPTIONS=--max-old-space-size=48
-// Aborts on purpose, while its heap is nearly full.
+// NODE_OPTIONS=--max-old-space-size=192
+// Aborts on purpose, while its heap is nearly full. The rest must hold the transformer, or the heap really runs out.
 
-const table = new Array(4_500_000).fill(0);
+const table = new Array(21_000_000).fill(0);
 
 setInterval(() => table.length, 20);
 setTimeout(() => process.abort(), 300);
