@@ -3,6 +3,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { loadTrace } from '../../src/host/loadTrace.ts';
 import { toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -21,7 +22,7 @@ const marked = (_: unknown) => {};
 class Service {
   async start(): Promise<void> {
     await setTimeout(20);
-    console.log(typeof require);
+    console.log('require:', typeof require);
   }
 }
 new Service().start();
@@ -47,5 +48,6 @@ it('stops at a breakpoint in the source, and the timeline shows its task', async
   await toggleBreakpoint(workbench, 7);
   await workbench.page.locator('.part.statusbar').press('F5');
   await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
-  expect(await workbench.page.locator('.repl').innerText()).toMatch(/^function/m);
+  const { trace } = loadTrace(join(workspace, '.trace-concurrency', tracesIn(workspace)[0]));
+  expect(trace.strings).toContainEqual(expect.stringContaining('require: function'));
 });
