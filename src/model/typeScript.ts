@@ -29,7 +29,7 @@ export interface ModuleFacts {
   readonly exportsImportedName: boolean;
   /** Whether `export { A }` or `export default A` names a type of this file. Node.js would keep that name. */
   readonly exportsOwnType: boolean;
-  /** Whether it reads `A.B`, where `A` is from a package or is declared nowhere. That may be a `const enum` of a declaration file. */
+  /** Whether it reads `A.b` or `a.B.c`, whose first name is from a package or is declared nowhere. That may be a `const enum` of a declaration file. */
   readonly mayReadDeclaredEnum: boolean;
   /** The specifiers of static imports, except those marked as `type`. */
   readonly imports: readonly string[];

@@ -62,7 +62,8 @@ function findSyntax(
     types.add(node.type);
     for (const name of optionalNames(node)) optional.add(name);
     if (is(node, 'Identifier') && commonJsVariables.has(node.name) && isReference(node, parent)) used.add(node.name);
-    if (is(node, 'MemberExpression') && is(node.object, 'Identifier') && readsEnumMember(node, parent)) mayBeEnums.add(node.object.name);
+    const owner = ownerOfEnumMember(node, parent);
+    if (owner !== undefined) mayBeEnums.add(owner);
     found.hasTopLevelAwait ||= isTopLevel && awaits(node);
     found.usesImportMeta ||= is(node, 'MetaProperty') && node.meta.name === 'import';
     found.hasUsing ||= is(node, 'VariableDeclaration') && node.kind.endsWith('using');
@@ -79,12 +80,17 @@ function findSyntax(
   };
 }
 
-/** By the usual spelling of enums, `Color.Red` or `Color.RED`. Asking the compiler about every member would take seconds. */
-function readsEnumMember(node: NodeOf<'MemberExpression'>, parent: Node): boolean {
-  const isCapitalized = (part: Node): boolean => is(part, 'Identifier') && /^[A-Z]/.test(part.name);
-  return (
-    isCapitalized(node.object) && isCapitalized(node.property) && !(is(parent, 'CallExpression', 'NewExpression') && parent.callee === node)
-  );
+/**
+ * For `Color.red` and `pkg.Color.red`: the first name. Asking the compiler about every member would take seconds, so this relies on the
+ * capital letter of an enum.
+ */
+function ownerOfEnumMember(node: Node, parent: Node): string | undefined {
+  if (!is(node, 'MemberExpression') || (is(parent, 'CallExpression', 'NewExpression') && parent.callee === node)) return undefined;
+  const name = is(node.object, 'MemberExpression') ? node.object.property : node.object;
+  if (!is(name, 'Identifier') || !/^[A-Z]/.test(name.name)) return undefined;
+  let first: Node = node.object;
+  while (is(first, 'MemberExpression')) first = first.object;
+  return is(first, 'Identifier') ? first.name : undefined;
 }
 
 function awaits(node: Node): boolean {

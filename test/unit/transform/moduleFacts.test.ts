@@ -14,6 +14,8 @@ it.each([
   ['hasDecorators', 'class A { accessor a = 1 }', 'class A { accessor = 1 }'],
   ['hasClassFields', 'class A { a!: 1 }', 'abstract class A { declare a: 1; abstract b: 1 }'],
   ['mayReadDeclaredEnum', 'f(Level.High)', 'enum Level { High } import { A } from "./a"; f(Level.High, Math.PI, A.B, Pkg.Make())'],
+  ['mayReadDeclaredEnum', 'f(Level.debug)', 'f(level.debug, Buffer.poolSize, process.env.PATH)'],
+  ['mayReadDeclaredEnum', 'import * as p from "p"; f(p.Kind.a)', 'import * as p from "./p"; f(p.Kind.a, this.Kind.a)'],
   ['exportsOwnType', 'interface I {} const v = 1; export { I, v }', 'interface I {} const I = 1; type T = 1; export { I, type T }'],
   ['exportsOwnType', 'namespace N { type A = 1 } export default N', 'namespace N { export const a = 1 } export default N'],
   ['hasUsing', '{ using a = b }', 'const using = 1'],

@@ -144,7 +144,7 @@ function mayNeedCompiler(source: string, format: ModuleFormat, project: Project)
   if (format === 'commonjs' && (project.options.alwaysStrict === true || /\b(?:import|export)\b/.test(source))) return true;
   const exportsName = /\bexport\s*(?:\{|default\s+[\w$]+\s*(?:;|$))/m.test(source);
   if (exportsName && /\b(?:interface|type|namespace|declare)\s/.test(source)) return true;
-  return isCompiledAsWhole(project) && (exportsName || /\b[A-Z]\w*\.[A-Z]/.test(source));
+  return isCompiledAsWhole(project) && (exportsName || /\b[A-Z]\w*(?:\.\w+\b(?!\()|\[['"])/.test(source));
 }
 
 function needsCompiler(facts: ModuleFacts, format: ModuleFormat, project: Project): boolean {
