@@ -39,6 +39,11 @@ const stressTests = [
 ];
 /** Their examples take long, so they run only once, traced. */
 const longExamples = isThorough ? [] : ['raft', 'fetch'];
+/** Between them, they use threads, processes, sockets and TLS. The others are tested only when they have changed. */
+const alwaysTraced = ['rpc', 'raft', 'fetch', 'threads'];
+
+const catalog = readCatalog(join(root, 'dist/templates.json'));
+const changed = catalog.filter((template) => isThorough || !isVerified(template));
 
 /**
  * These examples cut connections on purpose, and one origin of `fetch` never responds. Those of `raft` and `fetch` also keep several
@@ -71,146 +76,155 @@ async function createProject(id: string, project: string, files: Template['files
   installations.set(key, project);
 }
 
-describe.each(readCatalog(join(root, 'dist/templates.json')))('template $id', (template) => {
-  const { id, firstFile, start, files } = template;
-  const parent = mkdtempSync(join(projects, `${id}-`));
-  const project = join(parent, 'my-project');
-  const isLab = files.some(({ path }) => path.startsWith('exercises/'));
-  const exported = join(parent, 'run.ndjson');
-  // With the cache, only the first process that loads a file strips its types.
-  const env = { ...process.env, NODE_COMPILE_CACHE: join(parent, 'cache') };
-  const runTests = (script: string): Promise<unknown> =>
-    run('npm', ['run', script], {
-      cwd: project,
-      env: { ...env, ...shortRuns, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` },
-    });
-  const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
-    run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
+describe.each(catalog.filter((template) => changed.includes(template) || alwaysTraced.includes(template.id)))(
+  'template $id',
+  (template) => {
+    const { id, firstFile, start, files } = template;
+    const parent = mkdtempSync(join(projects, `${id}-`));
+    const project = join(parent, 'my-project');
+    const isLab = files.some(({ path }) => path.startsWith('exercises/'));
+    const exported = join(parent, 'run.ndjson');
+    // With the cache, only the first process that loads a file strips its types.
+    const env = { ...process.env, NODE_COMPILE_CACHE: join(parent, 'cache') };
+    const runTests = (script: string): Promise<unknown> =>
+      run('npm', ['run', script], {
+        cwd: project,
+        env: { ...env, ...shortRuns, NODE_OPTIONS: `--test-skip-pattern="${stressTests.join('|')}"` },
+      });
+    const inProject = (command: string, ...args: readonly string[]): Promise<{ stdout: string; stderr: string }> =>
+      run(command, args, { cwd: project, env, maxBuffer: 1 << 28 });
 
-  /** Whether to run the checks that use nothing of the product. Their results stay the same until the template changes. */
-  const checksItself = isThorough || !isVerified(template);
-  const ownChecks = { declared: 0, passed: 0 };
-  const itself = (name: string, check: (context: TestContext) => Promise<unknown>): void => {
-    if (!checksItself) return;
-    ownChecks.declared++;
-    it(name, async (context) => {
-      await check(context);
-      if (++ownChecks.passed === ownChecks.declared) markAsVerified(template);
-    });
-  };
-
-  beforeAll(() => createProject(id, project, files));
-
-  it('has exact dependency versions, a short first file, and little source code', () => {
-    const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8')) as Record<string, Record<string, string> | undefined>;
-    const versions = Object.values({ ...manifest.dependencies, ...manifest.devDependencies });
-    expect(manifest.name).toBe('my-project');
-    expect(versions.filter((version) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([]);
-    expect(readFileSync(join(project, firstFile), 'utf8').split('\n').length).toBeLessThan(maxFirstFileLines);
-    const sources = files.filter(({ path }) => /^src\/.*\.ts$/.test(path));
-    expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(maxSourceLines[isLab ? 'lab' : 'template']);
-  });
-
-  it('has no dependencies with known vulnerabilities', async (context) => {
-    const { stdout } = await inProject('npm', 'audit', '--json').catch((error: { stdout: string }) => error);
-    const { vulnerabilities } = JSON.parse(stdout) as { vulnerabilities?: Readonly<Record<string, unknown>> };
-    if (vulnerabilities === undefined) return context.skip('the npm registry does not answer audits');
-    expect(Object.keys(vulnerabilities)).toEqual([]);
-  });
-
-  itself('passes its type check', async () => {
-    await inProject(process.execPath, 'node_modules/typescript/bin/tsc', '--noEmit');
-  });
-
-  itself('passes its tests', async () => {
-    await runTests('test');
-  });
-
-  // The servers of Raft hold elections in real time. If a busy machine stops them for too long, the example takes another course.
-  const retry = id === 'raft' ? 1 : 0;
-  it('runs its example, and its trace has the properties that its README promises and no unintended findings', { retry }, async () => {
-    const trace = join(parent, 'run.ctrace');
-    // MARKS makes Raft record what the check of its safety properties needs.
-    const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
-    const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
-    expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
-    if (!longExamples.includes(id)) {
-      const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
-      expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
-    }
-    const loaded = loadTrace(trace).trace;
-    const lines = Array.from(exportNdjson(loaded));
-    if (id === 'raft') writeFileSync(exported, lines.join(''));
-    const { check } = (await import(pathToFileURL(join(import.meta.dirname, `${id}.ts`)).href)) as {
-      check: (lines: readonly object[]) => void;
+    /** Whether to run the checks that use nothing of the product. Their results stay the same until the template changes. */
+    const checksItself = changed.includes(template);
+    const ownChecks = { declared: 0, passed: 0 };
+    const itself = (name: string, check: (context: TestContext) => Promise<unknown>): void => {
+      if (!checksItself) return;
+      ownChecks.declared++;
+      it(name, async (context) => {
+        await check(context);
+        if (++ownChecks.passed === ownChecks.declared) markAsVerified(template);
+      });
     };
-    // No check reads the waits, which are many.
-    check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
-    const findings = collectFindings(loaded).filter((finding) => !isCausedBySlowMachine(finding));
-    const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
-    expect(
-      unintended.map(({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`),
-    ).toEqual([]);
-  });
 
-  if (isLab) {
-    itself('compares its variants, and each README names all of them', async () => {
-      const { stdout } = await inProject('npm', 'start');
-      const variants = stdout.match(/^[a-z\d-]+(?= {2})/gm) ?? [];
-      expect(variants.length).toBeGreaterThan(10);
-      for (const name of ['README.md', 'README.es.md', 'README.pt-br.md']) {
-        const words = new Set(readFileSync(join(project, name), 'utf8').match(/[\p{L}\d-]+/gu));
-        expect(
-          variants.filter((variant) => !words.has(variant)),
-          name,
-        ).toEqual([]);
+    beforeAll(() => createProject(id, project, files));
+
+    it('has exact dependency versions, a short first file, and little source code', () => {
+      const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8')) as Record<
+        string,
+        Record<string, string> | undefined
+      >;
+      const versions = Object.values({ ...manifest.dependencies, ...manifest.devDependencies });
+      expect(manifest.name).toBe('my-project');
+      expect(versions.filter((version) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([]);
+      expect(readFileSync(join(project, firstFile), 'utf8').split('\n').length).toBeLessThan(maxFirstFileLines);
+      const sources = files.filter(({ path }) => /^src\/.*\.ts$/.test(path));
+      expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(maxSourceLines[isLab ? 'lab' : 'template']);
+    });
+
+    // The answer changes without a change of the template.
+    if (isThorough)
+      it('has no dependencies with known vulnerabilities', async (context) => {
+        const { stdout } = await inProject('npm', 'audit', '--json').catch((error: { stdout: string }) => error);
+        const { vulnerabilities } = JSON.parse(stdout) as { vulnerabilities?: Readonly<Record<string, unknown>> };
+        if (vulnerabilities === undefined) return context.skip('the npm registry does not answer audits');
+        expect(Object.keys(vulnerabilities)).toEqual([]);
+      });
+
+    itself('passes its type check', async () => {
+      await inProject(process.execPath, 'node_modules/typescript/bin/tsc', '--noEmit');
+    });
+
+    itself('passes its tests', async () => {
+      await runTests('test');
+    });
+
+    // The servers of Raft hold elections in real time. If a busy machine stops them for too long, the example takes another course.
+    const retry = id === 'raft' ? 1 : 0;
+    it('runs its example, and its trace has the properties that its README promises and no unintended findings', { retry }, async () => {
+      const trace = join(parent, 'run.ctrace');
+      // MARKS makes Raft record what the check of its safety properties needs.
+      const options = { cwd: project, env: { ...process.env, MARKS: 'all' } };
+      const traced = await run(process.execPath, [commandLine, 'run', '--quiet', '--out', trace, start], options);
+      expect(traced.stdout.split('\n').length).toBeGreaterThan(1);
+      if (checksItself && !longExamples.includes(id)) {
+        const plain = await (isLab ? inProject(process.execPath, start) : inProject('npm', 'start'));
+        expect(withoutNumbers(plain.stdout)).toContain(withoutNumbers(traced.stdout));
       }
-    });
-
-    itself('has exercises that each fail until they are solved', async () => {
-      const tests = files.map(({ path }) => path).filter((path) => /^exercises\/.*\.test\.ts$/.test(path));
-      for (const test of tests) {
-        // Without --test, a file that can't be loaded reports no failed test.
-        const failure = { code: 1, stdout: expect.stringContaining("failureType: 'testCodeFailure'") };
-        await expect(inProject(process.execPath, '--test-reporter=tap', test), test).rejects.toMatchObject(failure);
-      }
-      await run('npm', ['run', 'exercises'], { cwd: project, env: { ...env, SOLUTIONS: '1' } });
-    });
-  }
-
-  if (id === 'fetch') {
-    itself('passes its tests with Redis', async (context) => {
-      if (spawnSync('redis-server', ['--version']).error) return context.skip('redis-server is not installed');
-      await runTests('test:redis');
-    });
-
-    itself('fetches the same URLs in five ways', async () => {
-      const { stdout } = await inProject('npm', 'run', 'compare', '--', '23');
-      expect(stdout.match(/^[a-z ]+ 23 /gm)).toHaveLength(5);
-    });
-  }
-
-  if (id === 'raft') {
-    it('has the safety properties of Raft in the trace of its example', async () => {
-      const { stdout } = await inProject(process.execPath, 'example/checkTrace.ts', exported);
-      expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
-    });
-  }
-
-  // It installs gRPC.
-  if (id === 'rpc' && isThorough) {
-    it('compares itself with gRPC and remote objects', async () => {
-      const { stdout } = await inProject('npm', 'run', 'compare');
-      const row = (start: string): readonly string[] => {
-        const line = stdout.split('\n').find((each) => each.startsWith(start));
-        return line?.trim().split(/ {2,}/).slice(1) ?? [];
+      const loaded = loadTrace(trace).trace;
+      const lines = Array.from(exportNdjson(loaded));
+      if (id === 'raft') writeFileSync(exported, lines.join(''));
+      const { check } = (await import(pathToFileURL(join(import.meta.dirname, `${id}.ts`)).href)) as {
+        check: (lines: readonly object[]) => void;
       };
-      expect(row('An order for too many bolts')).toEqual(['failedPrecondition', '9 FAILED_PRECONDITION', 'RangeError']);
-      expect(row('… and orders again after an error')).toEqual(['1', '2', '1']);
+      // No check reads the waits, which are many.
+      check(lines.filter((line) => !line.startsWith('{"type":"wait"')).map((line) => JSON.parse(line) as object));
+      const findings = collectFindings(loaded).filter((finding) => !isCausedBySlowMachine(finding));
+      const unintended = findings.filter(({ rule }) => !intendedFindings[id]?.includes(rule));
+      expect(
+        unintended.map(({ rule, location, message }) => `${rule} at ${location?.file}:${location?.line}: ${translateText(message)}`),
+      ).toEqual([]);
     });
-  }
-});
 
-it('the files that templates share pass their tests', async () => {
-  await run(process.execPath, ['--test', '*.test.ts'], { cwd: join(root, 'src/templates/shared') });
-});
+    if (isLab) {
+      itself('compares its variants, and each README names all of them', async () => {
+        const { stdout } = await inProject('npm', 'start');
+        const variants = stdout.match(/^[a-z\d-]+(?= {2})/gm) ?? [];
+        expect(variants.length).toBeGreaterThan(10);
+        for (const name of ['README.md', 'README.es.md', 'README.pt-br.md']) {
+          const words = new Set(readFileSync(join(project, name), 'utf8').match(/[\p{L}\d-]+/gu));
+          expect(
+            variants.filter((variant) => !words.has(variant)),
+            name,
+          ).toEqual([]);
+        }
+      });
+
+      itself('has exercises that each fail until they are solved', async () => {
+        const tests = files.map(({ path }) => path).filter((path) => /^exercises\/.*\.test\.ts$/.test(path));
+        for (const test of tests) {
+          // Without --test, a file that can't be loaded reports no failed test.
+          const failure = { code: 1, stdout: expect.stringContaining("failureType: 'testCodeFailure'") };
+          await expect(inProject(process.execPath, '--test-reporter=tap', test), test).rejects.toMatchObject(failure);
+        }
+        await run('npm', ['run', 'exercises'], { cwd: project, env: { ...env, SOLUTIONS: '1' } });
+      });
+    }
+
+    if (id === 'fetch') {
+      itself('passes its tests with Redis', async (context) => {
+        if (spawnSync('redis-server', ['--version']).error) return context.skip('redis-server is not installed');
+        await runTests('test:redis');
+      });
+
+      itself('fetches the same URLs in five ways', async () => {
+        const { stdout } = await inProject('npm', 'run', 'compare', '--', '23');
+        expect(stdout.match(/^[a-z ]+ 23 /gm)).toHaveLength(5);
+      });
+    }
+
+    if (id === 'raft') {
+      it('has the safety properties of Raft in the trace of its example', async () => {
+        const { stdout } = await inProject(process.execPath, 'example/checkTrace.ts', exported);
+        expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
+      });
+    }
+
+    // It installs gRPC.
+    if (id === 'rpc' && isThorough) {
+      it('compares itself with gRPC and remote objects', async () => {
+        const { stdout } = await inProject('npm', 'run', 'compare');
+        const row = (start: string): readonly string[] => {
+          const line = stdout.split('\n').find((each) => each.startsWith(start));
+          return line?.trim().split(/ {2,}/).slice(1) ?? [];
+        };
+        expect(row('An order for too many bolts')).toEqual(['failedPrecondition', '9 FAILED_PRECONDITION', 'RangeError']);
+        expect(row('… and orders again after an error')).toEqual(['1', '2', '1']);
+      });
+    }
+  },
+);
+
+if (changed.length > 0)
+  it('the files that templates share pass their tests', async () => {
+    await run(process.execPath, ['--test', '*.test.ts'], { cwd: join(root, 'src/templates/shared') });
+  });

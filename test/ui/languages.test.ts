@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { replay } from '../../src/replay/replay.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 import { openRunPage, sampleRun } from './support/openRunPage.ts';
 
@@ -83,7 +84,7 @@ describe('translated timeline', () => {
     expect(await findUntranslated(page)).toEqual([]);
   });
 
-  it.each(['es', 'pt-br'])('fits into narrow and wide windows in %s', async (language) => {
+  it.each(['es', ...onlyThorough('pt-br')])('fits into narrow and wide windows in %s', async (language) => {
     const page = await openRunPage(fixture, sampleRun, { language, texts: readTexts(language) });
     expect(await page.locator('.status').innerText()).toContain('2.063');
     // The buttons for live traces need space too.

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
+import { isThorough } from '../support/thorough.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
 import { openRunPage, sampleRun } from './support/openRunPage.ts';
 
@@ -114,12 +115,13 @@ it('Compare… reads another exported page, and reports a file that is no trace'
   await page.getByRole('heading', { name: 'Both runs took the same steps in the same order.' }).waitFor();
 });
 
-it('a restored tab keeps its filter, also if the run has been numbered again', async () => {
-  const rowOptions = { ...defaultRowOptions, filter: 'fetchPage', hideUnmatched: true };
-  const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, selection: null, following: false };
-  const savedView = { ...place, rowOptions, startedAt: sampleRun.manifest.startedAt, numbering: 'live' };
-  const page = await openRunPage(fixture, sampleRun, { savedView });
-  await page.getByRole('treeitem', { name: 'fetchPage' }).first().waitFor();
-  expect(await page.getByRole('combobox').inputValue()).toBe('fetchPage');
-  expect(await page.getByRole('treeitem', { name: 'watchForChanges' }).count()).toBe(0);
-});
+if (isThorough)
+  it('a restored tab keeps its filter, also if the run has been numbered again', async () => {
+    const rowOptions = { ...defaultRowOptions, filter: 'fetchPage', hideUnmatched: true };
+    const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, selection: null, following: false };
+    const savedView = { ...place, rowOptions, startedAt: sampleRun.manifest.startedAt, numbering: 'live' };
+    const page = await openRunPage(fixture, sampleRun, { savedView });
+    await page.getByRole('treeitem', { name: 'fetchPage' }).first().waitFor();
+    expect(await page.getByRole('combobox').inputValue()).toBe('fetchPage');
+    expect(await page.getByRole('treeitem', { name: 'watchForChanges' }).count()).toBe(0);
+  });

@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { programs } from '../e2e/support/runs.ts';
+import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { configure, resetWindow, resetWorkbench, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
@@ -79,22 +80,23 @@ it('Make This Test Fail explains a race, shows both runs, debugs and replays the
   await waitFor(async () => fixed.isDetached(), 'the view to close');
 });
 
-it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
-  const { page } = workbench;
-  await resetWindow(workbench);
-  const tests =
-    "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
-  writeFileSync(join(workspace, 'listed.test.cjs'), tests);
-  await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
-  await workbench.open('listed.test.cjs');
-  await page.locator('.view-line', { hasText: 'broken' }).click();
-  await workbench.command('Add Test Item at Cursor');
-  expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
-  await page.locator('.view-line', { hasText: 'passes' }).click();
-  await workbench.command('Testing: Focus on Test Explorer View');
-  await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
-  const result = await workbench.timeline('text=It failed every time');
-  expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
-  await workbench.takeScreenshot('explore-always-fails');
-  await workbench.command('Trace Concurrency: Close Failure Search');
-});
+if (isThorough)
+  it('Make This Test Fail is in the menus of a test that another extension lists, and says if that test always fails', async () => {
+    const { page } = workbench;
+    await resetWindow(workbench);
+    const tests =
+      "const { test } = require('node:test');\ntest('passes', () => {});\ntest('throws', () => { throw new Error('broken'); });\n";
+    writeFileSync(join(workspace, 'listed.test.cjs'), tests);
+    await configure(workbench, { 'traceConcurrency.explore.runs': 3 });
+    await workbench.open('listed.test.cjs');
+    await page.locator('.view-line', { hasText: 'broken' }).click();
+    await workbench.command('Add Test Item at Cursor');
+    expect(await workbench.listMenuItems(page.locator('.testing-run-glyph'))).toContain('Make This Test Fail');
+    await page.locator('.view-line', { hasText: 'passes' }).click();
+    await workbench.command('Testing: Focus on Test Explorer View');
+    await workbench.chooseFromMenu(page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' }), 'Make This Test Fail');
+    const result = await workbench.timeline('text=It failed every time');
+    expect(await result.locator('body').innerText()).toMatch(/^throws\n.*Error: broken.*It also fails without the scheduler/s);
+    await workbench.takeScreenshot('explore-always-fails');
+    await workbench.command('Trace Concurrency: Close Failure Search');
+  });

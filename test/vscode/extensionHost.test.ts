@@ -6,12 +6,17 @@ import { join } from 'node:path';
 import { runTests } from '@vscode/test-electron';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
 import { agentTests } from './host/agentTests.ts';
 import { findingTests } from './host/findingTests.ts';
 import type { HostReport } from './host/hostTest.ts';
 import { hostTests } from './host/hostTests.ts';
 import { limitTests } from './host/limitTests.ts';
+
+const names = [...hostTests, ...findingTests, ...limitTests, ...agentTests]
+  .filter(({ isVariant }) => isThorough || !isVariant)
+  .map(({ name }) => name);
 
 /** Writes a `code` executable that runs codeShim.ts. */
 function writeExecutable(folder: string): string {
@@ -49,7 +54,7 @@ describe('extension', () => {
       ...(desktop === undefined || desktop === '' ? { vscodeExecutablePath: writeExecutable(folder) } : { version: desktop }),
       extensionDevelopmentPath: root,
       extensionTestsPath: await buildTests(folder),
-      extensionTestsEnv: { HOST_REPORT: file },
+      extensionTestsEnv: { HOST_REPORT: file, HOST_TESTS: JSON.stringify(names) },
       launchArgs: [workspace],
     }).catch(() => 1);
     // Without a report, all tests fail.
@@ -58,7 +63,7 @@ describe('extension', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   // The extension host has already repeated a failed test.
-  it.for([...hostTests, ...findingTests, ...limitTests, ...agentTests].map(({ name }) => name))('%s', { retry: 0 }, (name, { task }) => {
+  it.for(names)('%s', { retry: 0 }, (name, { task }) => {
     const result = report?.results.find((one) => one.name === name);
     expect(result, 'the test did not run').toBeDefined();
     Object.assign(task.meta, { firstError: result?.firstError });

@@ -92,18 +92,19 @@ describe('findings', () => {
     expect(await workbench.page.locator('.tab', { hasText: 'Timeline: wrong.ts' }).count()).toBe(1);
   });
 
-  it('Ctrl+Alt+J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
-    await closeEditors(workbench);
-    await workbench.open('wrong.ts');
-    await goToLine(11);
-    await workbench.page.keyboard.press('Control+Alt+J');
-    const timeline = await workbench.timeline();
-    await expect.poll(() => detailOf(timeline), pollOptions).toContain('waits');
-    await goToLine(1);
-    await workbench.page.keyboard.press('Control+Alt+J');
-    await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
-    await workbench.takeScreenshot('nothing-ran');
-  });
+  if (isThorough)
+    it('Ctrl+Alt+J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
+      await closeEditors(workbench);
+      await workbench.open('wrong.ts');
+      await goToLine(11);
+      await workbench.page.keyboard.press('Control+Alt+J');
+      const timeline = await workbench.timeline();
+      await expect.poll(() => detailOf(timeline), pollOptions).toContain('waits');
+      await goToLine(1);
+      await workbench.page.keyboard.press('Control+Alt+J');
+      await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
+      await workbench.takeScreenshot('nothing-ran');
+    });
 
   if (isThorough)
     it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
@@ -118,17 +119,18 @@ describe('findings', () => {
       await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
     });
 
-  it('the editor menu has Show Line in Timeline, and commands hide and show the findings', async () => {
-    await workbench.command('Notifications: Clear All Notifications');
-    await workbench.page.locator('.view-line', { hasText: 'async function waits' }).click({ button: 'right' });
-    await workbench.page.locator('.context-view .action-label', { hasText: 'Show Line in Timeline' }).waitFor();
-    await workbench.page.keyboard.press('Escape');
-    await workbench.command('Trace Concurrency: Clear Findings');
-    await workbench.command('Problems: Focus on Problems View');
-    await workbench.page.locator('.markers-panel', { hasText: 'No problems' }).waitFor();
-    await workbench.command('Trace Concurrency: Show Findings');
-    await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).waitFor();
-  });
+  if (isThorough)
+    it('the editor menu has Show Line in Timeline, and commands hide and show the findings', async () => {
+      await workbench.command('Notifications: Clear All Notifications');
+      await workbench.page.locator('.view-line', { hasText: 'async function waits' }).click({ button: 'right' });
+      await workbench.page.locator('.context-view .action-label', { hasText: 'Show Line in Timeline' }).waitFor();
+      await workbench.page.keyboard.press('Escape');
+      await workbench.command('Trace Concurrency: Clear Findings');
+      await workbench.command('Problems: Focus on Problems View');
+      await workbench.page.locator('.markers-panel', { hasText: 'No problems' }).waitFor();
+      await workbench.command('Trace Concurrency: Show Findings');
+      await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).waitFor();
+    });
 
   it('the source shows the times of the last run, which lead to the timeline, until it is edited', async () => {
     await closeEditors(workbench);

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { onlyThorough } from '../support/thorough.ts';
+import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { selectWithKeys } from '../support/vscode/selectWithKeys.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, configure, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
@@ -52,17 +52,18 @@ describe('error messages', () => {
     await workbench.takeScreenshot('old-node');
   });
 
-  it('runs programs with the Node that the user chooses in the error message', async () => {
-    await workbench.page.locator('.notification-toast .monaco-button', { hasText: 'Choose Node.js…' }).click();
-    await workbench.enterPath(process.execPath);
-    await workbench.waitForNotification(`Node.js ${process.versions.node}`);
-    await workbench.clearNotifications();
-    expect(readFileSync(join(workspace, '.vscode', 'settings.json'), 'utf8')).toContain(process.execPath);
-    await workbench.open('two words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
-    await closeEditors(workbench);
-  });
+  if (isThorough)
+    it('runs programs with the Node that the user chooses in the error message', async () => {
+      await workbench.page.locator('.notification-toast .monaco-button', { hasText: 'Choose Node.js…' }).click();
+      await workbench.enterPath(process.execPath);
+      await workbench.waitForNotification(`Node.js ${process.versions.node}`);
+      await workbench.clearNotifications();
+      expect(readFileSync(join(workspace, '.vscode', 'settings.json'), 'utf8')).toContain(process.execPath);
+      await workbench.open('two words.ts');
+      await workbench.command('Trace Concurrency: Run Current File');
+      await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
+      await closeEditors(workbench);
+    });
 
   it('refers to the terminal if a program can’t be started', async () => {
     const settings = { 'traceConcurrency.node': process.execPath, 'traceConcurrency.environment': { PATH: '/no/such/folder' } };
@@ -79,14 +80,15 @@ describe('error messages', () => {
     await closeEditors(workbench);
   });
 
-  it('shows the error of a program that fails immediately', async () => {
-    await workbench.open('wrong words.ts');
-    await workbench.command('Trace Concurrency: Run Current File');
-    const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
-    await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
-    await workbench.takeScreenshot('failed-program');
-    await closeEditors(workbench);
-  });
+  if (isThorough)
+    it('shows the error of a program that fails immediately', async () => {
+      await workbench.open('wrong words.ts');
+      await workbench.command('Trace Concurrency: Run Current File');
+      const timeline = await workbench.timeline('.headline:has-text("Expression expected")');
+      await timeline.locator('.status .outcome', { hasText: 'exit code 1' }).waitFor();
+      await workbench.takeScreenshot('failed-program');
+      await closeEditors(workbench);
+    });
 
   it('opens the first part of a truncated trace and reports what is missing', async () => {
     await workbench.open('half.ctrace');
@@ -97,15 +99,16 @@ describe('error messages', () => {
     await closeEditors(workbench);
   });
 
-  it('restores the timeline after its webview was reloaded', async () => {
-    await workbench.open('given.ctrace');
-    const before = await workbench.timeline();
-    await before.locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await workbench.command('Developer: Reload Webviews');
-    await waitFor(() => before.isDetached(), 'the webview to close');
-    await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
-    await closeEditors(workbench);
-  });
+  if (isThorough)
+    it('restores the timeline after its webview was reloaded', async () => {
+      await workbench.open('given.ctrace');
+      const before = await workbench.timeline();
+      await before.locator('.labels .row', { hasText: 'greet' }).waitFor();
+      await workbench.command('Developer: Reload Webviews');
+      await waitFor(() => before.isDetached(), 'the webview to close');
+      await (await workbench.timeline()).locator('.labels .row', { hasText: 'greet' }).waitFor();
+      await closeEditors(workbench);
+    });
 
   it('reports if the worker that reads a trace exits, and offers to open the trace again', async ({ onTestFinished }) => {
     const extensions = join(workbench.server.home, 'extensions');
@@ -138,14 +141,15 @@ describe('error messages', () => {
     await closeEditors(workbench);
   });
 
-  it('keeps showing a deleted trace until it is opened again', async () => {
-    await workbench.open('given.ctrace');
-    const timeline = await workbench.timeline();
-    rmSync(join(workspace, 'given.ctrace'));
-    await selectWithKeys(timeline, 'greet');
-    await closeEditors(workbench);
-    await workbench.command('View: Reopen Closed Editor');
-    const again = await workbench.timeline('[data-state=unreadable]');
-    expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);
-  });
+  if (isThorough)
+    it('keeps showing a deleted trace until it is opened again', async () => {
+      await workbench.open('given.ctrace');
+      const timeline = await workbench.timeline();
+      rmSync(join(workspace, 'given.ctrace'));
+      await selectWithKeys(timeline, 'greet');
+      await closeEditors(workbench);
+      await workbench.command('View: Reopen Closed Editor');
+      const again = await workbench.timeline('[data-state=unreadable]');
+      expect(await again.locator('.box').innerText()).toMatch(/no such file[\s\S]*run the program again/);
+    });
 });

@@ -52,24 +52,25 @@ afterAll(async () => {
 });
 
 describe('workspaces', () => {
-  it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
-    for (const { name, path: folderPath } of configuredFolders) {
-      const program = await workbench.findInExplorer(`${name}.ts`);
-      await workbench.chooseFromMenu(program, 'Run Current File');
-      await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
-      expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
-      await closeEditors(workbench);
-    }
-    const runs = await workbench.runs();
-    await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
-    expect((await runs.allInnerTexts()).map((text) => text.split('\n')[0])).toEqual([
-      'odd',
-      expect.stringContaining('odd.ts'),
-      'plain',
-      expect.stringContaining('plain.ts'),
-    ]);
-    await workbench.takeScreenshot('multi-root');
-  });
+  if (isThorough)
+    it('with several folders, each run uses the settings of its folder, and the Runs view groups runs by folder', async () => {
+      for (const { name, path: folderPath } of configuredFolders) {
+        const program = await workbench.findInExplorer(`${name}.ts`);
+        await workbench.chooseFromMenu(program, 'Run Current File');
+        await waitFor(() => tracesIn(folderPath, 'traces').length > 0, `the trace in ${name}`);
+        expect(JSON.parse(readFileSync(join(folderPath, 'report.json'), 'utf8'))).toMatchObject({ words: [`of ${name}`] });
+        await closeEditors(workbench);
+      }
+      const runs = await workbench.runs();
+      await waitFor(async () => (await runs.count()) === 4, 'two folders with a run each');
+      expect((await runs.allInnerTexts()).map((text) => text.split('\n')[0])).toEqual([
+        'odd',
+        expect.stringContaining('odd.ts'),
+        'plain',
+        expect.stringContaining('plain.ts'),
+      ]);
+      await workbench.takeScreenshot('multi-root');
+    });
 
   // The first test also runs a program in that folder, and so do all tests of the extension host.
   if (isThorough)

@@ -73,6 +73,7 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'the code action of a problem shows its evidence on the timeline',
+    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       await vscode.commands.executeCommand('workbench.action.closeAllEditors');
@@ -136,6 +137,7 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'problems disappear when their trace is deleted, and after Clear Findings',
+    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       writeFileSync(join(workspace, 'enough'), '');
@@ -188,6 +190,7 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'lists a finding without a location under its trace',
+    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       writeFileSync(join(workspace, 'nowhere.cjs'), "\nthrow 'no stack';\n");
@@ -198,6 +201,7 @@ export const findingTests: readonly HostTest[] = [
   },
   {
     name: 'records at the level of the setting',
+    isVariant: true,
     async run(context) {
       await withSettings(context, { level: 'watch' }, async () => {
         const { manifest } = readRun(readFileSync(await runProgram(context, 'two words.ts')));

@@ -28,7 +28,8 @@ export async function run(): Promise<void> {
   // A timeline takes more CPU time than the run that it shows.
   await vscode.workspace.getConfiguration('traceConcurrency').update('openTimeline', 'never', vscode.ConfigurationTarget.Global);
   const results: HostResult[] = [];
-  for (const test of [...hostTests, ...findingTests, ...limitTests, ...agentTests]) {
+  const names = JSON.parse(process.env.HOST_TESTS!) as readonly string[];
+  for (const test of [...hostTests, ...findingTests, ...limitTests, ...agentTests].filter(({ name }) => names.includes(name))) {
     const startedAt = Date.now();
     const first = await runTest(test, workspace);
     // Failed tests run once more, like the other tests in VS Code. scripts/test.mjs lists them.

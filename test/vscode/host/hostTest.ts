@@ -11,6 +11,8 @@ export interface HostTestContext {
 
 export interface HostTest {
   readonly name: string;
+  /** Set if only `npm run soak -- thorough` runs it. */
+  readonly isVariant?: true;
   run(context: HostTestContext): Promise<void>;
 }
 

@@ -70,6 +70,7 @@ export const hostTests: readonly HostTest[] = [
   },
   {
     name: 'opens the timeline while the program runs',
+    isVariant: true,
     async run(context) {
       await withSettings(context, { openTimeline: 'whileRunning' }, async () => {
         const running = runProgram(context, 'slow.ts');
@@ -119,6 +120,7 @@ export const hostTests: readonly HostTest[] = [
   },
   {
     name: 'deletes old traces as configured, except renamed ones',
+    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       const folder = join(workspace, '.trace-concurrency');
@@ -137,6 +139,7 @@ export const hostTests: readonly HostTest[] = [
   },
   {
     name: 'opens traces in the timeline editor',
+    isVariant: true,
     async run(context) {
       const { vscode, workspace } = context;
       const [trace] = tracesIn(workspace);

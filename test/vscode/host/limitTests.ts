@@ -40,6 +40,7 @@ export const limitTests: readonly HostTest[] = [
   },
   {
     name: 'records console output unless the setting is disabled',
+    isVariant: true,
     async run(context) {
       const hasOutput = async (): Promise<boolean> =>
         loadTrace(await runProgram(context, 'two words.ts')).trace.strings.includes('hello, world');
@@ -49,6 +50,7 @@ export const limitTests: readonly HostTest[] = [
   },
   {
     name: 'ignores invalid limits, and has no limits by default',
+    isVariant: true,
     async run(context) {
       assert.deepEqual(await gapsOfSlowRun(context, doNothing), []);
       await withSettings(context, { rate: 'much', limit: 500 }, async () => {
@@ -72,6 +74,7 @@ export const limitTests: readonly HostTest[] = [
   },
   {
     name: 'starts with recording paused if the setting is enabled',
+    isVariant: true,
     async run(context) {
       await withSettings(context, { startPaused: true }, async () => {
         const gaps = await gapsOfSlowRun(context, async () => {
