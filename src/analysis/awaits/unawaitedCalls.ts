@@ -6,6 +6,7 @@ import type { Trace } from '../../model/trace.ts';
 import { codeOf, siteKinds, taskKinds } from '../../model/vocabulary.ts';
 import { awaitedCallbackApis } from './callbackApis.ts';
 import { destructuredCalls } from './destructuredCalls.ts';
+import { purposeOf } from './purpose.ts';
 
 const siteUses = [
   'dropped',
@@ -44,8 +45,16 @@ export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
   return unawaitedCallbacks(trace).concat(known.concat(awaitedCallbackApis(trace)).flatMap((call) => withUse(trace, call)));
 }
 
-function withUse({ sources, strings, tasks }: Trace, call: IgnoredPromise): UnawaitedCall[] {
-  const [kind, name] = [siteKinds[sources.kind[call.source]], strings[sources.name[call.source]]];
+/** The name in the call, unless the function's own name says more. Compiled to CommonJS, a default import is named after its module. */
+function nameOfCall({ sources, strings, tasks }: Trace, { source, task }: IgnoredPromise): string {
+  const [written, own] = [strings[sources.name[source]], tasks.kind[task] === asyncFunction ? strings[tasks.name[task]] : ''];
+  const isPlain = (name: string): boolean => /^[\w$]+$/.test(name);
+  return isPlain(written) && isPlain(own) && purposeOf(written) === 'unknown' && purposeOf(own) !== 'unknown' ? own : written;
+}
+
+function withUse(trace: Trace, call: IgnoredPromise): UnawaitedCall[] {
+  const { sources, strings, tasks } = trace;
+  const [kind, name] = [siteKinds[sources.kind[call.source]], nameOfCall(trace, call)];
   if (kind === 'destructured') return [{ ...call, name, use: 'used as value' }];
   if (kind !== 'named callback') return [{ ...call, name, use: siteUses.find((use) => use === kind) ?? 'dropped' }];
   // A synchronous callback may start other functions in the background.

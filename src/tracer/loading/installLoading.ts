@@ -74,11 +74,12 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const triggers = new LoadTriggers();
   const originals: Originals = new WeakMap();
   const registerPatch: RegisterPatch = (replacement, original) => void originals.set(replacement, originals.get(original) ?? original);
-  const pipeline = new SourcePipeline(dependencies, files, triggers, watchCoverage(triggers, registerPatch));
+  const hasOwnLoader = (): boolean => compileHook.hasLoaderFor('file.ts');
+  const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, watchCoverage(triggers, registerPatch));
   if (dependencies.isAttached !== true) guarded(() => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
   unsettled.watchHooks(registerPatch);
-  const compileHook = new CompileHook(registerPatch, (loaded, path) =>
+  const compileHook: CompileHook = new CompileHook(registerPatch, (loaded, path) =>
     isUserFile(path) ? prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline) : undefined,
   );
   const load = createLoadHook({

@@ -123,7 +123,9 @@ export class ImportResolution {
 
   /** Returns a URL. */
   #find(specifier: string, parent: string | undefined, isImport: boolean): string | undefined {
-    if (parent === undefined || (isPackage(dirname(parent)) && !this.#typeScriptFiles.has(parent))) return undefined;
+    // The imports of a file that the program's loader has compiled are left to that loader.
+    if (parent === undefined || ((isPackage(dirname(parent)) || isTypeScriptFile(parent)) && !this.#typeScriptFiles.has(parent)))
+      return undefined;
     return attempt(() => {
       const found = this.#resolve(pathOf(specifier) ?? specifier, dirname(parent), isImport ? 'import' : 'require');
       if (found === null) return undefined;

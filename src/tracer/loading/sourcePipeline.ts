@@ -35,6 +35,8 @@ export interface SourceDependencies {
   readonly isDebugged?: boolean;
   /** See `LaunchContract.replacesTool`. */
   readonly replacesTool?: boolean;
+  /** Whether the program has a loader for TypeScript, which then decides what can be imported. */
+  hasOwnLoader?(): boolean;
   /** @returns the first site's id */
   defineSourceFile(path: string, sites: readonly Site[]): number;
   /** Adds a note to the trace about something that is not recorded. */
@@ -78,7 +80,9 @@ export class SourcePipeline implements PrepareDependencies {
   }
 
   readonly resolveAsTypeScript: Resolver['resolveAsTypeScript'] = (specifier, folder, condition) =>
-    this.#dependencies.withoutRecording(() => this.#resolver.resolveAsTypeScript(specifier, folder, condition));
+    this.#dependencies.replacesTool !== true && this.#dependencies.hasOwnLoader?.() === true
+      ? null
+      : this.#dependencies.withoutRecording(() => this.#resolver.resolveAsTypeScript(specifier, folder, condition));
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;

@@ -110,11 +110,24 @@ async function main() {
   sleep(1);
   await Promise.all([add(), add()]);
 }
-if (isAdmin()) main();`;
-  const cwd = writeProject({ 'package.json': { type: 'commonjs' }, 'store.ts': 'export const store = { n: 0 };', 'app.ts': source });
+if (isAdmin()) main();
+import write from './orders.js';
+(async () => { write(); console.log('a'); })();`;
+  const cwd = writeProject({
+    'package.json': { type: 'commonjs' },
+    'store.ts': 'export const store = { n: 0 };',
+    'orders.ts': 'export default async function save() { await new Promise((done) => setTimeout(done)); }',
+    'app.ts': source,
+  });
   const { findings, messages } = check((await record(['--', process.execPath, tsx, 'app.ts'], { node: process.execPath, cwd })).trace);
-  expect(findings.toSorted()).toEqual(['not-awaited app.ts:10', 'not-awaited app.ts:13', 'read-await-write app.ts:7']);
+  expect(findings.toSorted()).toEqual([
+    'not-awaited app.ts:10',
+    'not-awaited app.ts:13',
+    'not-awaited app.ts:15',
+    'read-await-write app.ts:7',
+  ]);
   expect(messages).toContainEqual(expect.stringContaining('An update of store.n was lost'));
+  expect(messages).toContainEqual(expect.stringMatching(/^save\(\) is not awaited/));
 });
 
 it('after a switch from an old Node.js, a test runner that tries to import a file falls back to its loader', async () => {
@@ -141,6 +154,15 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     const cwd = writeProject({ ...filesOf('module'), 'a.cts': stuck });
     const { trace } = await record(['--', node, tsNode, '--esm', '--transpileOnly', 'a.cts'], { node, cwd });
     expect(check(trace).findings).toEqual(['never-settled a.cts:2']);
+  });
+
+  it.each([
+    ['module', ['--esm'], 'ERR_MODULE_NOT_FOUND'],
+    ['commonjs', [], 'MODULE_NOT_FOUND'],
+  ] as const)('an import that ts-node does not resolve still fails, in the format %s', async (type, options, code) => {
+    const cwd = writeProject({ ...filesOf(type), 'a.ts': "import './b.cjs';", 'b.cts': '' });
+    const { stderr } = await record(['--', node, tsNode, ...options, '--transpileOnly', 'a.ts'], { node, cwd });
+    expect(stderr).toContain(`code: '${code}'`);
   });
 
   it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
