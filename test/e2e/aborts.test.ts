@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { exportLines, type Line, programs, run, runTraced } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { exportLines, type Line, programs, run } from './support/runs.ts';
 
 const folder = `${programs}/synchronization`;
 
@@ -44,7 +45,7 @@ function abortsIn(lines: readonly Line[]): readonly Line[] {
 
 describe.each(nodes)('abort signals under Node $version', ({ path }) => {
   it('the trace has an event for every abort, which is the cause of the end of each aborted wait', async () => {
-    const traced = await runTraced(['aborts.mjs'], { node: path, cwd: folder });
+    const traced = await record(['aborts.mjs'], { node: path, cwd: folder });
     expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
     const { aborts, ended } = readPrinted(traced.stdout);
     const lines = exportLines(traced.trace);
@@ -55,7 +56,7 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
   });
 
   it('an abort that is triggered by an abort listener has the first abort as its cause', async () => {
-    const traced = await runTraced(['aborts.mjs'], { node: path, cwd: folder });
+    const traced = await record(['aborts.mjs'], { node: path, cwd: folder });
     const { aborts } = readPrinted(traced.stdout);
     const events = abortsIn(exportLines(traced.trace));
     const causes = events.map(({ cause }) => aborts[events.findIndex(({ id }) => id === cause)] ?? null);
@@ -64,7 +65,7 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
 
   it('level watch records no aborts, and the program behaves the same when traced', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
-    const { trace, ...traced } = await runTraced(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
+    const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
     // A busy machine can stall the program. The thread then leaves level watch for a closer look.
     const lines = exportLines(trace);

@@ -12,6 +12,7 @@ import { describeStep } from '../../src/viewmodel/causes/describeStep.ts';
 import { createStory } from '../../src/viewmodel/run/createStory.ts';
 import { criticalSteps } from '../../src/viewmodel/run/criticalSteps.ts';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
@@ -27,7 +28,7 @@ async function traceOf(...args: readonly string[]): Promise<Trace> {
 const pathOf = (trace: Trace): readonly string[] => withoutPauses(criticalSteps(trace)).map(({ action }) => action.label);
 
 describe('an accepted connection', () => {
-  it.each(['tcp', 'unix', 'http', 'http2'])('over %s leads back to the client that connected', async (transport) => {
+  it.each(['tcp', 'http', ...onlyThorough('unix', 'http2')])('over %s leads back to the client that connected', async (transport) => {
     const trace = await traceOf('lateClient.mjs', transport);
     expect(pathOf(trace).filter((label) => label.endsWith('timer'))).toEqual(['connectLate waited for a timer', 'work waited for a timer']);
     const index = new TraceIndex(trace);

@@ -3,9 +3,10 @@
 import { expect, it } from 'vitest';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { conformancePrograms, withConformanceProgram } from '../support/scheduledRuns.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 
 /** These use the internals that differ most between versions. */
-const onAllNodes = ['phases.mjs', 'filePromises.mjs', 'tcpStreams.mjs'];
+const onAllNodes = ['phases.mjs', ...onlyThorough('filePromises.mjs', 'tcpStreams.mjs')];
 const cases = conformancePrograms.flatMap((name) => (onAllNodes.includes(name) ? allNodes : nodes).map((node) => ({ name, ...node })));
 
 it.concurrent.each(cases)('$name keeps its promises on Node $version while many steps are delayed', async ({ name, path }) => {
@@ -26,6 +27,6 @@ it('a replay repeats what a child process and a worker say, and when', async () 
   await withConformanceProgram('parts/answers.mjs', process.execPath, async (command) => {
     const recorded = await command.run({ seed: 1, delays: {}, random: { share: 0.5, minMs: 0.1, maxMs: 10 } }, false);
     expect([recorded.schedule.threads.length, recorded.output.trim().split('\n').length]).toEqual([3, 15]);
-    for (let count = 0; count < 2; count++) expect((await command.replay(recorded.schedule)).output).toBe(recorded.output);
+    for (let count = 0; count < byEffort(1, 2); count++) expect((await command.replay(recorded.schedule)).output).toBe(recorded.output);
   });
 });

@@ -7,6 +7,7 @@ import { isRunning } from '../../src/host/writers.ts';
 import type { ExplorationReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { bankFiles, bankStory } from '../support/flakyBank.ts';
+import { byEffort } from '../support/thorough.ts';
 import { commandLine, makeFolder, runCli, start } from '../unit/cli/commandLine.ts';
 import { exportLines } from './support/runs.ts';
 
@@ -35,9 +36,10 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
     expect.objectContaining({ name: 'deposit', source: expect.objectContaining({ file: join(folder, 'bank.ts') }) }),
   );
 
-  expect(await runCli(makeFolder(), 'replay', file, '--times', '3')).toMatchObject({
+  const times = byEffort(2, 3);
+  expect(await runCli(makeFolder(), 'replay', file, '--times', String(times))).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^3 of 3: The same failure, in the same order/),
+    stderr: expect.stringMatching(`^${times} of ${times}: The same failure, in the same order`),
   });
   expect(await cli(folder, { LOCKED: '1' }, 'replay', file).ended).toMatchObject({
     code: 0,

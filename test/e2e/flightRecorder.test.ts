@@ -16,6 +16,7 @@ import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { allNodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
 
@@ -105,17 +106,17 @@ describe('a program under register', () => {
     expect(await request(server, '/')).toMatchObject({ status: 200 });
   });
 
-  it.each([
-    ['a stall', '/block', 4],
-    ['an endless loop', '/spin', 11],
-  ])('saves a trace with the line of %s after the start of the run has expired', async (_, path, line) => {
-    const cwd = makeFolder(files);
-    const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
-    await expireStart(cwd, server);
-    void request(server, path);
-    const findings = collectFindings(await savedOn(cwd, 'stall'));
-    expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
-  });
+  it.each([...onlyThorough(['a stall', '/block', 4]), ['an endless loop', '/spin', 11]])(
+    'saves a trace with the line of %s after the start of the run has expired',
+    async (_, path, line) => {
+      const cwd = makeFolder(files);
+      const server = startRegistered(cwd, '--keep 800ms --save-on stall=350ms');
+      await expireStart(cwd, server);
+      void request(server, path);
+      const findings = collectFindings(await savedOn(cwd, 'stall'));
+      expect(findings).toMatchObject([{ rule: 'event-loop-blocked', location: { line } }]);
+    },
+  );
 
   it('reports a request that is older than the ring with its whole duration, and no wait of top-level code', async () => {
     const cwd = makeFolder(files);
@@ -131,30 +132,38 @@ describe('a program under register', () => {
     expect(timeOf('request', 'startNs')).toBeLessThan(timeOf('gap', 'endNs'));
   });
 
-  it.each(['full', 'watch'])('saves a trace with the line of a request that an idle server never answers, at level %s', async (level) => {
-    const cwd = makeFolder(files);
-    const server = startRegistered(cwd, `--level ${level} --keep 9s --save-on slow-request=2s`);
-    await request(server, '/');
-    void request(server, '/hang');
-    const trace = await savedOn(cwd, 'slow-request');
-    expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
-    const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
-    const place = { location: { line: 10 } };
-    expect(findings).toMatchObject([{ id: 'openRequest GET /hang', ...(level === 'full' ? place : { location: null, related: [place] }) }]);
-  });
+  it.each([...onlyThorough('full'), 'watch'])(
+    'saves a trace with the line of a request that an idle server never answers, at level %s',
+    async (level) => {
+      const cwd = makeFolder(files);
+      const server = startRegistered(cwd, `--level ${level} --keep 9s --save-on slow-request=2s`);
+      await request(server, '/');
+      void request(server, '/hang');
+      const trace = await savedOn(cwd, 'slow-request');
+      expect(trace.header.trigger).toMatchObject({ detail: 'GET /hang', isOpen: true });
+      const findings = collectFindings(trace).filter(({ rule }) => rule === 'never-settled');
+      const place = { location: { line: 10 } };
+      expect(findings).toMatchObject([
+        { id: 'openRequest GET /hang', ...(level === 'full' ? place : { location: null, related: [place] }) },
+      ]);
+    },
+  );
 
-  it.each(['full', 'watch'])('reports only requests without a response, and no line of another one, at level %s', async (level) => {
-    const cwd = makeFolder({});
-    const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
-    expect(await server.output('ready')).toContain('ready true');
-    await runCli(cwd, 'save', String(server.child.pid));
-    const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
-    expect(findings).toMatchObject([
-      { id: 'openRequest GET /delegated', name: level === 'full' ? 'upload' : '' },
-      { id: 'openRequest POST /upload' },
-      { id: 'openRequest GET /poll', location: null },
-    ]);
-  });
+  it.each(['full', ...onlyThorough('watch')])(
+    'reports only requests without a response, and no line of another one, at level %s',
+    async (level) => {
+      const cwd = makeFolder({});
+      const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
+      expect(await server.output('ready')).toContain('ready true');
+      await runCli(cwd, 'save', String(server.child.pid));
+      const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
+      expect(findings).toMatchObject([
+        { id: 'openRequest GET /delegated', name: level === 'full' ? 'upload' : '' },
+        { id: 'openRequest POST /upload' },
+        { id: 'openRequest GET /poll', location: null },
+      ]);
+    },
+  );
 
   it('reports a request that was open before a pause', async () => {
     const cwd = makeFolder(files);

@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { type Ending, exportLines, programs, run, runTraced, type TracedEnding } from './support/runs.ts';
+import { record } from './support/record.ts';
+import { type Ending, exportLines, programs, run, type TracedEnding } from './support/runs.ts';
 
 interface Pair {
   readonly untraced: Ending;
@@ -14,7 +15,7 @@ async function runBoth(node: string, programArguments: readonly string[], tracer
   const options = { cwd: programs };
   return {
     untraced: await run(node, programArguments, options),
-    traced: await runTraced([...tracerOptions, '--', node, ...programArguments], { node, ...options }),
+    traced: await record([...tracerOptions, '--', node, ...programArguments], { node, ...options }),
   };
 }
 

@@ -7,32 +7,35 @@ import type { Trace } from '../../src/model/trace.ts';
 import { checkStableIndexes } from '../support/checkStableIndexes.ts';
 import { compareLiveIndex } from '../support/compareLiveIndex.ts';
 import { LiveRun } from '../support/liveRun.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
 
 describe('live trace', () => {
   // With buffered recording, the records arrive in more and smaller frames.
-  it.each(['tree', 'ports', 'http', 'workers'].flatMap((name) => ['mapped', 'buffered'].map((writeMode) => [name, writeMode])))(
-    'selections and index of %s stay correct while the trace grows, with %s recording',
-    async (name, writeMode) => {
-      const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
-      const { trace } = await record(programArguments, { node: process.execPath });
-      const { manifest, threads } = readRecordedRun(trace);
-      const run = new LiveRun(manifest);
-      let previous: Trace | null = null;
-      let messageCount = 0;
-      for (let step = 1; step <= 6; step++) {
-        threads.forEach(({ frames }, thread) => {
-          const cut = (at: number): number => Math.floor((frames.length * at) / 6);
-          run.push(thread, frames.slice(cut(step - 1), cut(step)));
-        });
-        if (step < 6) expect(compareLiveIndex(run.grow())).toEqual([]);
-        const current = run.copy(step < 6 ? 'growing' : 'ended');
-        if (previous !== null) expect(checkStableIndexes(previous, current).join('\n')).toBe('');
-        previous = current;
-        messageCount += current.messages.count;
-      }
-      expect(messageCount).toBeGreaterThan(0);
-    },
-  );
+  it.each([
+    ['tree', 'mapped'],
+    ['ports', 'mapped'],
+    ['http', 'buffered'],
+    ...onlyThorough(['tree', 'buffered'], ['ports', 'buffered'], ['http', 'mapped'], ['workers', 'mapped'], ['workers', 'buffered']),
+  ])('selections and index of %s stay correct while the trace grows, with %s recording', async (name, writeMode) => {
+    const programArguments = ['--write-mode', writeMode, join(programs, `transports/${name}.mjs`)];
+    const { trace } = await record(programArguments, { node: process.execPath });
+    const { manifest, threads } = readRecordedRun(trace);
+    const run = new LiveRun(manifest);
+    let previous: Trace | null = null;
+    let messageCount = 0;
+    for (let step = 1; step <= 6; step++) {
+      threads.forEach(({ frames }, thread) => {
+        const cut = (at: number): number => Math.floor((frames.length * at) / 6);
+        run.push(thread, frames.slice(cut(step - 1), cut(step)));
+      });
+      if (step < 6) expect(compareLiveIndex(run.grow())).toEqual([]);
+      const current = run.copy(step < 6 ? 'growing' : 'ended');
+      if (previous !== null) expect(checkStableIndexes(previous, current).join('\n')).toBe('');
+      previous = current;
+      messageCount += current.messages.count;
+    }
+    expect(messageCount).toBeGreaterThan(0);
+  });
 });

@@ -4,6 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { commandLine, exportLines, type Line, makeFolder, run } from './support/runs.ts';
 
@@ -85,7 +86,7 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
   });
 });
 
-it.each(['full', 'watch'].flatMap((level) => ['mapped', 'buffered'].map((mode) => [level, mode])))(
+it.each([['full', 'mapped'], ['watch', 'buffered'], ...onlyThorough(['full', 'buffered'], ['watch', 'mapped'])])(
   'a thread samples its heap and its event loop at level %s, in %s mode',
   async (level, mode) => {
     const file = join(makeFolder(), 'sleeps.mjs');

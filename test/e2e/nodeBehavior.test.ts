@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
+import { record } from './support/record.ts';
 import { programs, run, runTraced } from './support/runs.ts';
 
 const folder = join(programs, 'nodeBehavior');
@@ -13,11 +14,15 @@ function optionsOf(name: string): readonly string[] {
   return /^\/\/ options: (.*)/.exec(readFileSync(join(folder, name), 'utf8'))?.[1]?.split(' ') ?? [];
 }
 
+/** These look at what the program inherits from the command line. */
+const withCommandLine = ['processItself.mjs', 'standardStreams.cjs', 'abortOnUncaught.cjs'];
+
 describe.each(nodes)('behavior of Node under Node $version', ({ path }) => {
   it.each(readdirSync(folder).filter((name) => /\.[cm]?[jt]s$/.test(name)))('%s behaves the same when traced', async (name) => {
     const programArguments = [...optionsOf(name), name];
     const untraced = await run(path, programArguments, { cwd: folder });
-    const { trace: _trace, ...traced } = await runTraced(['--', path, ...programArguments], { node: path, cwd: folder });
+    const start = withCommandLine.includes(name) ? runTraced : record;
+    const { trace: _trace, ...traced } = await start(['--', path, ...programArguments], { node: path, cwd: folder });
     expect(withoutPids(traced)).toEqual(withoutPids(untraced));
     expect(untraced.stdout).not.toBe('');
   });

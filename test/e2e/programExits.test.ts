@@ -7,7 +7,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
+import { byEffort } from '../support/thorough.ts';
+import { record } from './support/record.ts';
 import { commandLine, exportLinesOf, type Line, makeFolder, root, runTraced } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 const hasCompiler = ['cc', 'gcc', 'clang'].some((compiler) => spawnSync(compiler, ['--version']).status === 0);
 /** Whether the native addon has been built. */
@@ -101,10 +104,25 @@ describe('mapped recording', () => {
   });
 });
 
+/** By write mode: further exits that can flush a buffer, and further ones that cannot. */
+const soakOnly = byEffort<Readonly<Record<string, readonly string[]>>>(
+  {
+    mapped: [
+      'ends normally',
+      'has an unhandled rejection',
+      'calls process.exit',
+      'kills itself with SIGTERM',
+      'is killed by another process',
+    ],
+    buffered: ['has an unhandled rejection', 'kills itself with SIGKILL', 'aborts', 'is killed by another process', 'runs out of memory'],
+  },
+  {},
+);
+
 const cases = nodes.flatMap((node) => writeModes.map((writeMode) => ({ ...node, writeMode })));
 
 describe.each(cases)('program exits under Node $version, $writeMode recording', ({ path, writeMode }) => {
-  it.each(endings)(
+  it.each(without(endings, soakOnly[writeMode] ?? [], ({ name }) => name))(
     'the trace is readable and counts lost records if the program $name',
     async ({ source, isLastRecordWritten, code, signal, options = '' }) => {
       const folder = makeFolder();
@@ -138,7 +156,7 @@ if (isMainThread) {
   (async () => { for (let n = 0; n < ${calls}; n++) await work(n); parentPort.postMessage('worked'); for (;;) await work(0); })();
 }`,
     );
-    const ending = await runTraced(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder });
+    const ending = await record(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder });
     expect(ending.stdout).toBe('terminated with 1\n');
     const lines = exportLinesOf(ending.trace, 'trace', 'task', 'event');
     expect([lines[0].lost, lines[0].gaps]).toEqual([0, []]);

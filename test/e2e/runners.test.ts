@@ -4,10 +4,11 @@ import { describe, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
 import { checkRunner } from '../support/runners/checkRunner.ts';
 import { nodeTest, vitest } from '../support/runners/setups.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { root } from './support/runs.ts';
 
 describe('a traced test run has the same results, and records its tests and functions', () => {
-  it.each(['forks', 'vmThreads'])('with Vitest in the pool %s', (pool) => checkRunner(vitest(`--pool=${pool}`), root));
+  it.each(['forks', ...onlyThorough('vmThreads')])('with Vitest in the pool %s', (pool) => checkRunner(vitest(`--pool=${pool}`), root));
 
   it.each(nodes)('with node:test on Node $version', ({ path }) => checkRunner(nodeTest, root, path));
 });

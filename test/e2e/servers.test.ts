@@ -3,12 +3,15 @@
 import { describe, expect, it } from 'vitest';
 import { checkDevServer } from '../support/servers/checkDevServer.ts';
 import { smallServers } from '../support/servers/devServers.ts';
+import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { exportLines, root } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 describe('servers', () => {
-  it.each(smallServers)('$project answers as without the tracer, and its functions and routes are recorded across a reload', (server) =>
-    checkDevServer(server, root),
+  it.each(without(smallServers, byEffort(['fastify'], []), ({ project }) => project))(
+    '$project answers as without the tracer, and its functions and routes are recorded across a reload',
+    (server) => checkDevServer(server, root),
   );
 
   it('records the route, the outcome and the end of each request', async () => {

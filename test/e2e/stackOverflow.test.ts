@@ -2,25 +2,25 @@
 
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
 import { exportLines } from './support/runs.ts';
 
 describe('after stack overflows that the program catches', () => {
-  it.each([
-    ['full', 'mapped'],
-    ['watch', 'mapped'],
-    ['full', 'buffered'],
-  ])('the recording at level %s (%s) continues, and counts the lost records', async (level, writeMode) => {
-    const args = ['--level', level, '--write-mode', writeMode, '--', process.execPath, '--stack-size=200', 'overflow.mjs'];
-    const ending = await record(args, { node: process.execPath });
-    expect(ending).toMatchObject({ stdout: `${'RangeError\n'.repeat(7)}done\n`, code: 0 });
-    const { trace } = loadTrace(ending.trace);
-    expect(trace.header.gaps.filter((gap) => !gap.includes('--level full'))).toEqual([
-      expect.stringMatching(/\d+ records .* were lost because .* a stack overflow/),
-    ]);
-    expect(checkTrace(trace)).toEqual([]);
-    const survivors = exportLines(ending.trace).filter(({ type, name }) => type === 'task' && name === 'survivor');
-    expect(survivors.map(({ outcome }) => outcome)).toEqual(Array(14).fill('fulfilled'));
-  });
+  it.each([['full', 'mapped'], ...onlyThorough(['watch', 'mapped'], ['full', 'buffered'])])(
+    'the recording at level %s (%s) continues, and counts the lost records',
+    async (level, writeMode) => {
+      const args = ['--level', level, '--write-mode', writeMode, '--', process.execPath, '--stack-size=200', 'overflow.mjs'];
+      const ending = await record(args, { node: process.execPath });
+      expect(ending).toMatchObject({ stdout: `${'RangeError\n'.repeat(7)}done\n`, code: 0 });
+      const { trace } = loadTrace(ending.trace);
+      expect(trace.header.gaps.filter((gap) => !gap.includes('--level full'))).toEqual([
+        expect.stringMatching(/\d+ records .* were lost because .* a stack overflow/),
+      ]);
+      expect(checkTrace(trace)).toEqual([]);
+      const survivors = exportLines(ending.trace).filter(({ type, name }) => type === 'task' && name === 'survivor');
+      expect(survivors.map(({ outcome }) => outcome)).toEqual(Array(14).fill('fulfilled'));
+    },
+  );
 });

@@ -4,8 +4,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
+import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { type Ending, programs, run } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 const folder = join(programs, 'stacks');
 
@@ -31,8 +33,11 @@ function hasTimerDifference({ untraced, traced }: Pair): boolean {
   return count(untraced.stdout) !== count(traced.stdout);
 }
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(['fileErrors.cjs', 'workerStreams.mjs', 'children.mjs', 'process.mjs'], []);
+
 describe.each(nodes)('stack traces under Node $version', ({ path }) => {
-  it.each(readdirSync(folder))('the stack traces of %s are the same when traced', async (name) => {
+  it.each(without(readdirSync(folder), soakOnly))('the stack traces of %s are the same when traced', async (name) => {
     let pair = await runBoth(name, path);
     for (let tries = 1; tries < maxAttempts && hasTimerDifference(pair); tries++) pair = await runBoth(name, path);
     expect(pair.traced).toEqual(pair.untraced);

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
+import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
 import { exportLines, type Line, programs } from './support/runs.ts';
@@ -51,7 +52,7 @@ function endedWithoutNotify(lines: readonly Line[]): readonly string[] {
 }
 
 describe.each(nodes)('shared memory under Node $version', ({ path }) => {
-  it.each(['sleepers.mjs', 'lock.mjs', 'passing.mjs', 'waitAsync.mjs'])(
+  it.each(['sleepers.mjs', 'passing.mjs', 'waitAsync.mjs', ...onlyThorough('lock.mjs')])(
     'the trace has exactly the wake-ups that %s prints',
     async (program) => {
       const traced = await record([program], { node: path, cwd: folder });

@@ -5,9 +5,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { onlyThorough } from '../support/thorough.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
+import { record } from './support/record.ts';
 import { exportLinesOf, makeFolder, programs, root, run, runTraced } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 interface RealProgram {
   readonly name: string;
@@ -41,23 +43,23 @@ const morePrograms: readonly RealProgram[] = [
     threads: 3,
     transports: ['messagePort'],
   },
-  {
-    name: 'a cluster of two workers',
-    programArguments: ['cluster/main.mjs'],
-    tasks: ['handle', 'primary'],
-    processes: 3,
-    threads: 3,
-    transports: ['http'],
-  },
-  {
-    name: 'the sample of the extension',
-    programArguments: [join(root, 'media/sample/crawler.ts')],
-    tasks: ['crawlPage', 'fetchPage'],
-    processes: 2,
-    threads: 4,
-    transports: ['ipc', 'http', 'worker'],
-  },
   ...onlyThorough(
+    {
+      name: 'a cluster of two workers',
+      programArguments: ['cluster/main.mjs'],
+      tasks: ['handle', 'primary'],
+      processes: 3,
+      threads: 3,
+      transports: ['http'],
+    },
+    {
+      name: 'the sample of the extension',
+      programArguments: [join(root, 'media/sample/crawler.ts')],
+      tasks: ['crawlPage', 'fetchPage'],
+      processes: 2,
+      threads: 4,
+      transports: ['ipc', 'http', 'worker'],
+    },
     {
       name: 'a fastify server in a child process under autocannon',
       programArguments: ['fastify/main.ts'],
@@ -84,7 +86,7 @@ describe.each(allNodes)('real programs under Node $version', ({ path }) => {
   const selected = nodes.some((node) => node.path === path) ? [...realPrograms, ...morePrograms] : realPrograms;
   it.each(selected)('$name behaves the same when traced, and its trace has the expected lanes, tasks and messages', async (program) => {
     const untraced = await run(path, program.programArguments);
-    const traced = await runTraced(program.programArguments, { node: path });
+    const traced = await record(program.programArguments, { node: path });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
     expect(untraced.code).toBe(0);
 
@@ -98,11 +100,14 @@ describe.each(allNodes)('real programs under Node $version', ({ path }) => {
   });
 });
 
+/** tracer/loading/transparency.test.ts has these failures too. */
+const soakOnly = byEffort(['throws in an async function', 'throws a string', 'has a syntax error', 'imports a missing module'], []);
+
 describe.each(nodes)('programs under Node $version', ({ path }) => {
   it('a program with enums, decorators and path aliases behaves as with tsx', async () => {
     const folder = join(programs, 'decorated');
     const untraced = await run(path, [join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'], { cwd: folder });
-    const traced = await runTraced(['src/main.ts'], { node: path, cwd: folder });
+    const traced = await record(['src/main.ts'], { node: path, cwd: folder });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
     expect(untraced.stdout).toContain('total 15');
     expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
@@ -114,7 +119,7 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
     const folder = join(programs, 'decorated');
     const programArguments = [path, join(root, 'node_modules/tsx/dist/cli.mjs'), 'src/main.ts'];
     const untraced = await run(programArguments[0], programArguments.slice(1), { cwd: folder });
-    const traced = await runTraced(['--', ...programArguments], { node: path, cwd: folder });
+    const traced = await record(['--', ...programArguments], { node: path, cwd: folder });
     expect({ stdout: traced.stdout, stderr: traced.stderr, code: traced.code, signal: traced.signal }).toEqual(untraced);
     expect([...namesOf(exportLinesOf(traced.trace, 'task'), 'task', 'name')]).toEqual(
       expect.arrayContaining(['Runner.run', 'Queue.drain']),
@@ -149,7 +154,7 @@ describe.each(nodes)('programs under Node $version', ({ path }) => {
     ['never settles', 'never.mjs', 'console.log("before");\nawait new Promise(() => {});\n'],
   ];
 
-  it.each(failing)('a program that %s has the same output and exit code when traced', async (_what, name, source) => {
+  it.each(without(failing, soakOnly))('a program that %s has the same output and exit code when traced', async (_what, name, source) => {
     const folder = makeFolder();
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, name), source);

@@ -3,16 +3,21 @@
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { transportPrograms } from '../support/transportPrograms.ts';
 import { byPair, edgesOf, printedEdges } from './support/edges.ts';
 import { record } from './support/record.ts';
 import { exportLines, programs } from './support/runs.ts';
+import { without } from './support/variants.ts';
+
+/** Further programs for transports that have another one. */
+const soakOnly = byEffort(['unixMany.mjs', 'fetchBodies.mjs', 'clusterSockets.mjs', 'movedPorts.mjs'], []);
 
 /** Level `watch` records only the messages of ports, IPC channels and HTTP/1. */
-const watchPrograms = ['ports.mjs', 'ipc.mjs', 'ipc.mjs advanced', 'http.mjs'];
+const watchPrograms = ['ports.mjs', 'ipc.mjs', 'http.mjs', ...onlyThorough('ipc.mjs advanced')];
 const cases = [
-  ...transportPrograms.map((program) => [program, 'full'] as const),
+  ...without(transportPrograms, soakOnly).map((program) => [program, 'full'] as const),
   ...watchPrograms.map((program) => [program, 'watch'] as const),
 ];
 

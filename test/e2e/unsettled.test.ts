@@ -4,13 +4,18 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
+import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { programs, run } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 const folder = join(programs, 'unsettled');
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(['code.mjs', 'expression.mjs', 'iteration.mjs', 'twice.mjs', 'dynamic.mjs'], []);
+
 describe.each(nodes)('unsettled top-level await under Node $version', ({ path }) => {
-  it.each(readdirSync(folder))('%s ends the same way when traced', async (name) => {
+  it.each(without(readdirSync(folder), soakOnly))('%s ends the same way when traced', async (name) => {
     const untraced = await run(path, [name], { cwd: folder });
     const traced = await record([name], { node: path, cwd: folder });
     const { stdout, stderr, code, signal } = traced;

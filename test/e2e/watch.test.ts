@@ -17,8 +17,11 @@ const watch = ['--level', 'watch'] as const;
 /** Programs, and some of the tasks and transports that their traces contain. */
 const realPrograms: readonly (readonly [programArguments: readonly string[], tasks: readonly string[], transports: readonly string[]])[] = [
   [['piscina/main.mjs'], ['submit'], ['messagePort']],
-  [['cluster/main.mjs'], ['primary'], ['http']],
-  ...onlyThorough([['fastify/main.ts'], ['findItem'], ['http']], [['tenThousand.ts'], ['fetchRow', 'handleRow'], []]),
+  ...onlyThorough(
+    [['cluster/main.mjs'], ['primary'], ['http']],
+    [['fastify/main.ts'], ['findItem'], ['http']],
+    [['tenThousand.ts'], ['fetchRow', 'handleRow'], []],
+  ),
 ];
 
 const endings: readonly (readonly [how: string, source: string])[] = [
@@ -92,16 +95,19 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     },
   );
 
-  it.each(['mapped', 'buffered'])('records each long wait of the full level with its line and caller, in %s mode', async (mode) => {
-    const linesAt = async (level: string): Promise<readonly Line[]> =>
-      exportLines((await record(['--level', level, '--write-mode', mode, waitsFile], { node: path })).trace);
-    const [full, watched] = [await linesAt('full'), await linesAt('watch')];
-    const expected = longWaits(full);
-    expect(new Set(expected.map((text) => Number.parseInt(text, 10)))).toEqual(longLines);
-    expect(longWaits(watched)).toEqual(expected);
-    const calls = (lines: readonly Line[]): number => lines.filter((line) => line.type === 'task' && line.name === 'quick').length;
-    expect(calls(watched)).toBeLessThan(calls(full));
-  });
+  it.each(['mapped', ...onlyThorough('buffered')])(
+    'records each long wait of the full level with its line and caller, in %s mode',
+    async (mode) => {
+      const linesAt = async (level: string): Promise<readonly Line[]> =>
+        exportLines((await record(['--level', level, '--write-mode', mode, waitsFile], { node: path })).trace);
+      const [full, watched] = [await linesAt('full'), await linesAt('watch')];
+      const expected = longWaits(full);
+      expect(new Set(expected.map((text) => Number.parseInt(text, 10)))).toEqual(longLines);
+      expect(longWaits(watched)).toEqual(expected);
+      const calls = (lines: readonly Line[]): number => lines.filter((line) => line.type === 'task' && line.name === 'quick').length;
+      expect(calls(watched)).toBeLessThan(calls(full));
+    },
+  );
 
   it('records what a program waits for, although it is killed later', async () => {
     const file = join(makeFolder(), 'hangs.mjs');
@@ -125,7 +131,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   it.each([
     ['nothing else', ''],
     ['clearTimeout', 'clearTimeout(setTimeout(() => {}, 1000));'],
-    ['abort', 'new AbortController().abort();'],
+    ...onlyThorough(['abort', 'new AbortController().abort();']),
   ])('writes nothing for a turn that has short calls and %s', async (_what, statement) => {
     const file = join(makeFolder(), 'turns.mjs');
     writeFileSync(file, `let rest = 20_000;\nasync function step() {\n  ${statement}\n  if (--rest > 0) setImmediate(step);\n}\nstep();`);

@@ -1,11 +1,12 @@
 // `check` with a recorded program: its formats and its exit code.
 
-import { mkdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
 import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
+import { record as recordHere } from '../support/record.ts';
 
 const failing = `
 process.on('unhandledRejection', () => { process.exitCode = 13; });
@@ -21,7 +22,7 @@ async function record(
   source: string,
 ): Promise<{ readonly folder: string; readonly check: (...options: string[]) => Promise<ProcessResult> }> {
   const folder = makeFolder({ 'app.mjs': source });
-  await runCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
+  copyFileSync((await recordHere(['app.mjs'], { node: process.execPath, cwd: folder })).trace, join(folder, 'a.ctrace'));
   return { folder, check: (...options) => runCli(folder, 'check', 'a.ctrace', ...options) };
 }
 

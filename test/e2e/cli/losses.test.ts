@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, start, startCli } from '../../unit/cli/commandLine.ts';
 
 interface Info {
@@ -16,7 +17,7 @@ async function readInfo(folder: string): Promise<Info> {
   return JSON.parse((await runCli(folder, 'info', '--json', 'a.ctrace')).stdout) as Info;
 }
 
-describe.each(['mapped', 'buffered'])('run, with %s recording', (writeMode) => {
+describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording', (writeMode) => {
   it('records everything while the program has no free file descriptors, and after that', async () => {
     const source = `
       import { closeSync, openSync } from 'node:fs';

@@ -7,6 +7,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isRunning } from '../../../src/host/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const timeout = 120_000;
@@ -100,7 +101,8 @@ it('explores a program until it fails, and finds no failure after the fix', asyn
   expect(found).toMatch(/It fails when .*app.mjs:\d.* before .*app.mjs:\d/);
   expect(found).toMatch(/End of the output:.*Error: too late/s);
   writeFileSync(join(folder, 'app.mjs'), flakyProgram.replace('void load', 'await load'));
-  expect(await call('explore', { command: ['app.mjs'], runs: 5, timeoutSeconds: 600 })).toContain('No failure in 5 schedules');
+  const runs = byEffort(2, 5);
+  expect(await call('explore', { command: ['app.mjs'], runs, timeoutSeconds: 600 })).toContain(`No failure in ${runs} schedules`);
 });
 
 it('stops an exploration at the time limit, and says so', async () => {

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, runNode, start, startCli, traces } from '../../unit/cli/commandLine.ts';
 
 const printsSignals = `
@@ -16,9 +17,11 @@ describe('run', () => {
   it.each([
     ['an exit code', 'console.log("out"); console.error("err"); process.exitCode = 7'],
     ['an uncaught error', 'function fail() { throw new Error("no") }\nfail()'],
-    ['an unhandled rejection', 'await Promise.reject(new TypeError("no"))'],
-    ['a syntax error', 'const = 1'],
-    ['a missing import', 'import "./nowhere.mjs"'],
+    ...onlyThorough(
+      ['an unhandled rejection', 'await Promise.reject(new TypeError("no"))'],
+      ['a syntax error', 'const = 1'],
+      ['a missing import', 'import "./nowhere.mjs"'],
+    ),
     ['large output', 'process.stdout.write("0123456789abcdef".repeat(1 << 18)); for (let i = 0; i < 20000; i++) console.log(i)'],
   ])('keeps the output and the exit code of the program: %s', async (_, source) => {
     const folder = makeFolder({ 'app.mjs': source });
@@ -127,7 +130,7 @@ describe('run, with signals', () => {
     expect((await runCli(folder, 'info', join('.trace-concurrency', traces(folder)[0]))).stdout).toContain('Killed by SIGKILL');
   });
 
-  it.each(['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2'] as const)('forwards %s to the program once', async (signal) => {
+  it.each(['SIGTERM', 'SIGINT', ...onlyThorough('SIGHUP', 'SIGUSR2')] as const)('forwards %s to the program once', async (signal) => {
     const folder = makeFolder({ 'app.mjs': printsSignals });
     const running = startCli(folder, 'run', '--quiet', 'app.mjs');
     await running.output('ready');

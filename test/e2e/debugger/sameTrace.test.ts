@@ -11,7 +11,7 @@ import { waitsOf } from '../../../src/model/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace.ts';
 import { outcomes, taskKinds, waitReasons } from '../../../src/model/vocabulary.ts';
 import { nodes } from '../../support/nodes.ts';
-import { byEffort } from '../../support/thorough.ts';
+import { byEffort, onlyThorough } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import { program } from '../../unit/transform/randomProgram.ts';
 import { makeFolder, programs, run } from '../support/runs.ts';
@@ -77,7 +77,8 @@ it('a program that replaces global classes has the same trace under a debugger',
 });
 
 describe.each(nodes)('under Node $version', ({ path }) => {
-  it.each(['../fixtures/transform/order.mjs', 'rules/deadlock/nestedLimit.ts'])('%s has the same trace under a debugger', (file) =>
-    expectSameTrace(path, join(programs, file), 'full'),
+  it.each(['../fixtures/transform/order.mjs', ...onlyThorough('rules/deadlock/nestedLimit.ts')])(
+    '%s has the same trace under a debugger',
+    (file) => expectSameTrace(path, join(programs, file), 'full'),
   );
 });

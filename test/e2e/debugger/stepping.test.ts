@@ -3,7 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
 import { nodes } from '../../support/nodes.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
+import { without } from '../support/variants.ts';
 import type { Debuggee } from './debuggee.ts';
 import { type Launched, launch } from './launch.ts';
 import { type SteppingCase, steppingCases } from './steppingCases.ts';
@@ -39,8 +41,35 @@ async function stopsOf(node: string, each: SteppingCase, isTraced: boolean): Pro
   return stops;
 }
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(
+  [
+    'stepping out before an await',
+    'stepping out of an awaited synchronous call',
+    'stepping over an empty return',
+    'stepping into a returned promise',
+    'stepping over a return in try and finally',
+    'stepping over a break in for await',
+    'stepping into arrow functions',
+    'stepping into a method',
+    'stepping into Promise.all',
+    'stepping into timers and output',
+    'stepping over top-level awaits',
+    'stepping in CommonJS',
+    'stepping in a child process',
+    'breakpoints in callbacks',
+    'breakpoints in functions on one line',
+    'an uncaught exception before an await',
+    'an uncaught exception in a generator',
+    'an uncaught exception in for await',
+    'an uncaught exception in top-level code',
+    'an uncaught exception in a listener',
+  ],
+  [],
+);
+
 describe.each(nodes)('under Node $version, a traced program stops like an untraced one', ({ path }) => {
-  it.each(Object.entries(steppingCases))('for %s', async (_name, each) => {
+  it.each(without(Object.entries(steppingCases), soakOnly))('for %s', async (_name, each) => {
     const [plain, traced] = await Promise.all([stopsOf(path, each, false), stopsOf(path, each, true)]);
     expect(plain.length).toBeGreaterThan(1);
     expect(traced.join(', ')).toBe(plain.join(', '));

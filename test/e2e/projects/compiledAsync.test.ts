@@ -6,8 +6,10 @@ import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings.ts';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { byEffort, onlyThorough } from '../../support/thorough.ts';
 import { record } from '../support/record.ts';
 import { run } from '../support/runs.ts';
+import { without } from '../support/variants.ts';
 import { check, markedLine, tools, writeProject } from './project.ts';
 
 const load = createRequire(join(tools, 'index.js'));
@@ -84,7 +86,10 @@ const compilers: Readonly<Record<string, readonly [(text: string) => string, rea
   'Babel for ES5': [withBabel({ ie: '11' }), withoutClass, false],
 };
 
-it.each(Object.entries(compilers))(
+/** Further settings of compilers that have another case. */
+const soakOnly = byEffort(['TypeScript for ES2022', 'esbuild, minified', 'swc with @swc/helpers', 'swc for ES5', 'Babel for ES5'], []);
+
+it.each(without(Object.entries(compilers), soakOnly))(
   'the async functions from %s are tasks with their names and lines',
   async (name, [compile, lanes, hasRaces]) => {
     const files = { 'app.ts': source, 'app.js': compile(source) };
@@ -103,7 +108,7 @@ it.each(Object.entries(compilers))(
   },
 );
 
-it.each([withTypeScript({ target: 'es2016' }), withEsbuild({}), withSwc({ target: 'es2016' }), withBabel({ node: '6' })])(
+it.each([withTypeScript({ target: 'es2016' }), ...onlyThorough(withEsbuild({}), withSwc({ target: 'es2016' }), withBabel({ node: '6' }))])(
   'a compiled async generator is named as not instrumented (%#)',
   async (compile) => {
     const text = '\nasync function* count() { yield await 1; }\n(async () => { for await (const n of count()) console.log(n); })();';
@@ -116,11 +121,14 @@ it.each([withTypeScript({ target: 'es2016' }), withEsbuild({}), withSwc({ target
   },
 );
 
-it.each(['es2022', 'es2016', 'es5'])('the callers of an error are only lines of the source, for the target %s', async (target) => {
-  const text = `async function send() {\n  throw new Error('no'); // 2\n}\nasync function main() {\n  await send(); // 5\n}\nmain(); // 7\n`;
-  const cwd = writeProject({ 'app.js': withTypeScript({ target })(text) });
-  const [{ location, related }] = collectFindings(loadTrace((await record(['app.js'], { node, cwd })).trace).trace);
-  const places = [location!, ...related.map((each) => each.location)].map(({ file, line }) => `${basename(file)}:${line}`);
-  expect(places[0]).toBe('app.ts:2');
-  expect(places.filter((place) => !/^app\.ts:[12457]$/.test(place))).toEqual([]);
-});
+it.each(['es2016', ...onlyThorough('es2022', 'es5')])(
+  'the callers of an error are only lines of the source, for the target %s',
+  async (target) => {
+    const text = `async function send() {\n  throw new Error('no'); // 2\n}\nasync function main() {\n  await send(); // 5\n}\nmain(); // 7\n`;
+    const cwd = writeProject({ 'app.js': withTypeScript({ target })(text) });
+    const [{ location, related }] = collectFindings(loadTrace((await record(['app.js'], { node, cwd })).trace).trace);
+    const places = [location!, ...related.map((each) => each.location)].map(({ file, line }) => `${basename(file)}:${line}`);
+    expect(places[0]).toBe('app.ts:2');
+    expect(places.filter((place) => !/^app\.ts:[12457]$/.test(place))).toEqual([]);
+  },
+);

@@ -8,9 +8,10 @@ import { listAnnouncements, readAnnouncement } from '../../../src/host/auto/inbo
 import { noLimits } from '../../../src/model/launch.ts';
 import { withPreload } from '../../../src/model/nodeOptions.ts';
 import { nodes } from '../../support/nodes.ts';
-import { isThorough } from '../../support/thorough.ts';
+import { byEffort, isThorough } from '../../support/thorough.ts';
 import { record } from '../support/record.ts';
 import { commandLine, type Ending, makeFolder, root, run } from '../support/runs.ts';
+import { without } from '../support/variants.ts';
 import { check, type Files, hang, markedLine, tools, tracesIn, tsNode, tsx, writeProject } from './project.ts';
 
 const dist = join(root, 'dist');
@@ -125,6 +126,9 @@ it('after a switch from an old Node.js, a test runner that tries to import a fil
   expect(stdout).toMatch(/^ERR_UNKNOWN_FILE_EXTENSION\n4\n/);
 });
 
+/** Further modes of loaders that have another case. */
+const soakOnly = byEffort(['ts-node with type checks', '@swc-node/register for ES modules', 'tsx for CommonJS'], []);
+
 describe.each(nodes)('under Node $version', ({ path: node }) => {
   const stuck = 'async function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();';
 
@@ -157,19 +161,22 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     return { name, loader, ways: isThorough ? all : [all[index % all.length]] };
   });
 
-  it.each(cases)('$name gets the original source, and its output is instrumented: $ways', async ({ loader, ways: names }) => {
-    const [type, args, output, lack] = loader;
-    const files = filesOf(type);
-    const cwd = writeProject(files);
-    const alone = await run(node, args, { cwd });
-    expect(alone).toEqual({ stdout: expect.stringContaining(output), stderr: '', code: 0, signal: null });
-    for (const name of names) {
-      const { trace, ...traced } = await ways[name](node, args, cwd);
-      expect(traced, name).toEqual(alone);
-      const result = check(trace);
-      expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`] });
-      expect([result.missing.length > 0, result.missing.filter((text) => !lack?.test(text))], name).toEqual([lack !== undefined, []]);
-      expect(result.names, name).toEqual(expect.arrayContaining(['stuck', 'four', expect.stringMatching(/^(?:Db\.)?open$/)]));
-    }
-  });
+  it.each(without(cases, soakOnly, ({ name }) => name))(
+    '$name gets the original source, and its output is instrumented: $ways',
+    async ({ loader, ways: names }) => {
+      const [type, args, output, lack] = loader;
+      const files = filesOf(type);
+      const cwd = writeProject(files);
+      const alone = await run(node, args, { cwd });
+      expect(alone).toEqual({ stdout: expect.stringContaining(output), stderr: '', code: 0, signal: null });
+      for (const name of names) {
+        const { trace, ...traced } = await ways[name](node, args, cwd);
+        expect(traced, name).toEqual(alone);
+        const result = check(trace);
+        expect(result, name).toMatchObject({ findings: [`never-settled ${markedLine(files)}`] });
+        expect([result.missing.length > 0, result.missing.filter((text) => !lack?.test(text))], name).toEqual([lack !== undefined, []]);
+        expect(result.names, name).toEqual(expect.arrayContaining(['stuck', 'four', expect.stringMatching(/^(?:Db\.)?open$/)]));
+      }
+    },
+  );
 });

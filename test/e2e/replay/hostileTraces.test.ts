@@ -10,10 +10,10 @@ import { threadRecord, traceBytes } from '../../support/fuzz/traceBytes.ts';
 import { byEffort } from '../../support/thorough.ts';
 
 /** `npm test` reads smaller traces, in less time. */
-const scaled = (count: number): number => count * byEffort(0.4, 1);
+const scaled = (count: number): number => count / byEffort(5, 1);
 
 /** At least four times the CPU time that any of these traces needs. */
-const reader = new LimitedReader({ cpuMs: byEffort(6000, 10_000), mb: 1500 });
+const reader = new LimitedReader({ cpuMs: byEffort(5000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
 
 const file: RawRecord = ['sourceFile', '/app/app.ts', [[0, 'f', 1, 1]]];

@@ -2,6 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
+import { byEffort } from '../../support/thorough.ts';
+import { without } from '../support/variants.ts';
 import { runsUnder, type TracedRun } from './tracedProgram.ts';
 
 // Every program writes or marks `last` immediately before it ends.
@@ -55,11 +57,14 @@ function normalizeStack(text: string): string {
     .replaceAll(/Node\.js v.*/g, '');
 }
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(['sets process.exitCode', 'throws later', 'kills itself with SIGTERM', 'lets a worker run out of work'], []);
+
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runPlain, runTraced } = runsUnder(path);
 
   describe('at the end of a thread', () => {
-    for (const [name, { code, ends }] of Object.entries(exits)) {
+    for (const [name, { code, ends }] of without(Object.entries(exits), soakOnly)) {
       it.concurrent(`records everything when a program ${name}`, async () => {
         const [plain, traced] = await Promise.all([runPlain(code), runTraced(code)]);
         expect([traced.code, traced.signal, traced.stdout]).toEqual([plain.code, plain.signal, plain.stdout]);

@@ -2,6 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
+import { byEffort } from '../../support/thorough.ts';
+import { without } from '../support/variants.ts';
 import { runsUnder } from './tracedProgram.ts';
 
 // Ways to start another Node. Each runs the file `leaf`, which must be traced and must see its environment without changes of the tracer.
@@ -52,11 +54,29 @@ const scenarios: Readonly<Record<string, string>> = {
   'a child of a worker': "new Worker('require(\"node:child_process\").fork(' + JSON.stringify(f) + ')', { eval: true })",
 };
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(
+  [
+    'a worker from a file URL',
+    'a worker with empty execArgv',
+    'a worker with an empty environment',
+    'a worker that shares the environment',
+    'a fork with empty execArgv',
+    'a fork with an empty environment',
+    'a spawn',
+    'exec',
+    'execFile',
+    'spawnSync',
+    'execSync with a bare environment',
+  ],
+  [],
+);
+
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
 
   describe('with workers and child processes', () => {
-    for (const [name, code] of Object.entries(scenarios)) {
+    for (const [name, code] of without(Object.entries(scenarios), soakOnly)) {
       it.concurrent(`traces ${name} without changing its environment`, async () => {
         const run = await runTraced(`${head}\n${code};`);
         expect(run.stderr).toBe('');

@@ -4,6 +4,7 @@ import { mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
+import { onlyThorough } from '../../../support/thorough.ts';
 import { type Bundles, buildBundles, type Outcome, type Program, type Report, run, writeProgram } from './programs.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
@@ -110,7 +111,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     expect(stdout).toBe('object fetch\n1\n');
   });
 
-  it.each(['a.mts', 'a.mjs'])('compiles %s, whose only special syntax is a decorator', async (file) => {
+  it.each(['a.mjs', ...onlyThorough('a.mts')])('compiles %s, whose only special syntax is a decorator', async (file) => {
     const { stdout, stderr } = await runInstrumented(node, {
       files: {
         [file]: `const name = (value, context) => console.log(context.kind, typeof value);\n@name\nclass Empty {}\nexport { Empty };\n`,
@@ -121,7 +122,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     expect(stdout).toBe('class function\n');
   });
 
-  it.each(['a.ts', 'a.mts'])('works together with tsx: %s', async (entry) => {
+  it.each(['a.ts', ...onlyThorough('a.mts')])('works together with tsx: %s', async (entry) => {
     const program = `import { b } from './b.ts';\nenum E { X = 1 }\nasync function f(x: number): Promise<number> { await b(x); throw new Error('boom' + E.X); }\nf(1).catch((e: Error) => { console.log(e.stack, f.toString()); return f(2); });\n`;
     const files = { [entry]: program, 'b.ts': 'export async function b(x: number): Promise<number> { await null; return x; }\n' };
     const folder = writeProgram(files);

@@ -4,6 +4,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodes } from '../../../support/nodes.ts';
+import { byEffort, isThorough } from '../../../support/thorough.ts';
+import { without } from '../../support/variants.ts';
 import { type Bundles, buildBundles, type Outcome, type RunRequest, run, writeProgram } from './programs.ts';
 import { cases } from './transparencyCases.ts';
 
@@ -41,6 +43,38 @@ async function runPlain(request: PlainRun): Promise<Outcome> {
   return outcome;
 }
 
+/** Further examples of what the other cases check. */
+const soakOnly = byEffort(
+  [
+    'TypeScript without a package.json type',
+    'a fatal rejection with own properties',
+    'a fatal rejection in TypeScript',
+    'a thrown string at the top level of an ES module',
+    'a runtime error in a timer',
+    'an error in a callback of a built-in function',
+    'a syntax error in a required file',
+    'a missing required module',
+    'a missing entry point',
+    'toString of functions in TypeScript',
+    'prepareStackTrace on a subclass of Error',
+    'a rejection with undefined',
+    'a .js file that begins with an await',
+    'a .ts file that only awaits',
+  ],
+  [],
+);
+
+/** `npm test` runs these a second time, from the cache. The soak test does that for all cases. */
+const withWarmCache = [
+  'an ES module with awaits',
+  'TypeScript as CommonJS',
+  'an error stack in TypeScript',
+  'a fatal rejection',
+  'toString of many kinds of functions',
+  'source maps with --enable-source-maps',
+  'a .js file that is an ES module only by its await',
+];
+
 let bundles: Bundles;
 beforeAll(() => {
   bundles = buildBundles();
@@ -48,16 +82,16 @@ beforeAll(() => {
 afterAll(() => bundles.remove());
 
 describe.each(nodes)('the module loader, under Node $version', ({ version, path: node }) => {
-  const programs = Object.entries(cases).map(([name, program]) => {
+  const programs = without(Object.entries(cases), soakOnly).map(([name, program]) => {
     const { does = 'as without the tracer', expected = runPlain } = versionDifferences[version]?.[name] ?? {};
     return { name, does, expected, ...program };
   });
 
-  it.concurrent.each(programs)('runs $name $does', async ({ files, args, expected }) => {
+  it.concurrent.each(programs)('runs $name $does', async ({ name, files, args, expected }) => {
     const folder = writeProgram(files);
     try {
       const outcome = await expected({ node, folder, args });
-      for (const pass of ['cold', 'warm']) {
+      for (const pass of isThorough || withWarmCache.includes(name) ? ['cold', 'warm'] : ['cold']) {
         const { report, ...instrumented } = await run({ node, folder, args, bundles });
         expect({ pass, ...instrumented }).toEqual({ pass, ...outcome });
         expect(report.notes).toEqual([]);
