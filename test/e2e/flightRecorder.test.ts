@@ -106,7 +106,7 @@ describe('a program under register', () => {
     expect(await request(server, '/')).toMatchObject({ status: 200 });
   });
 
-  it.each([...onlyThorough(['a stall', '/block', 4]), ['an endless loop', '/spin', 11]])(
+  it.each<readonly [string, string, number]>([...onlyThorough(['a stall', '/block', 4]), ['an endless loop', '/spin', 11]])(
     'saves a trace with the line of %s after the start of the run has expired',
     async (_, path, line) => {
       const cwd = makeFolder(files);

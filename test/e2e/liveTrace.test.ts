@@ -13,7 +13,7 @@ import { programs } from './support/runs.ts';
 
 describe('live trace', () => {
   // With buffered recording, the records arrive in more and smaller frames.
-  it.each([
+  it.each<readonly [string, string]>([
     ['tree', 'mapped'],
     ['ports', 'mapped'],
     ['http', 'buffered'],

@@ -86,7 +86,7 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
   });
 });
 
-it.each([['full', 'mapped'], ['watch', 'buffered'], ...onlyThorough(['full', 'buffered'], ['watch', 'mapped'])])(
+it.each<readonly [string, string]>([['full', 'mapped'], ['watch', 'buffered'], ...onlyThorough(['full', 'buffered'], ['watch', 'mapped'])])(
   'a thread samples its heap and its event loop at level %s, in %s mode',
   async (level, mode) => {
     const file = join(makeFolder(), 'sleeps.mjs');

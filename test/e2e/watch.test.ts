@@ -128,7 +128,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(threads[0].unrecordedWork.reduce((sum, { ns }) => sum + ns, 0)).toBeGreaterThan(200e6);
   });
 
-  it.each([
+  it.each<readonly [string, string]>([
     ['nothing else', ''],
     ['clearTimeout', 'clearTimeout(setTimeout(() => {}, 1000));'],
     ...onlyThorough(['abort', 'new AbortController().abort();']),

@@ -14,7 +14,7 @@ const printsSignals = `
 `;
 
 describe('run', () => {
-  it.each([
+  it.each<readonly [string, string]>([
     ['an exit code', 'console.log("out"); console.error("err"); process.exitCode = 7'],
     ['an uncaught error', 'function fail() { throw new Error("no") }\nfail()'],
     ...onlyThorough(
