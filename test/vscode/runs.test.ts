@@ -104,19 +104,18 @@ describe('runs and traces', () => {
       }, 'the file in the explorer');
     });
 
-  if (isThorough)
-    it('Export in the Explorer writes a trace as NDJSON', async () => {
-      await workbench.chooseFromMenu(await workbench.findInExplorer('one.ctrace'), 'Export');
-      await workbench.page.locator('.quick-input-list', { hasText: /The file contains commands.*check it first/s }).waitFor();
-      await workbench.takeScreenshot('export');
-      await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'NDJSON' }).click();
-      await workbench.enterPath(join(workspace, 'one.ndjson'));
-      await (await workbench.waitForNotification('Exported to one.ndjson')).waitFor();
-      const [first] = readFileSync(join(workspace, 'one.ndjson'), 'utf8').split('\n');
-      expect(JSON.parse(first)).toMatchObject({ type: 'trace', lost: 0 });
-      await workbench.takeScreenshot('exported');
-      await workbench.clearNotifications();
-    });
+  it('Export in the Explorer writes a trace as NDJSON', async () => {
+    await workbench.chooseFromMenu(await workbench.findInExplorer('one.ctrace'), 'Export');
+    await workbench.page.locator('.quick-input-list', { hasText: /The file contains commands.*check it first/s }).waitFor();
+    await workbench.takeScreenshot('export');
+    await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'NDJSON' }).click();
+    await workbench.enterPath(join(workspace, 'one.ndjson'));
+    await (await workbench.waitForNotification('Exported to one.ndjson')).waitFor();
+    const [first] = readFileSync(join(workspace, 'one.ndjson'), 'utf8').split('\n');
+    expect(JSON.parse(first)).toMatchObject({ type: 'trace', lost: 0 });
+    await workbench.takeScreenshot('exported');
+    await workbench.clearNotifications();
+  });
 
   it('the export button of the timeline editor writes an HTML file', async () => {
     await closeEditors(workbench);

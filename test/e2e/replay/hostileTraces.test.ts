@@ -13,7 +13,7 @@ import { byEffort } from '../../support/thorough.ts';
 const scaled = (count: number): number => count / byEffort(5, 1);
 
 /** At least four times the CPU time that any of these traces needs. */
-const reader = new LimitedReader({ cpuMs: byEffort(5000, 10_000), mb: 1500 });
+const reader = new LimitedReader({ cpuMs: byEffort(3000, 10_000), mb: 1500 });
 afterAll(() => reader.close());
 
 const file: RawRecord = ['sourceFile', '/app/app.ts', [[0, 'f', 1, 1]]];
