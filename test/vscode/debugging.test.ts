@@ -20,6 +20,8 @@ useSharedWorkbench(async (shared) => {
   workbench = shared;
   copyFileSync(join(root, 'test/fixtures/debugged.ts'), join(workspace, 'debugged.ts'));
   writeFileSync(join(workspace, 'short.js'), 'async function short() {\n  debugger;\n}\nshort();\n');
+  // VS Code opens the Debug Console by itself only for the first session of a window.
+  await configure(workbench, { 'debug.internalConsoleOptions': 'openOnSessionStart' });
   await workbench.open('debugged.ts');
 });
 

@@ -11,14 +11,16 @@ for (const stream of [process.stdin, process.stdout, process.stderr]) {
 }
 console.log(Object.keys(process.report), process.features.typescript, Object.keys(process.memoryUsage()), process.allowedNodeEnvironmentFlags.has('--require'));
 console.log(process.mainModule, process.exitCode, process.uptime() > 0, process.config === process.config, process.getMaxListeners());
+const handled = Promise.withResolvers();
 process.on('SIGUSR2', (signal, number) => {
   console.log(signal, number, process.listenerCount('SIGUSR2'));
   process.removeAllListeners('SIGUSR2');
   process.stdin.unref?.();
+  handled.resolve();
 });
 const keep = setInterval(() => {}, 1000);
 process.kill(process.pid, 'SIGUSR2');
-await new Promise((done) => setTimeout(done, 30));
+await handled.promise;
 clearInterval(keep);
 for (const [name, code] of Object.entries({
   exit: 'process.on("exit", (code) => { console.log("exit", code); process.exitCode = 9; }); process.exit(4)',
