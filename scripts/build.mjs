@@ -10,6 +10,7 @@ import { packTemplates } from './packTemplates.mjs';
 const bundles = {
   cli: 'src/cli/start.ts',
   commandLine: 'src/cli/main.ts',
+  mcpServer: 'src/cli/tools/mcpServer.ts',
   preload: 'src/tracer/preload.ts',
   scheduler: 'src/scheduler/preload.ts',
   tracer: 'src/tracer/startTracing.ts',

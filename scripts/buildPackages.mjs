@@ -6,7 +6,15 @@ import { join } from 'node:path';
 import { npmEnvironment } from './npmEnvironment.mjs';
 
 /** The bundler, and what it bundles. */
-const buildPackages = ['esbuild', '@babel/parser', 'typescript6', 'get-tsconfig', 'resolve-pkg-maps', 'chart.js'];
+const buildPackages = [
+  'esbuild',
+  '@babel/parser',
+  'typescript6',
+  'get-tsconfig',
+  'resolve-pkg-maps',
+  'chart.js',
+  '@modelcontextprotocol/server',
+];
 const staging = 'build/packages';
 
 /** They get the versions and checksums of package-lock.json. */

@@ -3,17 +3,20 @@
 import { timeOfEvidence } from '../analysis/evidenceTime.ts';
 import type { Finding, Severity } from '../analysis/finding.ts';
 import { collectFindings } from '../analysis/findings.ts';
+import type { LongWait } from '../analysis/hangs/longWait.ts';
+import { findLongWaits } from '../analysis/hangs/longWaits.ts';
 import { criticalPath } from '../analysis/path/criticalPath.ts';
 import { endsArbitrarily } from '../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../analysis/path/predictions.ts';
+import { type FailedRequests, findFailedRequests } from '../analysis/requests/failedRequests.ts';
 import { evidenceId } from '../interchange/evidenceId.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { OlderLayout, RunExcerpt } from '../model/launch.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { formatDuration } from '../text/format.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
 import { translateText } from '../text/translate.ts';
 import { describeOutcome } from './outcome.ts';
 import { missingTexts } from './summaryText.ts';
@@ -27,6 +30,10 @@ export interface CheckReport {
   readonly outcome: string;
   /** The most important first. */
   readonly findings: readonly ReportedFinding[];
+  /** The requests that a server answered with an error, by route and status. The most frequent first. */
+  readonly failedRequests: readonly FailedRequests[];
+  /** Only if the program is running: what has waited unusually long, the most suspicious first. */
+  readonly waiting?: readonly ReportedWait[];
   /** Empty if unknown, in a trace that was saved while the program ran, and in a part of the run of a server. */
   readonly criticalPath: readonly ReportedStep[];
   /** How much earlier the run would end if the waits at a line were half as long. */
@@ -52,6 +59,16 @@ export interface ReportedFinding {
   readonly suggestion: string | null;
 }
 
+export interface ReportedWait {
+  readonly message: string;
+  readonly place: SourceLocation | null;
+  readonly count: number;
+  /** Of the oldest. */
+  readonly ns: Nanoseconds;
+  /** Whether it looks like a consumer, a long poll or the life of a server. */
+  readonly mayBeIdle: boolean;
+}
+
 export interface ReportedStep {
   readonly what: PathPart['what'];
   readonly name: string;
@@ -66,8 +83,16 @@ const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
 };
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
-export function withoutFindings({ missing }: CheckReport): string {
-  return missing.length === 0 ? 'No findings' : 'No findings in the checked part';
+export function withoutFindings({ missing, waiting, failedRequests }: CheckReport): string {
+  if (failedRequests.length > 0) return 'No findings that explain the failed requests';
+  if (missing.length > 0) return 'No findings in the checked part';
+  return waiting === undefined ? 'No findings' : 'No findings so far';
+}
+
+/** `2 requests to GET /cart failed with HTTP 500` */
+export function failedRequestsText({ route, status, count }: FailedRequests): string {
+  const requests = count === 1 ? '1 request' : `${formatCount(count)} requests`;
+  return route === '' ? `${requests} failed without a record of the route` : `${requests} to ${route} failed${status && ` with ${status}`}`;
 }
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
@@ -80,6 +105,8 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     headline: findings[0]?.message ?? outcome,
     outcome,
     findings,
+    failedRequests: findFailedRequests(trace),
+    ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
     whatIf: predictLongestWaits(trace, path),
     missing: [
@@ -89,6 +116,10 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
       ...(trace.header.convertedFrom === undefined ? [] : [olderLayoutTexts[trace.header.convertedFrom]]),
     ],
   };
+}
+
+function reportWait({ message, location, count, ns, mayBeIdle }: LongWait): ReportedWait {
+  return { message: translateText(message), place: location, count, ns: Math.round(ns), mayBeIdle };
 }
 
 export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {

@@ -1,6 +1,7 @@
 // Checks a run of any length, one excerpt at a time.
 
 import { compareRank } from '../analysis/findings.ts';
+import { type FailedRequests, findFailedRequests } from '../analysis/requests/failedRequests.ts';
 import { divideRun, excerptOf } from '../model/excerpt.ts';
 import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { Trace } from '../model/trace.ts';
@@ -19,14 +20,18 @@ export function checkRun(
   const parts = chooseParts(run, maxRecords);
   const earlier = parts.slice(0, -1).map((part) => {
     const trace = load(part);
-    return { findings: reportFindings(trace), missing: missingTexts(trace.header) };
+    return { findings: reportFindings(trace), missing: missingTexts(trace.header), failedRequests: findFailedRequests(trace) };
   });
   const trace = load(parts.at(-1)!);
   const last = createCheckReport(trace, run.damage, parts[0]!.manifest.excerpt?.fromNs);
   if (earlier.length === 0) return { report: last, trace };
   const findings = mergeFindings([...earlier.map((part) => part.findings), reportFindings(trace)]);
   return {
-    report: { ...withFindings(last, findings), missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))] },
+    report: {
+      ...withFindings(last, findings),
+      failedRequests: mergeFailures([...earlier, last].flatMap((part) => part.failedRequests)),
+      missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))],
+    },
     trace,
   };
 }
@@ -53,4 +58,13 @@ function mergeFindings(parts: readonly ReadonlyMap<string, ReportedFinding>[]): 
     if (known === undefined || (compareRank(finding, known) || known.count - finding.count) < 0) merged.set(id, finding);
   }
   return [...merged.values()].sort(compareRank);
+}
+
+/** Like findings, each has the count of the excerpt in which it is most frequent. */
+function mergeFailures(all: readonly FailedRequests[]): readonly FailedRequests[] {
+  const groups = Map.groupBy(
+    all.toSorted((a, b) => b.count - a.count),
+    ({ route, status }) => `${status} ${route}`,
+  );
+  return Array.from(groups.values(), (alike) => alike[0]!);
 }

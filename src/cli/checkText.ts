@@ -2,7 +2,7 @@
 
 import type { Prediction } from '../analysis/path/predictions.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
-import { type CheckReport, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
 import { printable } from './printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from './style.ts';
@@ -24,10 +24,28 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
     ...(findings.length === 0
       ? [...outcomeLines, '', withoutFindings(report)]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
+    ...(report.failedRequests.length === 0 ? [] : ['', ...failedRequestLines(report, maxSteps, style)]),
+    ...waitingSection(report, false, style),
+    ...waitingSection(report, true, style),
     ...pathSection(criticalPath, style),
     ...whatIfSection(report, style),
     ...missingSection(missing, style),
   ];
+}
+
+export function failedRequestLines({ failedRequests }: CheckReport, max: number, { colors, width }: TextStyle): readonly string[] {
+  const rest = failedRequests.length - max;
+  return [
+    ...failedRequests.slice(0, max).flatMap((each) => wrap(`${printable(failedRequestsText(each))}.`, width)),
+    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more kinds of failed requests`)] : []),
+  ];
+}
+
+function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors, width }: TextStyle): readonly string[] {
+  const lines = waiting.flatMap(({ message, mayBeIdle }) => (mayBeIdle === isIdle ? wrap(printable(message), width - indent.length) : []));
+  return lines.length === 0
+    ? []
+    : ['', colors.heading(`${indent}${isIdle ? 'Probably idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];
 }
 
 function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {

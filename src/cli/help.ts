@@ -130,13 +130,15 @@ ${explainTrace}
   --json   Print the summary as one line of JSON
 `;
 
-export const checkHelp: string = `Usage: trace-concurrency check TRACE [--json|--sarif|--markdown]
+export const checkHelp: string = `Usage: trace-concurrency check TRACE|PID [--json|--sarif|--markdown]
 
 Reports the problems that the trace proves, the most important first: errors,
 deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).
 Also shows the critical path: the steps that determined how long the run took.
 
 ${explainTrace}
+PID is a process of a program that is being recorded. The program continues, and
+the report also lists what has been waiting unusually long.
 
   --json       Print one JSON object
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning

@@ -2,7 +2,7 @@
 
 import { baseName } from '../model/sourceLocation.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
-import { type CheckReport, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { predictionText } from './checkText.ts';
 import { joinBlocks, markdownPlace, markdownText, section } from './markdownText.ts';
 import { estimateTokens, fitList } from './tokenBudget.ts';
@@ -18,7 +18,19 @@ export interface MarkdownPage {
 
 const firstPage: MarkdownPage = { maxTokens: 2000, offset: 0, describeNext: () => '`trace-concurrency check` lists all.' };
 /** In tokens. Together they leave room for at least one finding. */
-const limits = { command: 80, outcome: 200, missing: 280, gap: 200, message: 280, suggestion: 180, related: 340, name: 140, minPath: 80 };
+const limits = {
+  command: 80,
+  outcome: 200,
+  missing: 280,
+  waiting: 200,
+  failed: 120,
+  gap: 200,
+  message: 280,
+  suggestion: 180,
+  related: 340,
+  name: 140,
+  minPath: 80,
+};
 const maxIds = 2;
 const maxSteps = 5;
 
@@ -26,7 +38,7 @@ const maxSteps = 5;
 export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
   const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
   const outcome = markdownText(report.outcome, limits.outcome);
-  const missing = missingList(report.missing);
+  const missing = joinBlocks(failedList(report), waitingList(report), missingList(report.missing));
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
   const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
   const main = joinBlocks(title, outcome, findings, missing);
@@ -36,6 +48,21 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     .join('');
   const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
   return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
+}
+
+function failedList({ failedRequests }: CheckReport): string {
+  return section(
+    'Failed requests',
+    fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`),
+  );
+}
+
+function waitingList({ waiting = [] }: CheckReport): string {
+  const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle);
+  return section(
+    'Waiting now',
+    fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`),
+  );
 }
 
 export function missingList(missing: readonly string[]): string {

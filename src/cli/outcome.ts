@@ -15,6 +15,7 @@ const minPart = 1 / 10;
 export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
   const { ended, durationNs, trigger } = header;
   if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
+  if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
   const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;

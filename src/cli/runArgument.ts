@@ -18,13 +18,17 @@ export function runArgument(positionals: readonly string[]): NamedRun {
   const [name, ...more] = positionals;
   if (name === undefined || more.length > 0)
     throw new UsageError(`expected the folder of a run or a process id, found ${more.length > 0 ? positionals.join(' ') : 'nothing'}`);
-  const folder = /^\d{1,9}$/.test(name) && !existsSync(name) ? findRunOfProcess(Number(name), process.cwd()) : name;
+  const folder = isProcessId(name) ? findRunOfProcess(Number(name), process.cwd()) : name;
   if (folder === null)
     throw new HostError(
       'INPUT_MISSING',
       `process ${name}: expected a recorded process of this user, found none; pass the folder of the run instead`,
     );
   return { folder, manifest: inRun(folder, readManifest) };
+}
+
+export function isProcessId(argument: string): boolean {
+  return /^\d{1,9}$/.test(argument) && !existsSync(argument);
 }
 
 /** Applies `change` to a run in progress. @throws like {@link runArgument}, also if the run has ended */

@@ -11,6 +11,7 @@ import { countRecords, type RecordedRun } from '../model/recordedRun.ts';
 import type { TraceHeader } from '../model/trace.ts';
 import { formatBytes, formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, createCheckReport } from './checkReport.ts';
+import { failedRequestLines } from './checkText.ts';
 import { findingLines } from './findingLines.ts';
 import { endOf } from './outcome.ts';
 import { printable } from './printable.ts';
@@ -27,6 +28,7 @@ const maxFindings = 5;
 const otherLines = 17;
 const minFindings = 3;
 const maxMissing = 2;
+const maxFailedRoutes = 2;
 
 export type RunWithTrace = PackedRun & { readonly trace: string };
 
@@ -70,6 +72,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
       : []),
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
+    ...failedRequestLines(report, maxFailedRoutes, style),
     ...missingSection(missingTexts({ ...header, gaps }), showPath(result.trace), style),
     ...fileLines(result, page, style),
   ];

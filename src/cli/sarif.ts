@@ -37,15 +37,16 @@ export function sarifLog({ findings, missing }: CheckReport, context: SarifConte
 }
 
 function notificationOf(missing: string): object {
-  return { level: 'warning', message: { text: `Missing from the trace: ${missing}` } };
+  return { level: 'warning', message: { text: `Missing from the trace: ${plainText(missing)}` } };
 }
 
 function describeRule({ name, question, help, severity }: (typeof rules)[number]): object {
   return {
     id: name,
     shortDescription: { text: question },
-    fullDescription: { text: help },
-    help: { text: help },
+    // Code scanning allows 1,000 characters here.
+    fullDescription: { text: withoutPlaceholders(help.split('\n\n', 1)[0]!) },
+    help: { text: withoutPlaceholders(help), markdown: withoutPlaceholders(help) },
     defaultConfiguration: { level: levels[severity] },
   };
 }
@@ -53,19 +54,32 @@ function describeRule({ name, question, help, severity }: (typeof rules)[number]
 function resultOf(finding: ReportedFinding, context: SarifContext, counts: Map<string, number>): object {
   const { rule, severity, message, suggestion, related } = finding;
   const place = finding.place ?? context.program;
+  // Code scanning shows only the related locations that the message links to.
+  const links = related.map((each, index) => `[${plainText(each.message)}](${index + 1})`);
   return {
     ruleId: rule,
     ruleIndex: rules.findIndex(({ name }) => name === rule),
     level: levels[severity],
-    message: { text: suggestion === null ? message : `${message} ${suggestion}` },
+    message: { text: [plainText(suggestion === null ? message : `${message} ${suggestion}`), ...links].join('\n') },
     locations: [{ physicalLocation: physicalLocation(place, context) }],
     relatedLocations: related.map((each, index) => ({
       id: index + 1,
-      message: { text: each.message },
+      message: { text: plainText(each.message) },
       physicalLocation: physicalLocation(each.place, context),
     })),
-    partialFingerprints: { primaryLocationLineHash: fingerprint(`${rule} ${context.uriOf(place.file)} ${message}`, counts) },
+    // The upload to code scanning adds `primaryLocationLineHash`, and warns about any other value.
+    partialFingerprints: { 'finding/v1': fingerprint(`${rule} ${context.uriOf(place.file)} ${message}`, counts) },
   };
+}
+
+/** Section 3.11.5. */
+function withoutPlaceholders(text: string): string {
+  return text.replaceAll(/[{}]/g, '$&$&');
+}
+
+/** Section 3.11.6: a name of the program must not become a link. */
+function plainText(text: string): string {
+  return withoutPlaceholders(text).replaceAll(/[\\[\]]/g, '\\$&');
 }
 
 function physicalLocation({ file, line, column }: SourceLocation, { uriOf }: SarifContext): object {

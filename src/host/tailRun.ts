@@ -3,13 +3,15 @@
 import { type FSWatcher, statSync, watch } from 'node:fs';
 import { basename } from 'node:path';
 import { TraceFormatError } from '../model/errors.ts';
-import { manifestFileName, parseSegmentFileName, type RunManifest, segmentFileName } from '../model/launch.ts';
+import { manifestFileName, type Present, parseSegmentFileName, type RunManifest, segmentFileName } from '../model/launch.ts';
 import { convertFrames } from '../model/olderLayouts/convert.ts';
 import type { Frame } from '../model/segment.ts';
 import { describeSystemError } from './errors.ts';
+import { readPresent } from './present.ts';
 import { readManifest } from './readRecordedRun.ts';
 import { listSegments } from './runFolder.ts';
 import { SegmentTail } from './segmentTail.ts';
+import { valueOrNull } from './valueOrNull.ts';
 import { liveWriters } from './writers.ts';
 
 /** The manifest is reported first and the end last. The frames of a thread are reported in the order in which they were written. */
@@ -17,6 +19,8 @@ export type RunUpdate =
   | { readonly kind: 'manifest'; readonly manifest: RunManifest }
   /** `segment`: file name of the first segment of the thread. */
   | { readonly kind: 'frames'; readonly segment: string; readonly frames: readonly Frame[] }
+  /** The program was running at this time, and all frames that it had written by then have been reported. */
+  | { readonly kind: 'present'; readonly present: Present }
   /** The rest of the segment can't be read. */
   | { readonly kind: 'damaged'; readonly segment: string; readonly why: string }
   | {
@@ -43,6 +47,7 @@ const maxReadBytes = 4 << 20;
 /** After this time without new records, checks whether the run was abandoned. */
 const abandonedAfterMs = 4000;
 const writerCheckIntervalMs = 1000;
+const presentIntervalMs = 250;
 
 /**
  * Reports the contents of the folder and everything that is added until the run ends. Never throws; errors are reported as updates.
@@ -71,6 +76,9 @@ class RunTail {
   #nextPollMs = 0;
   #lastWriteMs = performance.now();
   #lastWriterCheckMs = 0;
+  #nextPresentMs = 0;
+  /** Whether the program runs on this machine, whose clock is then that of the trace. */
+  #isLocal = false;
   #stopped = false;
 
   constructor(folder: string, onUpdate: (update: RunUpdate) => void) {
@@ -112,9 +120,11 @@ class RunTail {
 
   #poll(): void {
     const gone = !this.#readFolder();
+    const present = gone ? null : this.#readPresent();
     const unread = this.#readSegments();
     if (this.#stopped) return;
     if (unread > 0) return this.#schedulePoll(0);
+    if (present !== null) this.#onUpdate({ kind: 'present', present });
     if (this.#manifest === null) {
       if (gone) this.#end('unreadable', `${this.#folder}: expected the folder of a run`);
       // The launcher writes the manifest right after it has created the folder.
@@ -127,6 +137,15 @@ class RunTail {
     else if (gone) this.#end('gone');
     else if (this.#isAbandoned()) this.#end('abandoned');
     else this.#schedulePoll(performance.now() - this.#lastWriteMs < pollIntervalMs ? minPollDelayMs : pollIntervalMs);
+  }
+
+  /** To be called before the segments are read. Null unless an update is due. */
+  #readPresent(): Present | null {
+    const [manifest, nowMs] = [this.#manifest, performance.now()];
+    if (manifest === null || manifest.ended !== undefined || this.#segments.size === 0 || nowMs < this.#nextPresentMs) return null;
+    this.#isLocal ||= liveWriters(this.#folder).length > 0;
+    this.#nextPresentMs = nowMs + (this.#isLocal ? presentIntervalMs : writerCheckIntervalMs);
+    return this.#isLocal ? valueOrNull(() => readPresent(this.#folder, manifest)) : null;
   }
 
   /** Reads the manifest if it has changed, and opens new segments. Returns false if the folder no longer exists. */

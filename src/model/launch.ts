@@ -156,6 +156,9 @@ export interface RunManifest {
   readonly convertedFrom?: OlderLayout;
 }
 
+/** What a reader knows about a running program beyond its records. */
+export type Present = Required<Pick<RunManifest, 'savedNs' | 'endlessStalls'>>;
+
 /** `first`: the first layout of format 1. */
 export type OlderLayout = 'first';
 

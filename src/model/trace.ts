@@ -52,7 +52,7 @@ export interface Trace {
   readonly messages: MessageTable;
   readonly spans: SpanTable;
   readonly observations: ObservationTable;
-  /** Empty while the program runs. */
+  /** Empty unless the trace reaches the end of the run, or the present. */
   readonly pendingPromises: PendingPromiseTable;
   readonly counters: CounterTable;
 }
@@ -86,6 +86,8 @@ export interface TraceHeader {
   readonly sampler: SamplerDescription | null;
   /** How the program ended; null while it runs, or if the launcher was killed. */
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
+  /** Set if the program was seen to run at the end of the trace, and nothing later was recorded yet. */
+  readonly isRunning?: true;
   /** Absent if there are none. */
   readonly endlessStalls?: readonly EndlessStall[];
   /** The event that saved the trace. The run continued after it, unless `ended` is set. */

@@ -1,8 +1,9 @@
 // How often to request the findings of a live trace. Each analysis covers everything recorded so far.
 
-const minPauseMs = 2000;
+/** Short enough to report a deadlock within 2 s. */
+const minPauseMs = 400;
 const maxPauseMs = 60_000;
-const pauseFactor = 50;
+const pauseFactor = 10;
 
 /** The minimum time until the next analysis, after one that took `durationMs`. */
 export function pauseAfterAnalysis(durationMs: number): number {

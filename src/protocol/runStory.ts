@@ -1,6 +1,7 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
 import type { Finding } from '../analysis/finding.ts';
+import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { TimeRange } from '../model/excerpt.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -21,8 +22,12 @@ export interface RunStory extends RangeStory {
   readonly noFindings: string;
   /** The first sentences about what is missing from the trace, such as code that was not instrumented. Problems may be missing too. */
   readonly missing: readonly string[];
-  /** Whether the run or a request failed, which may have no finding. */
-  readonly hasFailures: boolean;
+  /** Whether the trace shows that a run without findings had no problems: it is complete, and has ended without a failure. */
+  readonly isAllClear: boolean;
+  /** False if the program is running, so that a newer story will follow. */
+  readonly isFinal: boolean;
+  /** Empty unless the program is running. */
+  readonly waiting: readonly LongWait[];
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
   readonly program: readonly BandSegment[];
   readonly path: readonly BandSegment[];

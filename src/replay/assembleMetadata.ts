@@ -175,6 +175,10 @@ function isComplete({ replay, damage, cutBytes }: KnownThread): boolean {
   return replay.ended !== null && damage === null && cutBytes === 0 && !replay.gaps.hasAny;
 }
 
+function isRunning({ ended, savedNs, trigger, excerpt }: RunManifest): boolean {
+  return ended === undefined && (savedNs ?? trigger) !== undefined && excerpt?.toNs === excerpt?.runNs;
+}
+
 function describeRun(
   manifest: RunManifest,
   threads: readonly KnownThread[],
@@ -192,6 +196,7 @@ function describeRun(
     level: combineLevels(threads.map(({ replay }) => replay.levels)),
     machine: manifest.machine,
     ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
+    ...(isRunning(manifest) && { isRunning: true }),
     ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
     ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
     excerpt: manifest.excerpt ?? null,

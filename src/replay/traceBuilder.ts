@@ -74,6 +74,8 @@ export class TraceBuilder {
     if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
     const { order, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
+    let pending = header.ended === null && !header.isRunning ? noPendingPromises : undefined;
+    const findPending = (): Trace['pendingPromises'] => assemblePendingPromises(parts, tables, this.#waitingTasks());
     this.#last = {
       header,
       strings: texts.strings,
@@ -83,7 +85,11 @@ export class TraceBuilder {
       threads,
       ...tables,
       ...derived,
-      pendingPromises: header.ended === null ? noPendingPromises : assemblePendingPromises(parts, tables, this.#waitingTasks()),
+      // It takes O(promises), and most snapshots of a live trace are not analyzed.
+      get pendingPromises() {
+        pending ??= findPending();
+        return pending;
+      },
     };
     return this.#last;
   }

@@ -63,6 +63,7 @@ export function installFailureMarks(
       guarded(() => recordFailure('unhandledRejection', reason));
       guarded(() => handlers.onUnhandledRejection(reason));
     },
+    onExiting: () => guarded(() => recorder.endLastTurn()),
     onSignal: (name) => guarded(() => recorder.mark(codeOf(markKinds, 'signal'), name)),
   };
   installProcessEmit(events, registerPatch);

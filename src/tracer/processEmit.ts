@@ -33,6 +33,8 @@ export interface ProcessEvents {
   needsIdleEvent(): boolean;
   /** The event loop is empty, and the program has no `beforeExit` listener that could schedule more work. */
   onIdle(): void;
+  /** Called once, before the `exit` listeners. */
+  onExiting(): void;
   /** All `exit` listeners have run, and no more user code will. Not called after `process.exit`. */
   onExited(code: unknown): void;
   /** Called before the program's own `unhandledRejection` listeners. Without any, the rejection becomes an uncaught exception instead. */
@@ -50,12 +52,15 @@ export interface ProcessEvents {
 export function installProcessEmit(events: ProcessEvents, registerPatch: RegisterPatch): void {
   const isReadForSignal = watchSignalListening(registerPatch);
   let current = internals.emit;
+  let wasExiting = false;
   Object.defineProperty(Object.getPrototypeOf(process), 'emit', {
     configurable: true,
     enumerable: true, // as the property that it hides
     get: () => {
       if (isReadForSignal()) return withSignalEvent(current, events);
       if (isExiting()) {
+        if (!wasExiting) events.onExiting();
+        wasExiting = true;
         if (!isReadByNative()) return current;
         isFinished = true;
         return withExitedEvent(current, events);

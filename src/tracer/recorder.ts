@@ -28,6 +28,8 @@ export class Recorder extends TaskRecorder {
   isSuppressed = false;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */
   requestFlush: (isUrgent?: boolean) => void = () => {};
+  /** Records the stall of the last turn of the event loop, which no further turn ends. */
+  endLastTurn: () => void = () => {};
   /** Called before the last record. */
   beforeEnd: () => void = () => {};
   /**

@@ -53,6 +53,11 @@ export class StallDetector {
     if (blockedNs > stallNs) this.record(time, start, blockedNs);
   }
 
+  endTurn(): void {
+    const time = this.#recorder.clock.read();
+    this.startTurn(time, time);
+  }
+
   /** Starts a turn after a time in which the turns were not reported. */
   restart(time: number): void {
     this.#start = 0;

@@ -93,6 +93,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     hasProgramHooks: () => loading?.hasProgramHooks() !== false,
   });
   const stallDetector = new StallDetector(recorder);
+  recorder.endLastTurn = () => stallDetector.endTurn();
   const resources = new RecordedResources(recorder, stallDetector);
   resources.own.hideTimer(timeout);
   const promises = new Promises(recorder, stallDetector);

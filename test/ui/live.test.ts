@@ -70,7 +70,8 @@ describe('live timeline', () => {
         } else if (update.kind === 'frames') {
           firstFlushAtMs ||= Date.now();
           live?.push(update.segment, update.frames);
-        } else if (update.kind === 'end') {
+        } else if (update.kind === 'present') live?.observe(update.present);
+        else if (update.kind === 'end') {
           if (update.how === 'gone') live?.endAs(readRecordedRun(trace));
           else if (update.manifest !== null) live?.end(update.manifest, update.cut);
         }

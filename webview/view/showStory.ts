@@ -22,9 +22,11 @@ export function showStory(context: ViewContext, { side: { pages }, commands }: V
   const card = element('div', { class: 'current-finding', 'aria-live': 'polite' });
   pages.selection.before(card);
   updatePage(pages.run, ...runPage(null, actions, null));
+  // Replacing a button while it is pressed would lose the click. The next update of a live trace follows soon.
+  const isPressed = (): boolean => store.get().story?.isFinal === false && pages.run.matches(':active');
   store.subscribe((now, before) => {
     const { story, detail } = now;
-    if (story !== before.story) updatePage(pages.run, ...runPage(story, actions, hint()));
+    if (story !== before.story && !isPressed()) updatePage(pages.run, ...runPage(story, actions, hint()));
     if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
     if (story === null || detail !== null || story.findingCount === before.story?.findingCount) return;
     announcer.announce(

@@ -9,7 +9,7 @@ import { testEndsOf } from './testEnds.ts';
 
 export interface Stop {
   readonly thread: ThreadIndex;
-  /** Why the process should have ended by itself; null if it may be meant to run on. */
+  /** Why the process should have ended by itself; null if it may be meant to run on. A server that is stopped is no `Stop`. */
   readonly overdue: 'tests' | 'signal' | null;
   /** At least one. */
   readonly handles: readonly OpenHandle[];
@@ -51,7 +51,8 @@ function stopOf(trace: Trace, thread: ThreadIndex): Stop | null {
   if (overdue === null && exitCode !== null) return null;
   const atNs = overdue === 'signal' ? endNs : (signals[0] ?? endNs);
   const handles = handlesOpenDuring(trace, thread, atNs - settleNs, atNs);
-  return handles.length === 0 ? null : { thread, overdue, handles };
+  const isServing = overdue === null && handles.some(({ kind }) => kind === 'server');
+  return handles.length === 0 || isServing ? null : { thread, overdue, handles };
 }
 
 function handledSignals({ events, strings }: Trace, { eventRanges }: Thread): readonly Nanoseconds[] {

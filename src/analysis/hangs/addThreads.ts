@@ -3,6 +3,7 @@
 import type { ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
+import { isStillRunning } from '../traceEnd.ts';
 import { awaitedEventOf, isLooping } from './describeWaits.ts';
 import { isOverdue } from './overdue.ts';
 import { NodeSet, reachable } from './reachable.ts';
@@ -16,7 +17,8 @@ export const sameEndNs: number = 2e9;
 export function addThreads(trace: Trace, graph: WaitGraph): void {
   const { threads, header } = trace;
   if (threads.length < 2) return;
-  const alive = [...threads.keys()].filter((at) => !threads[at].isFinished && header.durationNs - threads[at].endNs < sameEndNs);
+  const endedWithRun = (at: ThreadIndex): boolean => !threads[at].isFinished && header.durationNs - threads[at].endNs < sameEndNs;
+  const alive = [...threads.keys()].filter((at) => (header.isRunning ? isStillRunning(trace, at) : endedWithRun(at)));
   if (alive.length < 2) return;
   const blocked = findBlocked(trace, graph, alive);
   const outside = graph.add(0);

@@ -4,6 +4,7 @@ import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
+import { seenUntil } from '../traceEnd.ts';
 import { awaitedEventOf, nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 import { threadStatesOf } from './threadStates.ts';
@@ -24,7 +25,7 @@ export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
     const thread = tasks.thread[task];
     if (!unread.has(thread) || !isStreamWrite(trace, task)) continue;
     // The write fails if only the parent is stopped.
-    const blockedNs = (tasks.settledNs.at(task) || threads[thread].endNs) - tasks.createdNs.at(task);
+    const blockedNs = (tasks.settledNs.at(task) || seenUntil(trace, thread)) - tasks.createdNs.at(task);
     const parent = parents.get(threads[thread].creator)?.at(-1);
     if (parent === undefined || blockedNs < longWaitNs || threadStatesOf(trace)[graph.threadOf(parent)].hasOwnWork) continue;
     const write = graph.add(thread, task, tasks.lastWait[task]);

@@ -88,7 +88,8 @@ function describeMissedEvent(
   { name, related }: Found,
 ): Partial<Found> | null {
   // A consumer that waits for its next job has not listened during the last one.
-  if (event === '' || promise === null || (ending === 'stopped' && isLooping(waitGraphOf(trace), waiting[0]))) return null;
+  if (event === '' || promise === null || ((ending === 'stopped' || ending === 'running') && isLooping(waitGraphOf(trace), waiting[0])))
+    return null;
   const { source, timeNs } = trace.observations;
   const [emitted, listened] = missedByTask(trace).get(promise.creator)?.slice(-2) ?? [];
   if (listened === undefined || nameOfSource(trace, source[listened]) !== event || timeNs.at(listened) < promise.createdNs) return null;

@@ -7,6 +7,7 @@ import { type TranslatableText, translatableText } from '../../model/translatabl
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Evidence, findingId, type Severity } from '../finding.ts';
 import type { Found } from '../rule.ts';
+import { isStillRunning } from '../traceEnd.ts';
 import { describeWaiters, evidenceOf, nameOfSource, tasksAmong } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { lastingObstacles, type Obstacle, type ObstacleKind } from './lastingObstacles.ts';
@@ -86,11 +87,12 @@ export function describeObstacles(trace: Trace, rule: Traits['rule'] | 'exited-e
   const endings = new Map(findUnsettled(trace).flatMap(({ waiting, ending }) => waiting.map((node) => [node, ending] as const)));
   return obstacles.flatMap((obstacle) => {
     const own = traits[obstacle.kind];
+    if (own.severity === 'information' && isStillRunning(trace, obstacle.thread)) return [];
     const victims = own.victims(trace, obstacle);
     if (victims === null) return [];
     const ending = endings.get(victims[0]) ?? 'stopped';
     if (rule !== (ending === 'exitedEarly' ? 'exited-early' : own.rule)) return [];
-    const severity = ending === 'exitedEarly' ? 'error' : ending === 'stopped' ? own.severity : 'warning';
+    const severity = ending === 'exitedEarly' ? 'error' : ending === 'stopped' || ending === 'running' ? own.severity : 'warning';
     return [{ ...describe(trace, obstacle, victims), severity }];
   });
 }

@@ -1,5 +1,5 @@
-// Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: the program still
-// ran, or records are missing since their start.
+// Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: it was saved while the
+// program ran, or records are missing since their start.
 
 import type { SpanIndex, WaitIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
@@ -12,7 +12,6 @@ import { findingId } from '../finding.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { tasksAfterArrival } from '../requests/handlerCalls.ts';
 import { capitalizedFunctionName, type Found } from '../rule.ts';
-import { isSavedEnd } from '../savedEnd.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 
@@ -22,7 +21,7 @@ const maxChain = 8;
 /** One finding for each route, the oldest first. O(spans). */
 export function describeOpenRequests(trace: Trace): readonly Found[] {
   const { header, spans } = trace;
-  if (header.ended === null && !isSavedEnd(header)) return [];
+  if (header.ended === null && !(header.isRunning && header.trigger !== undefined)) return [];
   const blockedSince = new Map(header.endlessStalls?.map(({ pid, startNs }) => [pid, startNs]));
   const open: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (isLongOpen(trace, span, blockedSince)) open.push(span);
@@ -97,14 +96,14 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
 }
 
 /** The long open wait of the first async function that was called for the request and has one; −1 if there is none. */
-function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
+export function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
   const isLong = (wait: WaitIndex): boolean => trace.header.durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
   const open = Array.from(tasksAfterArrival(trace, request), (task) => openWaitOf(trace, task));
   return open.find((wait) => isAwait(trace, wait) && isLong(wait)) ?? -1;
 }
 
 /** The wait and those of the functions that it awaits, the innermost first. */
-function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
+export function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[] {
   const { awaited, source } = trace.waits;
   const chain: WaitIndex[] = [];
   for (

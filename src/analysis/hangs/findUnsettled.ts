@@ -6,6 +6,7 @@ import { type PendingPromise, pendingPromiseAt } from '../../model/pendingPromis
 import type { Trace } from '../../model/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { isStillRunning } from '../traceEnd.ts';
 import { isAsleep } from './addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
 import { neededTasks } from './neededTasks.ts';
@@ -15,8 +16,8 @@ import { NodeSet, reachable, waitingBehind } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
-/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. */
-type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped';
+/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. */
+type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped' | 'running';
 
 /** Calls of a function that wait at the same place. */
 export interface Unsettled {
@@ -31,7 +32,7 @@ export interface Unsettled {
 }
 
 /** The most important first. */
-const endings: readonly Ending[] = ['exitedEarly', 'timedOut', 'finished', 'stopped'];
+const endings: readonly Ending[] = ['exitedEarly', 'timedOut', 'finished', 'stopped', 'running'];
 /** Programs wait for these until they are stopped. */
 const shutdownEvent = /^(?:SIG[A-Z]+|close|abort|disconnect)$/;
 
@@ -68,6 +69,7 @@ function endingOf(graph: WaitGraph, node: WaitNode): Ending | null {
   const { isFinished, complete, exitCode } = trace.threads[graph.threadOf(node)];
   const activity = hungActivityOf(trace, task);
   if (activity === 'timedOut') return activity;
+  if (isStillRunning(trace, graph.threadOf(node))) return 'running';
   if (!isFinished) return activity !== null || (trace.header.ended?.signal != null && exitCode === null) ? 'stopped' : null;
   if (!complete) return null;
   return exitCode === unsettledExitCode && taskKinds[trace.tasks.kind[task]] === 'root' ? 'exitedEarly' : 'finished';
@@ -99,10 +101,10 @@ function outsidePromises(graph: WaitGraph): Int32Array {
   return found;
 }
 
-/** When a program is stopped, the consumers in `Promise.all(consumers)` are idle. */
+/** In a program that has not finished, the consumers in `Promise.all(consumers)` are idle. */
 function busyNeeds(graph: WaitGraph, node: WaitNode, ending: Ending): readonly WaitNode[] {
   const needs = graph.needs.of(node);
-  if (ending !== 'stopped' || needs.length < 2) return needs;
+  if ((ending !== 'stopped' && ending !== 'running') || needs.length < 2) return needs;
   const calls = needs.map((need) => graph.needs.at(need, 0));
   return calls.some((call) => call >= 0 && graph.isTask(call) && isLooping(graph, call)) ? [] : needs;
 }

@@ -1,9 +1,9 @@
 // Reconstructs from observations who requested, held and released each lock.
 
+import { reachesEnd } from '../traceEnd.ts';
 import type { ObservationIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { Trace } from '../../model/trace.ts';
-import { spanKinds } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { entryOf } from './entryOf.ts';
@@ -12,10 +12,10 @@ import { type Lock, type LockUse, never } from './lock.ts';
 /** Maximum number of tasks between one that acquires a lock and the callback that releases it. */
 const maxCallbackDepth = 8;
 
-/** Empty while the program runs. Ignores threads in which a release may be missing. O(observations). */
+/** Empty for an earlier part of a run. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
   const { observations, tasks } = trace;
-  if (trace.header.ended === null) return [];
+  if (!reachesEnd(trace.header)) return [];
   const direct = observationsOf(trace, 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed');
   const jobs = observationsOf(trace, 'jobQueued', 'jobStarted', 'jobReturned');
   if (direct.length + jobs.length === 0) return [];
@@ -31,9 +31,9 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
 
 /** Those in which uses of locks may be missing. */
 export function incompleteThreads(trace: Trace): ReadonlySet<ThreadIndex> {
-  const { observations, tasks, spans } = trace;
+  const { observations, tasks, threads } = trace;
   const found = new Set(observationsOf(trace, 'lockLimitReached').map((row) => tasks.thread[observations.task[row]]));
-  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'gap') found.add(spans.thread[span]);
+  for (const [thread, { gaps }] of threads.entries()) if (gaps.length > 0) found.add(thread);
   return found;
 }
 

@@ -41,7 +41,7 @@ export function victimsOfUndici(trace: Trace, obstacle: Obstacle): Victims {
 }
 
 export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
-  if (isStillRunning(trace, obstacle)) return null;
+  if (hasLastingCall(trace, obstacle)) return null;
   const graph = waitGraphOf(trace);
   const waiters = findUnsettled(trace)
     .filter(({ event, promise }) => (event === '' ? !promise?.source : /^(?:finish|end|close|drain)$/.test(event)))
@@ -52,7 +52,7 @@ export function victimsOfStream(trace: Trace, obstacle: Obstacle): Victims {
 /** If the handler is waiting for something, that wait is the better answer. */
 export function victimsOfHandler(trace: Trace, obstacle: Obstacle): Victims {
   const isBrief = trace.threads[obstacle.thread].isFinished && !isLong(obstacle);
-  return isBrief || isStillRunning(trace, obstacle) || findStalledLeases(trace).length > 0 ? null : [];
+  return isBrief || hasLastingCall(trace, obstacle) || findStalledLeases(trace).length > 0 ? null : [];
 }
 
 function isLong({ fromNs, toNs }: Obstacle): boolean {
@@ -67,7 +67,7 @@ function waitersAt(trace: Trace, { thread, source }: Obstacle): readonly WaitNod
 }
 
 /** Whether the site is an async function with a call that lasted as long as the obstacle. O(tasks). */
-function isStillRunning({ tasks, sources }: Trace, { thread, source, fromNs, toNs }: Obstacle): boolean {
+export function hasLastingCall({ tasks, sources }: Trace, { thread, source, fromNs, toNs }: Omit<Obstacle, 'kind' | 'count'>): boolean {
   for (let task = 0; task < tasks.count; task++) {
     const own = tasks.source[task];
     if (sources.line[own] !== sources.line[source] || sources.file[own] !== sources.file[source]) continue;

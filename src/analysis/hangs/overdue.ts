@@ -1,4 +1,4 @@
-// Decides whether a wait at the end of a run had lasted too long to be merely in progress.
+// Decides whether a wait at the end of a trace had lasted too long to be merely in progress.
 
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import { eventAt } from '../../model/threadEvents.ts';
@@ -7,6 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { activitiesOf, activityAtCreation } from '../requests/adjacentWork.ts';
+import { seenUntil } from '../traceEnd.ts';
 
 interface ThreadSpans {
   /** The end of the last pause in a debugger, or of the last gap. */
@@ -26,7 +27,7 @@ const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
   for (let span = 0; span < spans.count; span++) {
     const own = found[spans.thread[span]];
     const kind = spanKinds[spans.kind[span]];
-    if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span));
+    if (kind === 'paused' || kind === 'gap') own.resumedNs = Math.max(own.resumedNs, spans.endNs.at(span) || trace.header.durationNs);
     if (hasTimedOut(trace, span)) own.timedOutNs = Math.max(own.timedOutNs, spans.endNs.at(span));
   }
   return found;
@@ -34,9 +35,8 @@ const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
 
 /** Whether, after `sinceNs`, the thread ran out of work, a test timed out, or `limitNs` passed. */
 export function isOverdue(trace: Trace, thread: ThreadIndex, sinceNs: Nanoseconds, limitNs: Nanoseconds = longWaitNs): boolean {
-  const { isFinished, endNs } = trace.threads[thread];
   const { resumedNs, timedOutNs } = spansByThread(trace)[thread];
-  return isFinished || timedOutNs > sinceNs || endNs - Math.max(sinceNs, resumedNs) >= limitNs;
+  return trace.threads[thread].isFinished || timedOutNs > sinceNs || seenUntil(trace, thread) - Math.max(sinceNs, resumedNs) >= limitNs;
 }
 
 /** The threads with a worker or child process that was still doing something shortly before their end. */

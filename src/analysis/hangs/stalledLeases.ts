@@ -4,6 +4,7 @@ import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
 import { findPendingPromise } from '../../model/pendingPromise.ts';
 import type { Trace } from '../../model/trace.ts';
 import { observationsOf } from '../observations.ts';
+import { reachesEnd } from '../traceEnd.ts';
 import { findUnsettled } from './findUnsettled.ts';
 import { incompleteThreads } from './lockUses.ts';
 import { isOverdue, unfinishedSince } from './overdue.ts';
@@ -25,7 +26,7 @@ export interface StalledLease {
 export function findStalledLeases(trace: Trace): readonly StalledLease[] {
   const { header, observations, tasks } = trace;
   const leases = observationsOf(trace, 'leaseRequested');
-  if (leases.length === 0 || header.ended === null || header.level !== 'full') return [];
+  if (leases.length === 0 || !reachesEnd(header) || header.level !== 'full') return [];
   const byThread = (rows: Rows) => Map.groupBy(rows, (row) => tasks.thread[observations.task[row]]);
   const grants = byThread(observationsOf(trace, 'leaseGranted'));
   const followed = byThread(observationsOf(trace, 'lockRequested', 'jobQueued'));

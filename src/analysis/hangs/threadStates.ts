@@ -1,13 +1,14 @@
 // Finds out what could still wake each thread at the end of a run.
 
 import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
-import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
+import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { seenUntil } from '../traceEnd.ts';
 import { isOverdue } from './overdue.ts';
 
 interface ThreadState {
@@ -19,7 +20,6 @@ interface ThreadState {
   unreadSender: TaskIndex;
 }
 
-const local: ReadonlySet<Matching> = new Set(['ports', 'broadcasts', 'ipcChannels', 'pipes', 'sharedMemory']);
 const callbackCodes = taskCodesOf('callback');
 const spawn = codeOf(eventKinds, 'spawn');
 const join = codeOf(eventKinds, 'join');
@@ -29,7 +29,8 @@ export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] 
   const { tasks, waits, observations } = trace;
   const states = countUntracedChildren(trace).map((count): ThreadState => ({ hasOwnWork: count > 0, timedWait: -1, unreadSender: -1 }));
   for (let task = 0; task < tasks.count; task++) states[tasks.thread[task]].hasOwnWork ||= isActive(trace, task);
-  trace.threads.forEach(({ endNs }, thread) => {
+  trace.threads.forEach((_, thread) => {
+    const endNs = seenUntil(trace, thread);
     states[thread].hasOwnWork ||= handlesOpenDuring(trace, thread, endNs, endNs).some(({ kind }) => kind === 'stdin' || kind === 'watcher');
   });
   addMessages(trace, states);
@@ -56,7 +57,8 @@ function addMessages(trace: Trace, states: readonly ThreadState[]): void {
     const send = messages.send[message];
     const matching = transportTraits[transports[messages.transport[message]]]?.matching;
     const receive = messages.receive[message];
-    for (const event of local.has(matching) ? [] : [send, receive]) if (event >= 0) states[threadOfEvent(trace, event)].hasOwnWork = true;
+    for (const event of localMatchings.has(matching) ? [] : [send, receive])
+      if (event >= 0) states[threadOfEvent(trace, event)].hasOwnWork = true;
     if (matching === 'ports' && send >= 0 && receive < 0) states[threadOfEvent(trace, send)].unreadSender = events.task[send];
   }
 }

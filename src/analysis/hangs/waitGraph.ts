@@ -1,9 +1,10 @@
-// Builds the wait-for graph of the end of a run, and finds the nodes that can never go on.
+// Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
 import { openWaitOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { reachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
@@ -14,10 +15,10 @@ const root = codeOf(taskKinds, 'root');
 const functionCodes = taskCodesOf('function');
 const sleeping = codeOf(waitReasons, 'Atomics.wait');
 
-/** Empty while the program runs. O(tasks + pending promises + uses of locks). */
+/** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
   const graph = new WaitGraph(trace);
-  if (trace.header.ended !== null) addTasks(trace, graph);
+  if (reachesEnd(trace.header)) addTasks(trace, graph);
   if (graph.size === 0) return graph;
   addPromises(trace, graph);
   addLocks(trace, graph);

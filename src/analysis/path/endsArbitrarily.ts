@@ -1,7 +1,10 @@
 // Recognizes traces whose critical path says nothing.
 
+import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { Trace } from '../../model/trace.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
+import { hasListeningThread } from '../handles/listening.ts';
+import { isStop } from '../handles/stoppedProcesses.ts';
 import { testsOf } from '../tests.ts';
 import { wasAnyThreadThrottled } from '../watchedTime.ts';
 
@@ -16,6 +19,15 @@ export function endsArbitrarily(trace: Trace): boolean {
   const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (wasAnyThreadThrottled(trace) && hasRequests()) return true;
+  if (header.isRunning && hasListeningThread(trace)) return testsOf(trace).length === 0;
   const isCutShort = ended !== null && ended.code !== 0;
-  return isCutShort && [...messages.serverPort].some((port) => port > 0) && testsOf(trace).length === 0;
+  if (!isCutShort || testsOf(trace).length > 0) return false;
+  return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace);
+}
+
+/** Whether the program was waiting for its first request when it was stopped. */
+export function isIdleServer(trace: Trace): boolean {
+  const { header, messages } = trace;
+  const hasTraffic = [...messages.transport].some((code) => !localMatchings.has(transportTraits[transports[code]]?.matching));
+  return header.ended !== null && isStop(header.ended) && !hasTraffic && hasListeningThread(trace);
 }

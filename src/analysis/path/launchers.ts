@@ -6,12 +6,15 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { blocksOf } from './blocks.ts';
 
+/** Ctrl+C reaches all processes at once, so the child may end before its launcher handles the signal. */
+const sameSignalNs = 5e8;
+
 /** The innermost process that a launcher had started last and that still ran at `atNs`; otherwise `first`. O(tasks + threads). */
 export function launchedBy(trace: Trace, first: ThreadIndex, atNs: Nanoseconds): ThreadIndex {
   const { threads, tasks } = trace;
   const lastChild = new Map<ThreadIndex, ThreadIndex>();
   for (const [thread, { creator, threadId, startNs, endNs }] of threads.entries())
-    if (threadId === 0 && creator < thread && startNs < atNs && !(endNs < atNs)) lastChild.set(creator, thread);
+    if (threadId === 0 && creator < thread && startNs < atNs && !(endNs < atNs - sameSignalNs)) lastChild.set(creator, thread);
   for (let task = 0; task < tasks.count && lastChild.has(first); task++)
     if (lastChild.has(tasks.thread[task]) && isUserCall(trace, task)) lastChild.delete(tasks.thread[task]);
   let thread = first;

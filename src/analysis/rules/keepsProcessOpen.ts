@@ -19,7 +19,7 @@ export const keepsProcessOpen: Rule = {
   help: [
     'Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by a second or more and then had no visible effect, such as the loser of a `Promise.race`.',
     'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
-    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, because a server is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
+    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
   needsFullDetail: true,
@@ -69,7 +69,6 @@ function describeStop({ threads }: Trace, { thread, overdue, handles }: Stop): F
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(threads[thread], threads[thread].eventCount) }],
     message: stopText(overdue, listOf(handles)),
-    suggestion: overdue === null && kind === 'server' ? null : suggestion,
     related: handles.flatMap(placesOf).slice(1),
   };
 }

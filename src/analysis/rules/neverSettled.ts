@@ -27,7 +27,7 @@ export const neverSettled: Rule = {
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
   find(trace) {
     const waits = findUnsettled(trace).flatMap((each) =>
-      each.ending === 'exitedEarly' ? [] : [withCause(trace, each, describe(trace, each))],
+      each.ending === 'exitedEarly' || each.ending === 'running' ? [] : [withCause(trace, each, describe(trace, each))],
     );
     return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits)).concat(describeOpenRequests(trace));
   },

@@ -19,6 +19,7 @@ import { waitGraphOf } from '../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../hangs/waitNode.ts';
 import { relatedAt } from '../relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../rule.ts';
+import { seenUntil } from '../traceEnd.ts';
 
 /** A request that fails sooner did not wait for a timeout. */
 const minTimeoutNs = 5e7;
@@ -27,7 +28,7 @@ export const resourceExhausted: Rule = {
   name: 'resource-exhausted',
   question: 'Who holds the connections, permits or locks?',
   help: [
-    'Calls could not get a lock, a permit or a connection: they were still waiting at the end, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
+    'Calls could not get a lock, a permit or a connection: they are still waiting, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
     "Release in a `finally` block, and don't hold a connection while waiting for something else.",
     'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait.',
   ].join('\n\n'),
@@ -56,7 +57,7 @@ function describeBlocking(graph: WaitGraph, node: WaitNode, listed: NodeSet): re
   const isSlow = !graph.stuck.has(node) && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, thread, sinceNs);
   if (lost.length === 0 && !isSlow) return [];
   const behind = waitingBehind(graph, [node], listed);
-  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, trace.threads[thread].endNs);
+  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, seenUntil(trace, thread));
   return [{ ...found, explains: tasksAmong(graph, behind), related: found.related.concat(describeWaiters(graph, behind)) }];
 }
 

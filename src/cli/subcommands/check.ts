@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import { replayRun } from '../../host/loadTrace.ts';
-import { readRecordedRun } from '../../host/readRecordedRun.ts';
+import { readRunUntilNow } from '../../host/present.ts';
 import { excerptOf, maxLoadedRecords } from '../../model/excerpt.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type CheckReport, withFindings } from '../checkReport.ts';
@@ -15,6 +15,7 @@ import { checkMarkdown } from '../markdown.ts';
 import type { ParsedOptions } from '../options.ts';
 import { printableJson } from '../printable.ts';
 import { ruleNamed } from '../ruleNamed.ts';
+import { isProcessId, runArgument } from '../runArgument.ts';
 import { sarifLog } from '../sarif.ts';
 import { sourceRoot, uriOf } from '../sourceRoot.ts';
 import { styleFor } from '../style.ts';
@@ -44,7 +45,7 @@ export const checkSubcommand: Subcommand = {
 function check(parsed: ParsedOptions, installation: Installation): void {
   const { positionals, flags } = parsed;
   const range = parseTimeRange(parsed);
-  const path = traceArgument(positionals);
+  const path = isProcessId(traceArgument(positionals)) ? runArgument(positionals).folder : traceArgument(positionals);
   const [format, ...more] = flags;
   if (more.length > 0) throw new UsageError(`expected one format, found ${[...flags].map((flag) => `--${flag}`).join(' ')}`);
   const ignored =
@@ -52,7 +53,7 @@ function check(parsed: ParsedOptions, installation: Installation): void {
       .get('ignore')
       ?.split(',')
       .map((name) => ruleNamed(name.trim()).name) ?? [];
-  const run = excerptOf(readRecordedRun(path), range);
+  const run = excerptOf(readRunUntilNow(path), range);
   const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => replayRun(path, part));
   const line = parsed.values.get('what-if');
   const report = withFindings(

@@ -1,6 +1,6 @@
 // `trace-concurrency tool` and `mcp`: call one of the tools for coding agents, or serve all of them.
 
-import { resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { callTool } from '../../host/callTool.ts';
 import { tracesFolderName } from '../../model/launch.ts';
 import { isToolName, toolNames } from '../../protocol/agentTools.ts';
@@ -9,7 +9,6 @@ import type { Installation } from '../installation.ts';
 import type { OptionKinds, ParsedOptions } from '../options.ts';
 import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { serveMcp } from '../tools/mcpServer.ts';
 import type { ToolOptions } from '../tools/recordProgram.ts';
 import { runTool } from '../tools/runTool.ts';
 import { UsageError } from '../usageError.ts';
@@ -25,14 +24,15 @@ async function printAnswer(parsed: ParsedOptions, installation: Installation): P
   process.stdout.write(`${await runTool(name, json, readToolOptions(parsed, installation))}\n`);
 }
 
-function serve(parsed: ParsedOptions, installation: Installation): Promise<void> {
+function serve(parsed: ParsedOptions, installation: Installation): void {
   const { commandLine, version } = installation;
   if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${parsed.positionals.join(' ')}`);
   // Reports invalid options now, instead of in each call.
   readToolOptions(parsed, installation);
   const given = [...[...parsed.flags].map((flag) => `--${flag}`), ...[...parsed.values].flatMap(([name, value]) => [`--${name}`, value])];
   const launch = { node: process.execPath, commandLine, options: given, cwd: process.cwd(), environment: {} };
-  return serveMcp(process.stdin, process.stdout, version(), (name, input, signal) => callTool(launch, name, input, signal));
+  const { serveMcp } = require(join(dirname(commandLine), 'mcpServer.cjs')) as typeof import('../tools/mcpServer.ts');
+  serveMcp(version(), (name, input, signal) => callTool(launch, name, input, signal));
 }
 
 function readToolOptions(parsed: ParsedOptions, installation: Installation): ToolOptions {

@@ -1,75 +1,75 @@
-// A Model Context Protocol server that offers only tools: JSON-RPC 2.0, one message per line.
+// A Model Context Protocol server that offers only tools. A bundle of its own, so that other subcommands don't load the SDK.
 
-import type { Readable, Writable } from 'node:stream';
+import { Readable } from 'node:stream';
+import { ProtocolError, ProtocolErrorCode, parseJSONRPCMessage, Server, type ServerContext, type Tool } from '@modelcontextprotocol/server';
+import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
 import type { ToolResult } from '../../host/callTool.ts';
 import { agentTools, inputSchemaOf, isToolName, type ToolName, toolNames } from '../../protocol/agentTools.ts';
-import { isObject, parseJson } from './toolInput.ts';
 
 type CallTool = (name: ToolName, input: unknown, signal: AbortSignal) => Promise<ToolResult>;
-type Reply = { readonly result: object } | { readonly error: { readonly code: number; readonly message: string } };
-type Method = (params: Readonly<Record<string, unknown>>, signal: AbortSignal) => Reply | Promise<Reply>;
 
-/** The latest first. 2025-03-26 is missing because it requires batches. */
-const protocolVersions = ['2025-11-25', '2025-06-18', '2024-11-05'];
-const parseError: Reply = { error: { code: -32700, message: 'Parse error' } };
-const invalidRequest: Reply = { error: { code: -32600, message: 'Invalid request' } };
-const unknownMethod: Reply = { error: { code: -32601, message: 'Method not found' } };
-const unknownTool: Reply = { error: { code: -32602, message: `Unknown tool, expected one of ${toolNames.join(', ')}` } };
+/** Clients give up on a call after 60 s without progress. */
+const progressMs = 2000;
 
-/** Answers requests concurrently. When `input` ends, cancels the remaining ones and resolves. */
-export async function serveMcp(input: Readable, output: Writable, version: string, callTool: CallTool): Promise<void> {
-  const methods = createMethods(version, callTool);
-  const running = new Map<unknown, AbortController>();
-  const send = (id: unknown, reply: Reply): void => void output.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...reply })}\n`);
-  const receive = async (message: unknown): Promise<void> => {
-    if (!isObject(message) || typeof message.method !== 'string') return send(null, message === undefined ? parseError : invalidRequest);
-    const params = isObject(message.params) ? message.params : {};
-    if (message.method === 'notifications/cancelled') running.get(params.requestId)?.abort();
-    if (message.id === undefined) return;
-    const controller = new AbortController();
-    running.set(message.id, controller);
-    const reply = await methods.get(message.method)?.(params, controller.signal);
-    running.delete(message.id);
-    if (!controller.signal.aborted) send(message.id, reply ?? unknownMethod);
-  };
-  // A client that has exited also ends the input.
-  output.on('error', () => undefined);
-  for await (const line of readLines(input)) if (line.trim() !== '') void receive(parseJson(line));
-  for (const controller of running.values()) controller.abort();
+/** Serves standard input and output. When the input ends, the remaining calls are canceled. */
+export function serveMcp(version: string, callTool: CallTool): void {
+  const transport = new StdioServerTransport(Readable.from(validLines(process.stdin)));
+  serveStdio(() => createServer(version, callTool), { transport });
 }
 
-/** `node:readline` would also split at U+2028, which JSON strings may contain. */
-async function* readLines(input: Readable): AsyncGenerator<string> {
+/** Answers invalid messages as JSON-RPC asks; the SDK would ignore them. `node:readline` would also split at U+2028, which JSON may contain. */
+async function* validLines(input: Readable): AsyncGenerator<Buffer> {
   let rest = '';
   for await (const chunk of input.setEncoding('utf8')) {
     const lines = `${rest}${chunk}`.split('\n');
     rest = lines.pop()!;
-    yield* lines;
+    for (const line of lines.filter((each) => each.trim() !== '')) {
+      const error = errorOf(line);
+      if (error === null) yield Buffer.from(`${line}\n`);
+      else process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id: null, error })}\n`);
+    }
   }
 }
 
-function createMethods(version: string, callTool: CallTool): ReadonlyMap<string, Method> {
-  const methods: Readonly<Record<string, Method>> = {
-    initialize: ({ protocolVersion }) => ({
-      result: {
-        protocolVersion: protocolVersions.find((each) => each === protocolVersion) ?? protocolVersions[0],
-        capabilities: { tools: {} },
-        serverInfo: { name: 'trace-concurrency', version },
-      },
-    }),
-    ping: () => ({ result: {} }),
-    'tools/list': () => ({ result: { tools: toolNames.map(describeTool) } }),
-    'tools/call': async ({ name, arguments: input }, signal) => {
-      if (!isToolName(name)) return unknownTool;
-      const { text, isError } = await callTool(name, input ?? {}, signal);
-      return { result: { content: [{ type: 'text', text }], isError } };
-    },
-  };
-  return new Map(Object.entries(methods));
+function errorOf(line: string): { readonly code: number; readonly message: string } | null {
+  try {
+    parseJSONRPCMessage(JSON.parse(line));
+    return null;
+  } catch (error) {
+    return error instanceof SyntaxError
+      ? { code: ProtocolErrorCode.ParseError, message: 'Parse error' }
+      : { code: ProtocolErrorCode.InvalidRequest, message: 'Invalid request' };
+  }
 }
 
-function describeTool(name: ToolName): object {
+function createServer(version: string, callTool: CallTool): Server {
+  const server = new Server({ name: 'trace-concurrency', version }, { capabilities: { tools: {} } });
+  server.setRequestHandler('tools/list', () => ({ tools: toolNames.map(describeTool) }));
+  server.setRequestHandler('tools/call', async ({ params: { name, arguments: input } }, { mcpReq }) => {
+    if (!isToolName(name))
+      throw new ProtocolError(ProtocolErrorCode.InvalidParams, `Unknown tool, expected one of ${toolNames.join(', ')}`);
+    const timer = reportProgress(mcpReq);
+    const { text, isError } = await callTool(name, input ?? {}, mcpReq.signal).finally(() => clearInterval(timer));
+    return { content: [{ type: 'text', text }], isError };
+  });
+  return server;
+}
+
+/** The progress is the number of seconds, because the duration of a program is unknown. */
+function reportProgress({ _meta, notify }: ServerContext['mcpReq']): NodeJS.Timeout | undefined {
+  const progressToken = _meta?.progressToken;
+  if (progressToken === undefined) return undefined;
+  let progress = 0;
+  return setInterval(() => {
+    progress += progressMs / 1000;
+    const params = { progressToken, progress, message: `Running for ${progress} s` };
+    // A client that has exited also ends the input.
+    notify({ method: 'notifications/progress', params }).catch(() => undefined);
+  }, progressMs);
+}
+
+function describeTool(name: ToolName): Tool {
   const { title, description, isReadOnly } = agentTools[name];
   const annotations = { readOnlyHint: isReadOnly, openWorldHint: !isReadOnly };
-  return { name, title, description, inputSchema: inputSchemaOf(name), annotations };
+  return { name, title, description, inputSchema: inputSchemaOf(name) as Tool['inputSchema'], annotations };
 }

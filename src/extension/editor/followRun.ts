@@ -73,6 +73,8 @@ export class FollowedRun {
         this.#live?.push(update.segment, update.frames);
         if (this.#isTooLong()) this.#open(this.#sections);
         return;
+      case 'present':
+        return this.#live?.observe(update.present);
       case 'damaged':
         return this.#live?.markDamaged(update.segment, update.why);
       case 'end':

@@ -37,3 +37,6 @@ const rows = {
 } as const;
 
 export const transportTraits: Readonly<Record<keyof typeof rows, TransportTraits>> = rows;
+
+/** Those of messages that can't come from outside of the program. */
+export const localMatchings: ReadonlySet<Matching> = new Set(['ports', 'broadcasts', 'ipcChannels', 'pipes', 'sharedMemory']);

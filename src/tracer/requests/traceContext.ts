@@ -4,8 +4,8 @@ import type { IncomingMessage } from 'node:http';
 import { isTraceId } from '../../model/traceId.ts';
 import { dataProperty } from '../messages/transferList.ts';
 
-/** W3C Trace Context, section 3.2. */
-const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}(?:-|$)/;
+/** W3C Trace Context, section 3.2. Only later versions than 00 may have further fields. */
+const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(?:$|(?<!^00.{53})-)/;
 const headerName = 'traceparent';
 
 const apiKey = Symbol.for('opentelemetry.js.api.1');

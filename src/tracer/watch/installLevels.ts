@@ -46,6 +46,7 @@ export function installLevels(dependencies: Dependencies): Levels {
   const setHooks = (isEnabled: boolean): void => (isEnabled ? enableHooks(dependencies) : disableHooks(dependencies));
   const levels = new LevelSwitch({ recorder, policy, journal, turns, folder, setHooks, hasProgramHooks });
   const atomicsSites = new Set<number>();
+  recorder.endLastTurn = () => turns.end();
   recorder.lookCloser = (reason) => levels.lookCloser(reason);
   return {
     update: () => levels.update(),

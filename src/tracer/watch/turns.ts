@@ -59,6 +59,12 @@ export class Turns {
     if (blockedNs > stallNs) this.#stalls.record(time, time - blockedNs, blockedNs);
   }
 
+  /** Ends the last turn, at any level. */
+  end(): void {
+    if (this.#isOn && this.isExact) this.#endLongTurn();
+    else this.#stalls.endTurn();
+  }
+
   #endLongTurn(): void {
     if (!this.#isOn) return;
     this.#recorder.now();

@@ -4,6 +4,7 @@ import type { Code } from '../../analysis/causes/findEffects.ts';
 import { arrivalStep, eventStep, momentOfPoint, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
 import { lastEventOfRequest } from '../../analysis/requests/handlerCalls.ts';
+import { isUnanswered, lastPointOfRequest } from '../../analysis/requests/unanswered.ts';
 import { isWatched } from '../../analysis/watchedTime.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -80,9 +81,15 @@ function anchorOfWait(trace: Trace, wait: WaitIndex): Anchor {
 
 function anchorOfSpan(index: TraceIndex, span: SpanIndex, event: EventIndex): Anchor {
   const { trace } = index;
-  const point = hasUnknownEnd(trace, span) ? null : pointOfThread(trace, trace.spans.thread[span], endOfSpan(index, span));
+  const point = lastPointOfSpan(index, span);
   const at = point === null ? {} : { from: momentOfPoint(trace, point), to: momentOfPoint(trace, point) };
   return { step: { ...eventStep(trace, event), ...at }, point, code: restOfBlock(trace, point) };
+}
+
+function lastPointOfSpan(index: TraceIndex, span: SpanIndex): Point | null {
+  const { trace } = index;
+  if (isUnanswered(trace, span)) return lastPointOfRequest(trace, span);
+  return hasUnknownEnd(trace, span) ? null : pointOfThread(trace, trace.spans.thread[span], endOfSpan(index, span));
 }
 
 /** At level `watch`, a callback without records may have answered a request. The last recorded code then belongs to another one. */

@@ -2,8 +2,12 @@
 
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
+import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
+import type { SpanIndex } from '../../model/indexes.ts';
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
 import type { Causes } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -58,6 +62,7 @@ export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor):
   const { spans, strings } = index.trace;
   const own = { ...describeStep(index, step), select };
   if (select.kind !== 'span') return own;
+  if (isUnanswered(index.trace, select.index)) return { ...own, ...describeUnanswered(index.trace, select.index) };
   return {
     ...own,
     source: null,
@@ -65,8 +70,23 @@ export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor):
   };
 }
 
+function describeUnanswered(trace: Trace, request: SpanIndex): Pick<Causes['own'], 'text' | 'source'> {
+  const { spans, strings, tasks, waits } = trace;
+  const [wait, handler] = [openWaitOfRequest(trace, request), lastHandlerOf(trace, request)];
+  if (wait >= 0)
+    return {
+      text: t('{0} did not get past this wait', strings[tasks.name[waits.task[wait]]]),
+      source: sourceLocation(trace, waits.source[wait]),
+    };
+  const route = strings[spans.name[request]];
+  const text =
+    handler === 0 ? t('{0} was received, and no response followed', route) : t('The last handler of {0} sent no response', route);
+  return { text, source: sourceLocation(trace, handler) };
+}
+
 function titleOf(index: TraceIndex, selection: Selection, { step }: Anchor): string {
-  if (selection.kind === 'span') return t('Why did it last until then?');
+  if (selection.kind === 'span')
+    return isUnanswered(index.trace, selection.index) ? t('Why did it get no response?') : t('Why did it last until then?');
   if (selection.kind !== 'wait') return t('Why did it happen then?');
   return step.kind === 'waited'
     ? t('What led to this wait?')

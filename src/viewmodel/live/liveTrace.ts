@@ -1,6 +1,6 @@
 // A live trace: the snapshots of a trace whose frames are still being written.
 
-import type { RunManifest } from '../../model/launch.ts';
+import type { Present, RunManifest } from '../../model/launch.ts';
 import type { RecordedRun } from '../../model/recordedRun.ts';
 import type { Frame } from '../../model/segment.ts';
 import { forwardSource } from '../../protocol/forward.ts';
@@ -59,6 +59,13 @@ export class LiveTrace {
     this.#generation++;
     // Views load new machine metrics together with other changes. On their own, they cause fewer notifications.
     if (replay.sampling === null || this.#notifier.isSampleUpdateDue) this.#notifier.notify();
+  }
+
+  /** Says that the program was still running at `savedNs`, and that all its frames up to then have been pushed. */
+  observe(present: Present): void {
+    if (!this.#live) return;
+    this.#manifest = { ...this.#manifest, ...present };
+    this.#registerChange();
   }
 
   /** Marks a segment as damaged, with the reason. The rest of it is ignored. */
@@ -149,7 +156,7 @@ export class LiveTrace {
 
   #describeChange(): TraceChange {
     const threads = this.#segments.replays.filter(({ header }) => header !== null);
-    const endNs = this.#live ? 0 : (this.#manifest.ended?.atNs ?? 0);
+    const endNs = (this.#live ? this.#manifest.savedNs : this.#manifest.ended?.atNs) ?? 0;
     return {
       generation: this.#replayedGeneration,
       durationNs: Math.max(latestTime(this.#segments.replays), endNs),

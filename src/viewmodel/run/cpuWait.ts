@@ -10,6 +10,8 @@ const minShareOfRun = 1 / 3;
 
 /** Names the JavaScript thread that waited longest for a CPU. O(samples). */
 export function describeCpuWait(trace: Trace): string | undefined {
+  // An endless loop would not end on an idle machine either.
+  if (trace.header.endlessStalls?.length) return undefined;
   const { series } = trace.counters;
   const [longest] = findSeries(trace, [...series.keys()], 'runnable', (_, thread) => thread >= 0)
     .map((index) => ({ thread: series[index].thread, ns: integralOf(trace, index) }))

@@ -1,6 +1,7 @@
 // Computes the story of a run once, and that of any time range from it.
 
 import type { Finding } from '../../analysis/finding.ts';
+import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -62,7 +63,9 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
     missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
-    hasFailures: failure !== null,
+    isAllClear: failure === null && isWhole(trace.header),
+    isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
+    waiting: findLongWaits(trace),
     program: binSteps(programSteps(index), binNs),
     path: binSteps(path, binNs),
   };
@@ -82,6 +85,11 @@ function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefin
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
   return [level, doubt, loading, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
+}
+
+/** A program that was stopped may have been hanging. */
+function isWhole({ ended, excerpt, dropped, level, gaps }: Trace['header']): boolean {
+  return typeof ended?.code === 'number' && excerpt === null && dropped === 0 && level === 'full' && gaps.length === 0;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

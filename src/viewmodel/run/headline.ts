@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../analysis/finding.ts';
 import { mayHaveAborted } from '../../analysis/fullHeaps.ts';
+import { isIdleServer } from '../../analysis/path/endsArbitrarily.ts';
 import { runDuration } from '../../model/excerpt.ts';
 import { isDetached, unsettledExitCode } from '../../model/launch.ts';
 import { shortLocation } from '../../model/sourceLocation.ts';
@@ -20,6 +21,7 @@ const hangRules = ['exited-early', 'resource-exhausted', 'deadlock'];
 const maxErrorLength = 140;
 /** A smaller part of the run does not explain its duration. */
 const minShare = 0.1;
+const minWorkShare = 0.15;
 /** Fewer failed requests are not the main fact about a run. */
 const minFailedShare = 0.2;
 
@@ -90,7 +92,9 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
     return t('Did not exit, and was stopped after {0}', duration);
   const waiting = findings.find(({ rule, name }) => rule === 'never-settled' && name !== '');
   const hang = waiting === undefined ? null : t('Stopped after {0}, while {1} was still waiting', duration, waiting.name);
-  return describeRequests(trace) ?? hang;
+  return (
+    describeRequests(trace) ?? hang ?? (isIdleServer(trace) ? t('Listened without a request, and was stopped after {0}', duration) : null)
+  );
 }
 
 function describeRequests(trace: Trace): string | null {
@@ -119,10 +123,12 @@ function explainDuration(lead: string, durationNs: number, parts: readonly Actio
   const isStartup = ({ action }: ActionTotal): boolean => action.state === 'starting' || action.state === 'loading';
   const startupNs = totalTime(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
-  if (largest !== undefined && largest.ns >= Math.max(startupNs, durationNs * minShare))
+  // Startup is the same in each run, and recording makes it longer. It is the answer only if the program did little else.
+  const workNs = durationNs - startupNs;
+  const hasWorked = workNs >= durationNs * minWorkShare;
+  if (hasWorked && largest !== undefined && largest.ns >= workNs * minShare)
     return t('{0}, of which {1} went into {2}', lead, formatDuration(largest.ns), costOf(largest, parts));
-  if (startupNs > durationNs * minShare)
-    return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
+  if (!hasWorked) return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs));
   return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
 }
 

@@ -43,6 +43,7 @@ describe('check', () => {
     const { findings, ...report } = JSON.parse(stdout) as CheckReport;
     expect(code).toBe(1);
     expect(report).toEqual({
+      failedRequests: [],
       version: 1,
       headline: 'Unhandled rejection in save: TypeError: read-only <b>|',
       outcome: expect.stringMatching(/^Exit code 13 after .*\.$/),
@@ -112,13 +113,20 @@ describe('check', () => {
             },
           },
         ],
-        partialFingerprints: { primaryLocationLineHash: expect.stringMatching(/^[\da-f]+:\d+$/) },
+        partialFingerprints: { 'finding/v1': expect.stringMatching(/^[\da-f]+:\d+$/) },
       });
     }
-    const fingerprints = results.map(
-      (result: { partialFingerprints: { primaryLocationLineHash: string } }) => result.partialFingerprints.primaryLocationLineHash,
-    );
+    const fingerprints = results.map((result: { partialFingerprints: object }) => JSON.stringify(result.partialFingerprints));
     expect(new Set(fingerprints).size).toBe(fingerprints.length);
+  });
+
+  it('lists the requests that failed, in each format for people', async () => {
+    const { check } = await record(`import { createServer, get } from 'node:http';
+const server = createServer((_, response) => response.writeHead(500).end()).listen(0, '127.0.0.1', () =>
+  get({ port: server.address().port, host: '127.0.0.1', path: '/cart', agent: false }, (response) => response.resume().on('end', () => server.close())));`);
+    expect(JSON.parse((await check('--json')).stdout).failedRequests).toEqual([{ route: 'GET /cart', status: 'HTTP 500', count: 1 }]);
+    for (const format of [[], ['--markdown']])
+      expect((await check(...format)).stdout).toContain('1 request to GET /cart failed with HTTP 500');
   });
 
   it('prints a list with --markdown, in which names of the program are only text', async () => {

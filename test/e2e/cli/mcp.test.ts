@@ -110,9 +110,25 @@ it('stops an exploration at the time limit, and says so', async () => {
   expect(await call('explore', { command: ['app.mjs'], timeoutSeconds: 1 })).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
 });
 
+it.each(['2025-11-25', '2026-07-28'])('reports the progress of a long call, in the revision %s', async (revision) => {
+  const client = new Client(
+    { name: 'test', version: '1' },
+    revision === '2026-07-28' ? { versionNegotiation: { mode: { pin: revision } } } : {},
+  );
+  onTestFinished(() => client.close());
+  const cwd = makeFolder({ 'app.mjs': hanging });
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: [commandLine, 'mcp'], cwd }), { timeout });
+  expect(client.getNegotiatedProtocolVersion()).toBe(revision);
+  const controller = new AbortController();
+  const request = { name: 'record', arguments: { command: ['app.mjs'], timeoutSeconds: 600 } };
+  const answer = client.callTool(request, { timeout, signal: controller.signal, onprogress: ({ message }) => controller.abort(message) });
+  await expect(answer).rejects.toThrow('Running for 2 s');
+});
+
 it('answers invalid messages with errors, and exits when its input ends', async () => {
   const { child, output, ended } = startCli(makeFolder(), 'mcp');
-  child.stdin!.write('{\nnull\n{"id":1,"method":"a\u2028b"}\n{"method":"a"}\n{"id":2,"method":"tools/call"}\n');
+  const valid = ['"id":1,"method":"a\u2028b"', '"method":"a"', '"id":2,"method":"tools/call","params":{"name":"a"}'];
+  child.stdin!.write(`{\nnull\n${valid.map((fields) => `{"jsonrpc":"2.0",${fields}}\n`).join('')}`);
   await output('"id":2');
   child.stdin!.end();
   const { stdout, code } = await ended;

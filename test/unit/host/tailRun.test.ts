@@ -13,7 +13,8 @@ const ended = { ...manifest, ended: { atNs: 5, code: 0, signal: null } };
 
 function follow(folder: string) {
   const updates: RunUpdate[] = [];
-  const stop = tailRun(folder, (update) => updates.push(update));
+  const presents: RunUpdate[] = [];
+  const stop = tailRun(folder, (update) => (update.kind === 'present' ? presents : updates).push(update));
   onTestFinished(stop);
   const waitFor = async (condition: (updates: readonly RunUpdate[]) => boolean): Promise<void> => {
     const deadline = performance.now() + 5000;
@@ -25,7 +26,7 @@ function follow(folder: string) {
       update.kind === 'frames' && update.segment === segment ? update.frames.map(({ payload }) => [...payload]) : [],
     );
   const end = () => updates.find((update) => update.kind === 'end');
-  return { updates, stop, waitFor, payloads, end };
+  return { updates, presents, stop, waitFor, payloads, end };
 }
 
 const name = '7-100-0.segment';
@@ -155,11 +156,12 @@ describe('tailRun', () => {
 
   it('reports nothing after it was stopped', async () => {
     const folder = writeRunFolder([{ pid: 7, startNs: 100, frames: [bytes(1)] }]);
-    const { updates, waitFor, stop } = follow(folder);
+    const { updates, presents, waitFor, stop } = follow(folder);
     await waitFor(() => updates.length === 2);
     stop();
+    const before = presents.length;
     appendFileSync(join(folder, name), framed(bytes(2)));
     await new Promise((resume) => setTimeout(resume, 250));
-    expect(updates.length).toBe(2);
+    expect([updates.length, presents.length]).toEqual([2, before]);
   });
 });

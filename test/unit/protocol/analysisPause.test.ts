@@ -3,6 +3,6 @@
 import { expect, it } from 'vitest';
 import { pauseAfterAnalysis } from '../../../src/protocol/analysisPause.ts';
 
-it('analyzes a live trace rarely, but at least once a minute', () => {
-  expect([1, 100, 10_000].map(pauseAfterAnalysis)).toEqual([2000, 5000, 60_000]);
+it('analyzes a live trace for at most a tenth of the time, but at least once a minute', () => {
+  expect([1, 100, 10_000].map(pauseAfterAnalysis)).toEqual([400, 1000, 60_000]);
 });

@@ -6,20 +6,23 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { StoryActions } from './storyActions.ts';
-import { storySections } from './storySections.ts';
+import { findingSection, timeAndTraffic } from './storySections.ts';
+import { waitingSection } from './waitingSection.ts';
 
 /** @param story - null while the trace is being analyzed */
 export function runPage(story: RunStory | null, actions: StoryActions, hint: Child): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   return [
     pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
+    story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    waitingSection(story.waiting, actions),
     story.findingCount > 0 ? null : noFindingsSection(story),
-    ...storySections(story, actions, hint),
+    ...timeAndTraffic(story, actions),
   ];
 }
 
-function noFindingsSection({ noFindings, missing, hasFailures }: RunStory): Child {
-  const check = hasFailures || missing.length > 0 ? null : element('span', { 'aria-hidden': 'true' }, '✓ ');
+function noFindingsSection({ noFindings, missing, isAllClear }: RunStory): Child {
+  const check = isAllClear ? element('span', { 'aria-hidden': 'true' }, '✓ ') : null;
   return section(t('Findings'), null, element('p', {}, check, noFindings), ...missing.map((text) => element('p', { class: 'dim' }, text)));
 }
 

@@ -13,13 +13,18 @@ import { findingList } from './findingList.ts';
 import type { StoryActions } from './storyActions.ts';
 import { trafficSection } from './trafficSection.ts';
 
-/** Omits empty sections. `hint` is shown beside the title of the findings. */
-export function storySections(story: RangeStory, actions: StoryActions, hint: Child = null): Child[] {
-  return [
-    story.findings.length === 0 ? null : section(t('Findings'), hint, ...findingList(story, actions)),
-    story.timeSpent.parts.length === 0 ? null : timeSection(story.timeSpent, actions),
-    story.traffic.messages === 0 ? null : trafficSection(story.traffic),
-  ];
+/** Omits empty sections. */
+export function storySections(story: RangeStory, actions: StoryActions): Child[] {
+  return [story.findings.length === 0 ? null : findingSection(story, actions, null), ...timeAndTraffic(story, actions)];
+}
+
+/** `hint` is shown beside the title. */
+export function findingSection(story: RangeStory, actions: StoryActions, hint: Child): HTMLElement {
+  return section(t('Findings'), hint, ...findingList(story, actions));
+}
+
+export function timeAndTraffic({ timeSpent, traffic }: RangeStory, actions: StoryActions): Child[] {
+  return [timeSpent.parts.length === 0 ? null : timeSection(timeSpent, actions), traffic.messages === 0 ? null : trafficSection(traffic)];
 }
 
 function timeSection({ totalNs, parts, knownFromNs, note }: TimeSpent, actions: StoryActions): HTMLElement {

@@ -10,6 +10,6 @@ let requests = 0;
 const server = createServer((request, response) => {
   (request.url === '/poll' ? poll : deny)(request, response);
   if (++requests === 2) console.log('stop me');
-}).listen(0, '127.0.0.1', () => { // finds: keeps-process-open: Until it was stopped, the process was kept open by a server at unansweredRequest.ts:13…
+}).listen(0, '127.0.0.1', () => {
   for (const path of ['/poll', '/orders']) get({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, path });
 });

@@ -10,7 +10,7 @@ const server = createServer((_, response) => {
   if (++requests === 2) console.log('stop me');
 });
 
-server.listen(0, '127.0.0.1', () => { // finds: keeps-process-open: Until it was stopped, the process was kept open by a server at middleware.ts:13…
+server.listen(0, '127.0.0.1', () => {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   get(url, () => get(url));
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-const server = createServer({ keepAliveTimeout: 0 }, (_request, response) => response.end(Buffer.alloc(1e6))).listen(0, '127.0.0.1'); // finds: keeps-process-open: Until it was stopped, the process was kept open by a server at unreadFetch.ts:6…
+const server = createServer({ keepAliveTimeout: 0 }, (_request, response) => response.end(Buffer.alloc(1e6))).listen(0, '127.0.0.1');
 await once(server, 'listening');
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 // Node.js does not export the Agent of undici, but creates one for the first call.

@@ -42,7 +42,7 @@ it.each([
 
 it('a run without findings is not called free of problems if it or a request failed', () => {
   expect(storyOf(failedActivity('request')).noFindings).toBe('1 of 1 request failed. No other problems found.');
-  expect([0, 1].map((code) => storyOf(traceFromText('A: a', exit(code))).hasFailures)).toEqual([false, true]);
+  expect([0, 1].map((code) => storyOf(traceFromText('A: a', exit(code))).isAllClear)).toEqual([true, false]);
 });
 
 it('the last line of a report of failed tests is not quoted', () => {

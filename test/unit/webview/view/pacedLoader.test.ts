@@ -6,7 +6,7 @@ import { createPacedLoader } from '../../../../webview/view/pacedLoader.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('loads the story of a live trace at most every two seconds, and immediately when the trace is complete', async () => {
+it('loads the story of a live trace at most every 400 ms, and immediately when the trace is complete', async () => {
   const loadedAt: number[] = [];
   const startMs = performance.now();
   const changed = createPacedLoader(
@@ -17,13 +17,13 @@ it('loads the story of a live trace at most every two seconds, and immediately w
     () => undefined,
     (error) => expect(error).toBeUndefined(),
   );
-  for (let change = 0; change < 50; change++) {
+  for (let change = 0; change < 10; change++) {
     changed(true);
     await vi.advanceTimersByTimeAsync(100);
   }
   changed(false);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(loadedAt).toEqual([0, 2000, 4000, 5000]);
+  expect(loadedAt).toEqual([0, 400, 800, 1000]);
 });
 
 it('loads it again after the pause if the trace changed while it was loading', async () => {
@@ -36,7 +36,7 @@ it('loads it again after the pause if the trace changed while it was loading', a
   changed(true);
   await vi.advanceTimersByTimeAsync(50);
   changed(true);
-  await vi.advanceTimersByTimeAsync(5000);
+  await vi.advanceTimersByTimeAsync(1000);
   expect(load).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(100);
   expect(load).toHaveBeenCalledTimes(2);

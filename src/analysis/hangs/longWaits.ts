@@ -1,0 +1,115 @@
+// Finds the calls and requests of a running program that have waited unusually long, and says what they wait for.
+
+import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
+import { sourceLocation } from '../../model/sourceLocation.ts';
+import type { Trace } from '../../model/trace.ts';
+import { type TextValue, translatableText } from '../../model/translatableText.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Evidence } from '../finding.ts';
+import { isListening } from '../handles/listening.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { capitalizedFunctionName, functionName } from '../rule.ts';
+import { seenUntil } from '../traceEnd.ts';
+import { describeAwaited } from './describeUnsettled.ts';
+import { evidenceOf, isLooping, nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
+import { findCycles } from './findCycles.ts';
+import { findUnsettled, type Unsettled } from './findUnsettled.ts';
+import { findLongRequests } from './longRequests.ts';
+import { isLong, type LongWait, usualFactor } from './longWait.ts';
+import { hungActivityOf } from './overdue.ts';
+import { waitGraphOf } from './waitGraph.ts';
+import type { WaitGraph, WaitNode } from './waitNode.ts';
+
+const maxListed = 20;
+
+/** Empty unless the program is running. The suspicious ones first, then the oldest. O(graph + waits + spans). */
+export const findLongWaits: (trace: Trace) => readonly LongWait[] = oncePerTrace((trace) => {
+  if (!trace.header.isRunning) return [];
+  const graph = waitGraphOf(trace);
+  const outside = findUnsettled(trace).flatMap((each) => (each.ending === 'running' ? describeOutside(graph, each) : []));
+  return [...describeBlocked(graph), ...outside, ...findLongRequests(trace)]
+    .sort((a, b) => Number(a.mayBeIdle) - Number(b.mayBeIdle) || b.ns - a.ns)
+    .slice(0, maxListed);
+});
+
+/** The calls that wait for an exhausted lock, or in a cycle without one. */
+function describeBlocked(graph: WaitGraph): readonly LongWait[] {
+  const { trace, requests, holds, needs } = graph;
+  const forLocks = [...Map.groupBy(requests, ([, { source }]) => source)].flatMap(([source, alike]) => {
+    const holder = functionName(nameOfTask(trace, holds.get(needs.at(alike[0][0], 0))![0].holder));
+    const what = translatableText('{0}, which {1} has not released', nameOfSource(trace, source), holder);
+    const waiters = alike.map(([node, use]): Waiter => ({ node, task: use.requester, sinceNs: use.requestedNs }));
+    return describeCalls(graph, waiters, source, what, false);
+  });
+  const inCycles = findCycles(graph).flatMap((cycle) => (cycle.some((node) => holds.has(node)) ? [] : waitersAmong(graph, cycle)));
+  const forEachOther = [...Map.groupBy(inCycles, ({ node }) => sourceOfWait(graph, node))].flatMap(([source, alike]) =>
+    describeCalls(graph, alike, source, translatableText('code that waits for it'), false),
+  );
+  return forLocks.concat(forEachOther);
+}
+
+/** The calls that wait for something that the graph does not contain, such as an event or a library. */
+function describeOutside(graph: WaitGraph, unsettled: Unsettled): readonly LongWait[] {
+  const { trace } = graph;
+  const { waiting, promise } = unsettled;
+  const source = sourceOfWait(graph, waiting[0]);
+  const created = promise?.source ? translatableText('the promise created there') : translatableText('Node.js or a library');
+  const what = describeAwaited(trace, unsettled) ?? (promise === null ? null : created);
+  return describeCalls(graph, waitersAmong(graph, waiting), source, what, mayBeIdle(graph, unsettled), longestEndedWaits(trace)[source]);
+}
+
+function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event }: Unsettled): boolean {
+  const calls = [first, ...behind].filter((node) => graph.waitOf(node) >= 0);
+  if (calls.some((node) => isLooping(graph, node))) return true;
+  const isForActivity = calls.some((node) => hungActivityOf(graph.trace, graph.taskOf(node)) !== null);
+  if (!isListening(graph.trace, graph.threadOf(first))) return false;
+  // A long poll waits for an event or a promise of the program itself.
+  return !isForActivity || event !== '' || Boolean(promise?.source);
+}
+
+interface Waiter {
+  readonly node: WaitNode;
+  readonly task: TaskIndex;
+  readonly sinceNs: Nanoseconds;
+}
+
+function waitersAmong(graph: WaitGraph, nodes: readonly WaitNode[]): readonly Waiter[] {
+  const waiting = nodes.filter((node) => graph.waitOf(node) >= 0);
+  return waiting.map((node) => ({ node, task: graph.taskOf(node), sinceNs: graph.trace.waits.startNs.at(graph.waitOf(node)) }));
+}
+
+/** Empty if none of them has waited long. */
+function describeCalls(
+  graph: WaitGraph,
+  waiters: readonly Waiter[],
+  source: SourceIndex,
+  what: TextValue | null,
+  isIdle: boolean,
+  usualNs = 0,
+): readonly LongWait[] {
+  const { trace } = graph;
+  const long = waiters.filter(({ node, sinceNs }) => isLong(trace, graph.threadOf(node), sinceNs)).sort((a, b) => a.sinceNs - b.sinceNs);
+  if (long.length === 0 || source === 0) return [];
+  const [{ node, task, sinceNs }, count] = [long[0], long.length];
+  const ns = seenUntil(trace, graph.threadOf(node)) - sinceNs;
+  const [name, place] = [nameOfTask(trace, task), placeOf(trace, source)];
+  const who =
+    count === 1
+      ? translatableText('{0} has waited {1} at {2}', capitalizedFunctionName(name), { ns }, place)
+      : long.at(-1)!.sinceNs - sinceNs < ns / 10
+        ? translatableText('{3} calls of {0} have waited {1} at {2}', functionName(name), { ns }, place, { count })
+        : translatableText('{3} calls of {0} have waited up to {1} at {2}', functionName(name), { ns }, place, { count });
+  const message = what === null ? translatableText('{0}.', who) : translatableText('{0} for {1}.', who, what);
+  const evidence: Evidence = graph.isTask(node) ? evidenceOf(graph, [node])[0] : { kind: 'task', index: task };
+  return [{ message, location: sourceLocation(trace, source), count, ns, evidence, mayBeIdle: isIdle || ns < usualNs * usualFactor }];
+}
+
+/** By source. */
+const longestEndedWaits = oncePerTrace(({ sources, waits }) => {
+  const longest = new Float64Array(sources.count);
+  for (let wait = 0; wait < waits.count; wait++) {
+    const ns = waits.endNs.at(wait) - waits.startNs.at(wait);
+    if (ns > longest[waits.source[wait]]) longest[waits.source[wait]] = ns;
+  }
+  return longest;
+});

@@ -1,0 +1,68 @@
+// Finds where the work on a request without a response stopped. What its thread ran later belongs to other work.
+
+import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import type { Trace } from '../../model/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
+import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';
+import { openObstacles } from '../hangs/lastingObstacles.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { type Point, pointOfTask, pointOfThread } from '../path/blocks.ts';
+import { activitiesOf } from './adjacentWork.ts';
+
+export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
+  return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.detail[span] === 0;
+}
+
+/** The innermost wait of its handler; −1 if the handler is not known to wait. */
+export function openWaitOfRequest(trace: Trace, request: SpanIndex): WaitIndex {
+  return chainOf(trace, waitOfHandler(trace, request))[0] ?? -1;
+}
+
+/** The start of that wait, or else the end of the code that received the request. */
+export function lastPointOfRequest(trace: Trace, request: SpanIndex): Point | null {
+  const { spans, slices, waits } = trace;
+  const wait = openWaitOfRequest(trace, request);
+  if (wait >= 0) return pointOfTask(trace, waits.task[wait], waits.startNs.at(wait));
+  const arrival = pointOfThread(trace, spans.thread[request], spans.startNs.at(request) + 1);
+  return arrival && { ...arrival, atNs: slices.endNs.at(arrival.block) };
+}
+
+/** A handler that was the last to receive a request without a response. One that keeps the response for later is not recorded. */
+export interface LastHandler {
+  readonly thread: ThreadIndex;
+  readonly source: SourceIndex;
+  readonly sinceNs: Nanoseconds;
+  /** Whether the client is still connected. */
+  readonly isOpen: boolean;
+  /** The requests that it may have got. Only their times connect them. */
+  readonly requests: readonly SpanIndex[];
+}
+
+/** The tracer records a handler within this time. */
+const maxDelayNs = 2e8;
+const maxHandlers = 100;
+
+/** The oldest first. O(observations + spans). */
+export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerTrace((trace) => {
+  const { observations, spans, tasks } = trace;
+  const own = openObstacles(trace).filter(([row]) => observationKinds[observations.kind[row]] === 'unansweredRequest');
+  const unanswered = own.length === 0 ? [] : activitiesOf(trace).flatMap((all) => all.filter((span) => isUnanswered(trace, span)));
+  return own.slice(0, maxHandlers).map(([row, end]): LastHandler => {
+    const [thread, sinceNs] = [tasks.thread[observations.task[row]], observations.timeNs.at(row)];
+    const isNear = (span: SpanIndex): boolean => spans.startNs.at(span) <= sinceNs && sinceNs - spans.startNs.at(span) < maxDelayNs;
+    const requests = unanswered.filter((span) => spans.thread[span] === thread && isNear(span));
+    return { thread, source: observations.source[row], sinceNs, isOpen: end === undefined, requests };
+  });
+});
+
+/** −1 unless all of its possible requests have the same route. */
+export function requestOf({ spans }: Trace, { requests }: LastHandler): SpanIndex {
+  return requests.length > 0 && requests.every((span) => spans.name[span] === spans.name[requests[0]]) ? requests[0] : -1;
+}
+
+/** 0 if unknown. */
+export function lastHandlerOf(trace: Trace, request: SpanIndex): SourceIndex {
+  return lastHandlersOf(trace).find((each) => each.requests.includes(request) && requestOf(trace, each) >= 0)?.source ?? 0;
+}

@@ -1,0 +1,106 @@
+// A hang is explained while it lasts, and a program that is idle or making progress is not accused.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { Finding } from '../../src/analysis/finding.ts';
+import { type CheckReport, createCheckReport } from '../../src/cli/checkReport.ts';
+import { followTrace } from '../../src/extension/editor/followTrace.ts';
+import { replayRun } from '../../src/host/loadTrace.ts';
+import { readRunUntilNow } from '../../src/host/present.ts';
+import type { LiveSource } from '../../src/protocol/liveSource.ts';
+import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
+import { byEffort } from '../support/thorough.ts';
+import { commandLine, makeFolder, programs, root, run } from './support/runs.ts';
+
+const patiently = { timeout: 90_000, interval: 400 };
+
+function start(program: string) {
+  const cwd = makeFolder();
+  const child = spawn(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', program], { cwd, stdio: 'ignore' });
+  const closed = once(child, 'close');
+  onTestFinished(async () => void (child.kill() && (await closed)));
+  const folder = join(cwd, 'run');
+  const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
+  return { child, cwd, closed, folder, report };
+}
+
+const startRunning = (name: string) => start(join(programs, 'running', name));
+const withoutTimes = (text: string): string => text.replaceAll(/[\d.]+ m?s\b/g, '…');
+const waits = ({ waiting = [] }: CheckReport, isIdle: boolean): readonly string[] =>
+  waiting.flatMap(({ message, mayBeIdle }) => (mayBeIdle === isIdle ? [withoutTimes(message)] : [])).sort();
+
+it('check PID reports a deadlock and who waits, and the program continues', async () => {
+  const { child, cwd, report } = startRunning('transfers.mjs');
+  await vi.waitFor(() => expect(report().waiting).toHaveLength(1), patiently);
+  const { stdout, code } = await run(process.execPath, [commandLine, 'check', String(child.pid)], { cwd });
+  const text = withoutTimes(stdout).replaceAll(/\s+/g, ' ');
+  expect([code, child.exitCode]).toEqual([1, null]);
+  expect(text).toMatch(/^error: Deadlock: 2 calls of transfer .* at \S*transfers.mjs:20 \(deadlock\).* Still running after …/);
+  expect(text).toContain('Waiting now 2 calls of transfer have waited … at transfers.mjs:20 for mutexes[to].acquire(), which transfer');
+});
+
+it('a forgotten response is listed, and consumers and long polls are not accused', async () => {
+  const { report } = startRunning('server.mjs');
+  await vi.waitFor(() => expect(waits(report(), false)).not.toEqual([]), patiently);
+  const last = report();
+  expect(waits(last, false)).toEqual(['GET /forgotten has had no response for …. The last handler was at server.mjs:12.']);
+  expect(
+    waits(last, true)
+      .map((text) => /^GET \S+|server.mjs:\d+/.exec(text)![0])
+      .sort(),
+  ).toEqual(expect.arrayContaining(['GET /kept', 'server.mjs:14', 'server.mjs:15', 'server.mjs:7']));
+  expect([last.findings.filter(({ rule }) => rule !== 'event-loop-blocked'), last.criticalPath]).toEqual([[], []]);
+});
+
+it('calls that wait for a library are listed by line', async () => {
+  const { report } = startRunning('client.mjs');
+  const expected = /^2 calls of load have waited (up to )?… at client.mjs:8 for Node.js or a library.$/;
+  await vi.waitFor(() => expect(waits(report(), false)).toEqual([expect.stringMatching(expected)]), patiently);
+});
+
+it.runIf(existsSync(join(root, 'dist/native')))('an endless loop is reported at its line', async () => {
+  const { report } = startRunning('endless.mjs');
+  const expected = { message: expect.stringMatching(/^search has been blocking the event loop for [\d.]+ m?s\.$/), place: { line: 3 } };
+  await vi.waitFor(() => expect(report().findings).toMatchObject([expected]), patiently);
+});
+
+const hangRules = ['deadlock', 'resource-exhausted', 'never-settled'];
+const sample = ['deadlock/sleepingThread.ts', 'resource-exhausted/unreadOutput.ts'];
+
+// As the editor follows a run.
+it.each(byEffort(sample, corpus))('%s has no hang while it runs that it does not have at its end', async (program) => {
+  const source = readFileSync(join(corpusFolder, program), 'utf8');
+  const { child, cwd, closed, folder } = start(join(corpusFolder, program));
+  await vi.waitFor(() => expect(existsSync(join(folder, 'run.json')) || child.exitCode !== null).toBe(true), {
+    timeout: 90_000,
+    interval: 5,
+  });
+  const seen = new Set<string>();
+  const note = (findings: readonly Finding[]): void => {
+    for (const { rule, location } of findings) if (hangRules.includes(rule)) seen.add(`${location?.line}: ${rule}`);
+  };
+  const stop = followTrace(
+    join(cwd, 'run.ctrace'),
+    (create, isLive) => {
+      const live = create() as LiveSource;
+      if (isLive) live.onChange((change) => void (change.live && live.advance().then(live.findings).then(note)));
+    },
+    () => undefined,
+  );
+  const lines = source.split('\n');
+  const announced = lines.flatMap((line, at) =>
+    hangRules.flatMap((rule) => (line.includes(`finds: ${rule}:`) ? `${at + 1}: ${rule}` : [])),
+  );
+  const errors = announced.filter((text) => !text.endsWith('never-settled'));
+  if (source.includes('stop me')) {
+    await vi.waitFor(() => expect([...seen]).toEqual(expect.arrayContaining(errors)), patiently);
+    await new Promise((resume) => setTimeout(resume, byEffort(0, 2500)));
+    child.kill();
+  }
+  await closed;
+  stop();
+  expect(announced).toEqual(expect.arrayContaining([...seen]));
+});

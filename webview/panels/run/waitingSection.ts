@@ -1,0 +1,25 @@
+// The section "Waiting now": the calls and requests of a running program that have waited unusually long.
+
+import type { LongWait } from '../../../src/analysis/hangs/longWait.ts';
+import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t, translateText } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
+import { withDurations } from '../../dom/durations.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { section } from '../../dom/sections.ts';
+import { sourceLink } from '../phrases.ts';
+import type { StoryActions } from './storyActions.ts';
+
+export function waitingSection(waits: readonly LongWait[], actions: StoryActions): Child {
+  const [idle, unusual] = [true, false].map((isIdle) => waits.filter(({ mayBeIdle }) => mayBeIdle === isIdle));
+  const items = (part: readonly LongWait[]): Child[] => part.map((wait) => waitItem(wait, actions));
+  const folded = idle.length === 0 ? null : disclosure('idle', t('Probably idle: {0}', formatCount(idle.length)), ...items(idle));
+  return waits.length === 0 ? null : section(t('Waiting now'), null, ...items(unusual), folded);
+}
+
+function waitItem({ message, location, evidence }: LongWait, { select, reveal }: StoryActions): HTMLElement {
+  const attributes = { class: 'link', 'data-key': `waiting ${evidence.kind} ${evidence.index}` };
+  const text = button(attributes, () => select(evidence), ...withDurations(translateText(message), 'b'));
+  return element('p', { class: 'waiting' }, text, ' ', location && sourceLink(location, reveal, shortLocation(location)));
+}
