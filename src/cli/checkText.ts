@@ -45,7 +45,7 @@ function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors
   const lines = waiting.flatMap(({ message, mayBeIdle }) => (mayBeIdle === isIdle ? wrap(printable(message), width - indent.length) : []));
   return lines.length === 0
     ? []
-    : ['', colors.heading(`${indent}${isIdle ? 'Probably idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];
+    : ['', colors.heading(`${indent}${isIdle ? 'May be idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];
 }
 
 function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {

@@ -6,11 +6,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
+import { hasListeningThread } from '../../src/analysis/handles/listening.ts';
 import { type CheckReport, createCheckReport } from '../../src/cli/checkReport.ts';
 import { followTrace } from '../../src/extension/editor/followTrace.ts';
-import { replayRun } from '../../src/host/loadTrace.ts';
+import { loadTrace, replayRun } from '../../src/host/loadTrace.ts';
 import { readRunUntilNow } from '../../src/host/present.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
+import { causesOf } from '../../src/viewmodel/causes/causesOf.ts';
+import { OpenTrace } from '../../src/viewmodel/openTrace.ts';
 import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 import { byEffort } from '../support/thorough.ts';
 import { commandLine, makeFolder, programs, root, run } from './support/runs.ts';
@@ -24,7 +27,12 @@ function start(program: string) {
   onTestFinished(async () => void (child.kill() && (await closed)));
   const folder = join(cwd, 'run');
   const report = (): CheckReport => createCheckReport(replayRun(folder, readRunUntilNow(folder)), null);
-  return { child, cwd, closed, folder, report };
+  const stop = async (): Promise<OpenTrace> => {
+    child.kill();
+    await closed;
+    return new OpenTrace(loadTrace(join(cwd, 'run.ctrace')).trace, { numbering: '', isPartial: false, damage: null });
+  };
+  return { child, cwd, closed, folder, report, stop };
 }
 
 const startRunning = (name: string) => start(join(programs, 'running', name));
@@ -43,7 +51,7 @@ it('check PID reports a deadlock and who waits, and the program continues', asyn
 });
 
 it('a forgotten response is listed, and consumers and long polls are not accused', async () => {
-  const { report } = startRunning('server.mjs');
+  const { report, stop } = startRunning('server.mjs');
   await vi.waitFor(() => expect(waits(report(), false)).not.toEqual([]), patiently);
   const last = report();
   expect(waits(last, false)).toEqual(['GET /forgotten has had no response for …. The last handler was at server.mjs:12.']);
@@ -53,6 +61,22 @@ it('a forgotten response is listed, and consumers and long polls are not accused
       .sort(),
   ).toEqual(expect.arrayContaining(['GET /kept', 'server.mjs:14', 'server.mjs:15', 'server.mjs:7']));
   expect([last.findings.filter(({ rule }) => rule !== 'event-loop-blocked'), last.criticalPath]).toEqual([[], []]);
+
+  const stopped = await stop();
+  const { spans, strings } = stopped.index.trace;
+  const explain = (route: string): unknown => {
+    const { own } = causesOf(stopped, { kind: 'span', index: [...spans.name].findIndex((name) => strings[name] === route) })!;
+    return [own.text, own.source?.line];
+  };
+  expect(explain('GET /forgotten')).toEqual(['The last handler of GET /forgotten sent no response', 12]);
+  expect(explain('GET /event')).toEqual(['route did not get past this wait', 14]);
+  expect(stopped.findings.list().map(({ rule }) => rule)).not.toContain('keeps-process-open');
+});
+
+it('the headline of a server without clients is not about the wait of its launcher', async () => {
+  const { folder, stop } = startRunning('launcher.mjs');
+  await vi.waitFor(() => expect(hasListeningThread(replayRun(folder, readRunUntilNow(folder)))).toBe(true), patiently);
+  expect((await stop()).story.ofRun.headline).toMatch(/^Listened without a request, and was stopped after/);
 });
 
 it('calls that wait for a library are listed by line', async () => {

@@ -9,15 +9,15 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { isAsleep } from './addThreads.ts';
 import { awaitedEventOf, isLooping, sourceOfWait } from './describeWaits.ts';
-import { neededTasks } from './neededTasks.ts';
+import { neededTasks, outermostTasks } from './neededTasks.ts';
 import { hungActivityOf, isOverdue, withActiveChild } from './overdue.ts';
 import { timerOfPromise } from './pendingTimers.ts';
 import { NodeSet, reachable, waitingBehind } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
-/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. */
-type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped' | 'running';
+/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. `idle`: the same, but the program goes on without it. */
+type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped' | 'running' | 'idle';
 
 /** Calls of a function that wait at the same place. */
 export interface Unsettled {
@@ -32,15 +32,25 @@ export interface Unsettled {
 }
 
 /** The most important first. */
-const endings: readonly Ending[] = ['exitedEarly', 'timedOut', 'finished', 'stopped', 'running'];
+const endings: readonly Ending[] = ['exitedEarly', 'timedOut', 'finished', 'stopped', 'running', 'idle'];
 /** Programs wait for these until they are stopped. */
 const shutdownEvent = /^(?:SIG[A-Z]+|close|abort|disconnect)$/;
 
 /** Without the waits of deadlocks and leaked locks. Those with the most calls first. O(graph). */
-export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) => {
+export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) =>
+  findWithIdle(trace).filter(({ ending }) => ending !== 'idle'),
+);
+
+/** Like {@link findUnsettled}. */
+export const findWithIdle: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) => {
   const graph = waitGraphOf(trace);
   if (graph.size === 0) return [];
   const needed = Map.groupBy(neededTasks(graph), (node) => endingOf(graph, node));
+  if (trace.header.isRunning)
+    needed.set(
+      'idle',
+      outermostTasks(graph).filter((node) => isStillRunning(trace, graph.threadOf(node))),
+    );
   const seen = new NodeSet(graph, explainedNodes(graph));
   const listed = new NodeSet(graph);
   const promises = outsidePromises(graph);

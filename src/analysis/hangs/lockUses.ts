@@ -1,11 +1,11 @@
 // Reconstructs from observations who requested, held and released each lock.
 
-import { reachesEnd } from '../traceEnd.ts';
 import type { ObservationIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { Trace } from '../../model/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { reachesEnd } from '../traceEnd.ts';
 import { entryOf } from './entryOf.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 

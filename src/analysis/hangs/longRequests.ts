@@ -12,7 +12,6 @@ import { isUnanswered, type LastHandler, lastHandlersOf, openWaitOfRequest, requ
 import { seenUntil } from '../traceEnd.ts';
 import { placeOf } from './describeWaits.ts';
 import { isLong, type LongWait, usualFactor } from './longWait.ts';
-import { hasLastingCall } from './obstacleVictims.ts';
 
 const maxGroups = 20;
 
@@ -20,9 +19,10 @@ const maxGroups = 20;
 export function findLongRequests(trace: Trace): readonly LongWait[] {
   const { spans } = trace;
   const handlers = lastHandlersOf(trace).filter(({ isOpen, thread, sinceNs }) => isOpen && isLong(trace, thread, sinceNs));
-  const byHandler = [...Map.groupBy(handlers, (each) => `${each.source} ${spans.name[requestOf(trace, each)]}`).values()]
-    .slice(0, maxGroups)
-    .filter(([{ thread, source, sinceNs }]) => !hasLastingCall(trace, { thread, source, fromNs: sinceNs, toNs: seenUntil(trace, thread) }));
+  const byHandler = [...Map.groupBy(handlers, (each) => `${each.source} ${spans.name[requestOf(trace, each)]}`).values()].slice(
+    0,
+    maxGroups,
+  );
   const explained = new Set(byHandler.map(([first]) => spans.name[requestOf(trace, first)]));
   const isOpen = (span: SpanIndex): boolean =>
     isUnanswered(trace, span) && Number.isNaN(spans.endNs.at(span)) && isLong(trace, spans.thread[span], spans.startNs.at(span));

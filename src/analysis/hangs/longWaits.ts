@@ -5,6 +5,7 @@ import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import { type TextValue, translatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { siteKinds } from '../../model/vocabulary.ts';
 import type { Evidence } from '../finding.ts';
 import { isListening } from '../handles/listening.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -13,7 +14,7 @@ import { seenUntil } from '../traceEnd.ts';
 import { describeAwaited } from './describeUnsettled.ts';
 import { evidenceOf, isLooping, nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findCycles } from './findCycles.ts';
-import { findUnsettled, type Unsettled } from './findUnsettled.ts';
+import { findWithIdle, type Unsettled } from './findUnsettled.ts';
 import { findLongRequests } from './longRequests.ts';
 import { isLong, type LongWait, usualFactor } from './longWait.ts';
 import { hungActivityOf } from './overdue.ts';
@@ -26,7 +27,9 @@ const maxListed = 20;
 export const findLongWaits: (trace: Trace) => readonly LongWait[] = oncePerTrace((trace) => {
   if (!trace.header.isRunning) return [];
   const graph = waitGraphOf(trace);
-  const outside = findUnsettled(trace).flatMap((each) => (each.ending === 'running' ? describeOutside(graph, each) : []));
+  const outside = findWithIdle(trace).flatMap((each) =>
+    each.ending === 'running' || each.ending === 'idle' ? describeOutside(graph, each) : [],
+  );
   return [...describeBlocked(graph), ...outside, ...findLongRequests(trace)]
     .sort((a, b) => Number(a.mayBeIdle) - Number(b.mayBeIdle) || b.ns - a.ns)
     .slice(0, maxListed);
@@ -58,13 +61,21 @@ function describeOutside(graph: WaitGraph, unsettled: Unsettled): readonly LongW
   return describeCalls(graph, waitersAmong(graph, waiting), source, what, mayBeIdle(graph, unsettled), longestEndedWaits(trace)[source]);
 }
 
-function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event }: Unsettled): boolean {
+function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event, ending }: Unsettled): boolean {
   const calls = [first, ...behind].filter((node) => graph.waitOf(node) >= 0);
-  if (calls.some((node) => isLooping(graph, node))) return true;
+  const inLoops = calls.filter((node) => isLooping(graph, node));
+  if (inLoops.length > 0) return !inLoops.every((node) => isInCollection(graph, node));
+  if (ending === 'idle') return true;
   const isForActivity = calls.some((node) => hungActivityOf(graph.trace, graph.taskOf(node)) !== null);
   if (!isListening(graph.trace, graph.threadOf(first))) return false;
   // A long poll waits for an event or a promise of the program itself.
   return !isForActivity || event !== '' || Boolean(promise?.source);
+}
+
+/** Whether the loop is known to read the items of a collection, so that it should end. */
+function isInCollection(graph: WaitGraph, node: WaitNode): boolean {
+  const kind = siteKinds[graph.trace.sources.kind[sourceOfWait(graph, node) + 1]];
+  return kind === 'loop step' || kind === 'possible loop step';
 }
 
 interface Waiter {

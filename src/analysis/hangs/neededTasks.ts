@@ -41,7 +41,7 @@ export function neededTasks(graph: WaitGraph): readonly WaitNode[] {
 }
 
 /** Top-level code, and the tasks that no other task waits for. */
-function outermostTasks(graph: WaitGraph): readonly WaitNode[] {
+export function outermostTasks(graph: WaitGraph): readonly WaitNode[] {
   const { trace, tasks, needs } = graph;
   const awaited = new NodeSet(graph);
   for (const node of tasks) reachable(needs.of(node), (each) => (graph.isTask(each) ? [] : needs.of(each)), awaited);

@@ -7,8 +7,10 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';
 import { openObstacles } from '../hangs/lastingObstacles.ts';
+import { hasLastingCall } from '../hangs/obstacleVictims.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Point, pointOfTask, pointOfThread } from '../path/blocks.ts';
+import { seenUntil } from '../traceEnd.ts';
 import { activitiesOf } from './adjacentWork.ts';
 
 export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
@@ -44,17 +46,25 @@ export interface LastHandler {
 const maxDelayNs = 2e8;
 const maxHandlers = 100;
 
-/** The oldest first. O(observations + spans). */
+/** Without the async functions that are still waiting. O(tasks × lines + observations + spans). */
 export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerTrace((trace) => {
   const { observations, spans, tasks } = trace;
   const own = openObstacles(trace).filter(([row]) => observationKinds[observations.kind[row]] === 'unansweredRequest');
-  const unanswered = own.length === 0 ? [] : activitiesOf(trace).flatMap((all) => all.filter((span) => isUnanswered(trace, span)));
-  return own.slice(0, maxHandlers).map(([row, end]): LastHandler => {
+  const unanswered =
+    own.length === 0
+      ? []
+      : activitiesOf(trace)
+          .flat()
+          .filter((span) => isUnanswered(trace, span) && openWaitOfRequest(trace, span) < 0);
+  const handlers = own.slice(0, maxHandlers).map(([row, end]): LastHandler => {
     const [thread, sinceNs] = [tasks.thread[observations.task[row]], observations.timeNs.at(row)];
     const isNear = (span: SpanIndex): boolean => spans.startNs.at(span) <= sinceNs && sinceNs - spans.startNs.at(span) < maxDelayNs;
     const requests = unanswered.filter((span) => spans.thread[span] === thread && isNear(span));
     return { thread, source: observations.source[row], sinceNs, isOpen: end === undefined, requests };
   });
+  const isWaiting = ([{ thread, source, sinceNs }]: readonly LastHandler[]): boolean =>
+    hasLastingCall(trace, { thread, source, fromNs: sinceNs, toNs: seenUntil(trace, thread) });
+  return [...Map.groupBy(handlers, ({ source }) => source).values()].filter((alike) => !isWaiting(alike)).flat();
 });
 
 /** −1 unless all of its possible requests have the same route. */

@@ -14,7 +14,7 @@ import type { StoryActions } from './storyActions.ts';
 export function waitingSection(waits: readonly LongWait[], actions: StoryActions): Child {
   const [idle, unusual] = [true, false].map((isIdle) => waits.filter(({ mayBeIdle }) => mayBeIdle === isIdle));
   const items = (part: readonly LongWait[]): Child[] => part.map((wait) => waitItem(wait, actions));
-  const folded = idle.length === 0 ? null : disclosure('idle', t('Probably idle: {0}', formatCount(idle.length)), ...items(idle));
+  const folded = idle.length === 0 ? null : disclosure('idle', t('May be idle: {0}', formatCount(idle.length)), ...items(idle));
   return waits.length === 0 ? null : section(t('Waiting now'), null, ...items(unusual), folded);
 }
 

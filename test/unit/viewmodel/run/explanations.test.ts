@@ -42,7 +42,9 @@ it.each([
 
 it('a run without findings is not called free of problems if it or a request failed', () => {
   expect(storyOf(failedActivity('request')).noFindings).toBe('1 of 1 request failed. No other problems found.');
-  expect([0, 1].map((code) => storyOf(traceFromText('A: a', exit(code))).isAllClear)).toEqual([true, false]);
+  const complete = [segmentOf({}, (records) => records.end(1000, 0, 0))];
+  const ends = [{ ended: exit(0) }, { ended: exit(1) }, { ended: { ...exit(0), code: null, signal: 'SIGINT' } }, { savedNs: 2e9 }];
+  expect(ends.map((end) => storyOf(replay({ ...testManifest, ...end }, complete)).isAllClear)).toEqual([true, false, false, false]);
 });
 
 it('the last line of a report of failed tests is not quoted', () => {
