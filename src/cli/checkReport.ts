@@ -59,7 +59,7 @@ export interface ReportedFinding {
   readonly suggestion: string | null;
 }
 
-export interface ReportedWait {
+interface ReportedWait {
   readonly message: string;
   readonly place: SourceLocation | null;
   readonly count: number;

@@ -16,7 +16,7 @@ import { NodeSet, reachable, waitingBehind } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
-/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. `idle`: the same, but the program goes on without it. */
+/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. `idle`: the same, but the program continues without it. */
 type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped' | 'running' | 'idle';
 
 /** Calls of a function that wait at the same place. */

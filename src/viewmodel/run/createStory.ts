@@ -17,7 +17,7 @@ import { allTime } from '../statistics/laneTimes.ts';
 import { countActivities, describeFailedRequests } from './activityCounts.ts';
 import { describeCpuWait } from './cpuWait.ts';
 import { criticalSteps } from './criticalSteps.ts';
-import { gotStuck, headlineOf } from './headline.ts';
+import { gotStuck, hasPassedOnStop, headlineOf } from './headline.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { type ActionStep, binSteps, totalsByAction, totalTime } from './steps.ts';
@@ -73,7 +73,8 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
 }
 
 function describeUnexplainedFailure(trace: Trace): string | null {
-  if (hasRunFailed(trace.header.ended)) return t('The cause of the failure was not found. See the output of the program.');
+  if (hasRunFailed(trace.header.ended) && !hasPassedOnStop(trace))
+    return t('The cause of the failure was not found. See the output of the program.');
   const requests = describeFailedRequests(trace);
   return requests === null ? null : t('{0}. No other problems found.', requests);
 }
@@ -89,7 +90,7 @@ function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefin
 
 /** A program that was stopped may have been hanging. */
 function isWhole({ ended, excerpt, dropped, level, gaps }: Trace['header']): boolean {
-  return typeof ended?.code === 'number' && excerpt === null && dropped === 0 && level === 'full' && gaps.length === 0;
+  return ended?.code === 0 && excerpt === null && dropped === 0 && level === 'full' && gaps.length === 0;
 }
 
 function describeNoFindings({ header, tasks }: Trace): string {

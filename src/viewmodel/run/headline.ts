@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../analysis/finding.ts';
 import { mayHaveAborted } from '../../analysis/fullHeaps.ts';
+import { isStop } from '../../analysis/handles/stoppedProcesses.ts';
 import { isIdleServer } from '../../analysis/path/endsArbitrarily.ts';
 import { runDuration } from '../../model/excerpt.ts';
 import { isDetached, unsettledExitCode } from '../../model/launch.ts';
@@ -35,7 +36,8 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (ended === null && excerpt === null) return describeProgress(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   const duration = formatDuration(durationNs);
-  if (wasStopped(ended)) return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
+  if (wasStopped(ended) || hasPassedOnStop(trace))
+    return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
@@ -74,7 +76,7 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
   if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
   if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
   if (gotStuck(trace, findings)) return t('Got stuck at an await, and exited after {0}', formatDuration(durationNs));
-  return hasRunFailed(ended) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
+  return hasRunFailed(ended) && !hasPassedOnStop(trace) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
 }
 
 /** Has no duration, which would be outdated until the next analysis. */
@@ -108,6 +110,11 @@ function describeHandled(trace: Trace, requests: string): string {
   return counted.isExact
     ? t('Handled {0} in the {1} that were recorded', requests, counted.time)
     : t('Handled at least {0} in {1}', requests, counted.time);
+}
+
+/** A launcher handles the signal to stop, and exits with the code that a shell would report for it. */
+export function hasPassedOnStop(trace: Trace): boolean {
+  return trace.header.ended !== null && isStop(trace.header.ended) && typeof trace.header.ended.code === 'number' && wasInterrupted(trace);
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */
