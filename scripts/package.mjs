@@ -2,20 +2,22 @@
 //
 //   node scripts/package.mjs                     build/trace-concurrency.vsix, for every platform
 //   node scripts/package.mjs --target linux-x64  build/trace-concurrency-linux-x64.vsix, for this platform
+//   node scripts/package.mjs --base-url URL      the extension's page also has pictures and links, to the repository's files under URL
 //
-// Both contain the native addon for this platform if it could be built. On other platforms, the first one uses buffered recording.
+// Each contains the native addon for this platform if it could be built. On other platforms, a package without a target uses buffered recording.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { prepareDocuments } from './extensionDocuments.mjs';
 
 /** Maximum size of the package, on every platform. */
 const maxBytes = 5_000_000;
 const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
 
-const { target } = parseArgs({ options: { target: { type: 'string' } } }).values;
+const { target, 'base-url': baseUrl } = parseArgs({ options: { target: { type: 'string' }, 'base-url': { type: 'string' } } }).values;
 const here = `${process.platform}-${process.arch}`;
 if (target !== undefined && target !== here) throw new Error(`--target ${target} must be packaged on that platform; this is ${here}.`);
 if (target !== undefined && !existsSync('dist/native')) throw new Error(`The addon for ${target} was not built: see npm run build.`);
@@ -25,6 +27,7 @@ mkdirSync('build', { recursive: true });
 const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-package-'));
 try {
   for (const name of readdirSync('.')) if (!largeFolders.includes(name)) cpSync(name, join(copy, name), { recursive: true });
+  prepareDocuments(copy, baseUrl);
   execFileSync(
     process.execPath,
     [

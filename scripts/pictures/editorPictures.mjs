@@ -83,7 +83,6 @@ async function makeTestFail(workbench, folder) {
   await workbench.open('bank.test.js');
   await workbench.command('Trace Concurrency: Make This File Fail');
   await workbench.timeline('.note-flags:has-text("Second: writeFile")');
-  await workbench.timeline('.note-flags:has-text("Second: readFile")');
 }
 
 export const editorPictures = {

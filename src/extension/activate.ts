@@ -13,11 +13,14 @@ import { TimelineEditor, timelineViewType } from './editor/timelineEditor.ts';
 import { Timelines } from './editor/timelines.ts';
 import { Problems } from './findings/problems.ts';
 import { registerQuickFixes } from './findings/quickFixes.ts';
+import { includeFolder } from './findings/workspaceFile.ts';
 import { LastTimings } from './lenses/lastTimings.ts';
 import { registerRunLenses } from './lenses/runLenses.ts';
 import { registerTimingLenses } from './lenses/timingLenses.ts';
+import { sampleFolder } from './programs/sample.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';
+import { RunFindings } from './runs/runFindings.ts';
 import { RunsView, runsViewId } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
@@ -26,6 +29,7 @@ import { registerTerminalRecording } from './terminalRecording/terminalRecording
 export function activate(context: vscode.ExtensionContext): void {
   const { texts, language } = displayLanguage();
   setLocale(texts, language);
+  includeFolder(sampleFolder(context));
   let channel: vscode.LogOutputChannel | undefined;
   const log = (): vscode.LogOutputChannel => {
     if (channel === undefined) {
@@ -35,11 +39,12 @@ export function activate(context: vscode.ExtensionContext): void {
     return channel;
   };
   const activeRuns = new ActiveRuns();
-  const view = new RunsView(activeRuns, (context.storageUri ?? context.globalStorageUri).fsPath);
   const traces = new OpenedTraces(context.extensionUri, log, ({ fsPath }) => activeRuns.findStarted(fsPath));
+  const runFindings = new RunFindings(context.workspaceState, traces);
+  const view = new RunsView(activeRuns, runFindings, context);
   const timelines = new Timelines();
   const problems = new Problems();
-  const dependencies = { activeRuns, traces, problems, context, log };
+  const dependencies = { activeRuns, traces, problems, runFindings, context, log };
   const autoRuns = new AutoRuns(dependencies);
   const debugRuns = new DebugRuns(timelines);
   const handlers = { ...commandHandlers(dependencies, timelines, view), ...debugCommands(autoRuns) };
@@ -47,6 +52,7 @@ export function activate(context: vscode.ExtensionContext): void {
     activeRuns,
     autoRuns,
     view,
+    runFindings,
     problems,
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
     registerQuickFixes(problems, context.extensionUri),

@@ -13,7 +13,9 @@ import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
 import { pickProcess } from './programs/pickProcess.ts';
 import { currentFile, programOfFile } from './programs/program.ts';
+import { openSample } from './programs/sample.ts';
 import { exportTrace, openInBrowser } from './runs/exportTrace.ts';
+import { columnBesideEditor, openWideTimeline } from './runs/openRunTimeline.ts';
 import { newestTrace, runCommands } from './runs/runCommands.ts';
 import type { RunNode, RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
@@ -34,6 +36,7 @@ export function commandHandlers(
     ...exploreCommands(context, timelines),
     ...runCommands(dependencies, view),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
+    runSample: async (origin) => startRun(await openSample(context, origin === 'walkthrough'), dependencies),
     async runNpmScript(uri) {
       const program = await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined);
       if (program !== undefined) await startRun(program, dependencies);
@@ -55,9 +58,13 @@ export function commandHandlers(
     openInBrowser: forTrace((trace) => openInBrowser(trace, dist, context.globalStorageUri.fsPath)),
     async showTimeline() {
       const newest = newestTrace(activeRuns, view);
-      await (newest === null ? showNoRuns(dependencies) : openTimeline(newest));
+      if (newest === null) return showNoRuns(dependencies);
+      await openWideTimeline(newest, timelines.find(newest) === undefined ? { viewColumn: columnBesideEditor() } : {});
     },
     chooseNode,
+    async openManual() {
+      await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(context.extensionUri, 'docs/editor.md'));
+    },
   };
 }
 
@@ -86,9 +93,11 @@ async function openTrace(): Promise<void> {
 }
 
 async function showNoRuns(dependencies: RunDependencies): Promise<void> {
-  const run = vscode.l10n.t('Run Current File with Timeline');
+  const run = vscode.l10n.t('Run Current File');
+  const sample = vscode.l10n.t('Run the Sample');
   const open = vscode.l10n.t('Open Trace…');
-  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'), run, open);
+  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'), run, sample, open);
   if (answer === run) await runCurrentFile(dependencies);
+  else if (answer === sample) await startRun(await openSample(dependencies.context, false), dependencies);
   else if (answer === open) await openTrace();
 }

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { currentFile, type Program, programOfFile } from '../programs/program.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
-import { testAt } from '../tests/testAtCursor.ts';
+import { cursorLineIn, testAt } from '../tests/testAtCursor.ts';
 import type { ExploredProgram } from './exploration.ts';
 
 /**
@@ -37,9 +37,4 @@ function toExplored(program: Program, { fsPath }: vscode.Uri): ExploredProgram {
 /** The item of a file has no range. */
 function lineOfItem({ range }: Partial<vscode.TestItem>): number | null {
   return range?.start.line ?? null;
-}
-
-function cursorLineIn(file: vscode.Uri): number | null {
-  const editor = vscode.window.activeTextEditor;
-  return editor?.document.uri.toString() === file.toString() ? editor.selection.active.line : null;
 }

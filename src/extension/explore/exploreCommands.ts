@@ -4,8 +4,8 @@ import * as vscode from 'vscode';
 import { orderMarks } from '../../model/schedule/report.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { revealSource } from '../editor/revealSource.ts';
-import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import { chooseFile, chooseTest } from './chooseProgram.ts';
 import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
@@ -41,8 +41,11 @@ export function exploreCommands(
     closeExploration: () => view.close(),
     replayFailure: forFailure((failed) => replayFailure(failed, dist)),
     debugFailure: forFailure((failed) => debugFailure(failed, dist)),
-    writeRegressionTest: forFailure(writeRegressionTest),
-    showFailureTimelines: forFailure(({ failure }) => showTimelines(timelines, failure.timelines)),
+    writeRegressionTest: forFailure((failed) => writeRegressionTest(failed, context.extensionPath)),
+    showFailureTimelines: forFailure(async ({ failure }) => {
+      await showOrder(timelines, failure.timelines?.failing, vscode.ViewColumn.Two);
+      await showOrder(timelines, failure.timelines?.passing, vscode.ViewColumn.One);
+    }),
     compareFailure: forFailure(async ({ failure }) => {
       const { passing, failing } = failure.timelines ?? {};
       if (passing && failing)
@@ -68,14 +71,24 @@ function createExplorer(context: vscode.ExtensionContext, view: ExplorationView,
     const { report } = exploration;
     await view.show(exploration);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
-    if (report.kind === 'failure') await showTimelines(timelines, report.failure.timelines);
+    if (report.kind === 'failure') await showFailingRun(timelines, exploration.program, report.failure.timelines?.failing);
   };
 }
 
-/** The failing run is in the second column, so that it stays visible when a link opens the source in the first. */
-async function showTimelines(timelines: Timelines, files: FailedExploration['failure']['timelines']): Promise<void> {
-  const traces = [files?.passing, files?.failing].flatMap((file) => (file ? [vscode.Uri.file(file)] : []));
-  for (const trace of traces)
-    await openTimeline(trace, { viewColumn: trace === traces.at(-1) ? vscode.ViewColumn.Two : vscode.ViewColumn.One });
-  await Promise.all(traces.map((trace) => timelines.find(trace)?.show({ kind: 'marks', prefixes: orderMarks }, 1)));
+/** The failing run is in the second column, beside the source. */
+async function showFailingRun(timelines: Timelines, { file }: ExploredProgram, failing: string | null | undefined): Promise<void> {
+  const viewColumn = vscode.ViewColumn.One;
+  const source =
+    vscode.window.visibleTextEditors.find((editor) => editor.viewColumn === viewColumn)?.document ??
+    (await vscode.workspace.openTextDocument(file));
+  await vscode.window.showTextDocument(source, { viewColumn });
+  await showOrder(timelines, failing, vscode.ViewColumn.Two);
+}
+
+/** Opens a trace, zoomed to the two events whose order decides. */
+async function showOrder(timelines: Timelines, file: string | null | undefined, viewColumn: vscode.ViewColumn): Promise<void> {
+  if (!file) return;
+  const trace = vscode.Uri.file(file);
+  await openWideTimeline(trace, { viewColumn, preserveFocus: viewColumn !== vscode.ViewColumn.One });
+  await timelines.find(trace)?.show({ kind: 'marks', prefixes: orderMarks }, 1);
 }

@@ -86,7 +86,7 @@ function failureParts({ error, story, timelines, output: printed }: FoundFailure
   const list = (tag: 'ol' | 'ul', events: readonly StoryEvent[]): string =>
     `<${tag}>${events.map((event) => `<li>${eventLink(event, eventsOf(story).indexOf(event))}</li>`).join('')}</${tag}>`;
   const links = [
-    ...(timelines === null ? [] : [link('showFailureTimelines', t('Show Timelines'))]),
+    ...(timelines === null ? [] : [link('showFailureTimelines', timelines.passing ? t('Show Both Timelines') : t('Show Timeline'))]),
     ...(timelines?.passing ? [link('compareFailure', t('Compare with the Passing Run'))] : []),
   ];
   return [

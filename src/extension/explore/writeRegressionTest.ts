@@ -8,12 +8,14 @@ import * as vscode from 'vscode';
 import { readFailure } from '../../host/explore/savedFailure.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { describeProject } from '../tests/testCommand.ts';
-import type { FailedExploration } from './exploration.ts';
+import type { ExploredProgram, FailedExploration } from './exploration.ts';
+import { installPackage } from './installPackage.ts';
 import { regressionTest } from './regressionTest.ts';
 
 const runs = 30;
 
-export async function writeRegressionTest({ program, failure, isInPlace }: FailedExploration): Promise<void> {
+/** @param extension - the folder of the extension */
+export async function writeRegressionTest({ program, failure, isInPlace }: FailedExploration, extension: string): Promise<void> {
   const { file, name, cwd } = program;
   const source = readFileSync(file, 'utf8');
   const { runner, isModulePackage } = describeProject(file, source);
@@ -28,6 +30,11 @@ export async function writeRegressionTest({ program, failure, isInPlace }: Faile
   const message = vscode.l10n.t('This test fails until the cause is fixed. Commit it together with {0}.', basename(schedule.path));
   const isInstalled = valueOrNull(() => createRequire(file).resolve('trace-concurrency/package.json')) !== null;
   if (isInstalled) void vscode.window.showInformationMessage(message);
-  else
-    void vscode.window.showWarningMessage(`${vscode.l10n.t('Add trace-concurrency to the dev dependencies to run this test.')} ${message}`);
+  else void offerToInstall(message, program, extension);
+}
+
+async function offerToInstall(message: string, program: ExploredProgram, extension: string): Promise<void> {
+  const install = vscode.l10n.t('Install');
+  const offer = vscode.l10n.t('It needs trace-concurrency as a dev dependency, which the extension can install from a file in vendor/.');
+  if ((await vscode.window.showWarningMessage(`${message} ${offer}`, install)) === install) await installPackage(program, extension);
 }

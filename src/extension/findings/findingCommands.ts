@@ -71,7 +71,7 @@ async function showCursorLine(timelines: Timelines, trace: vscode.Uri, editor: v
   else vscode.window.setStatusBarMessage(vscode.l10n.t('{0}: match {1} of {2} on the timeline', location, shown.at, shown.total), 8000);
 }
 
-async function showProblems({ traces, problems }: RunDependencies, trace: vscode.Uri): Promise<void> {
+async function showProblems({ traces, problems, runFindings }: RunDependencies, trace: vscode.Uri): Promise<void> {
   const manifest = readRunAt(trace.fsPath)?.manifest ?? null;
   const command = manifest?.command ?? [];
   const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace };
@@ -82,6 +82,7 @@ async function showProblems({ traces, problems }: RunDependencies, trace: vscode
     count = findings.length;
     isComplete = gaps.length === 0 && excerpt === null;
     problems.show(run, findings);
+    runFindings.set(trace.fsPath, findings);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
   const name = nameOfTrace(trace);

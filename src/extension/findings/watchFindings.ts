@@ -1,7 +1,8 @@
-// Shows the findings of an active run in the Problems panel, during the run or after it.
+// Shows the findings of an active run in the Problems panel and the list of runs, during the run or after it.
 
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
+import type { Finding } from '../../analysis/finding.ts';
 import { manifestFileName } from '../../model/launch.ts';
 import { maskCommand } from '../../model/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
@@ -9,33 +10,39 @@ import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { Settings } from '../parseSettings.ts';
 import type { Program } from '../programs/program.ts';
 import type { ActiveRun } from '../runs/activeRun.ts';
+import type { RunFindings } from '../runs/runFindings.ts';
 import { followFindings } from './followFindings.ts';
 import type { AnalyzedRun, Problems } from './problems.ts';
 
 interface FindingsDependencies {
   readonly traces: OpenedTraces;
   readonly problems: Problems;
+  readonly runFindings: RunFindings;
 }
 
-/** Resolves when all findings are shown or there is no trace. Rejects if the trace can't be read. */
+/** Resolves to all findings when they are shown, and to none if there is no trace. Rejects if the trace can't be read. */
 export async function watchFindings(
   activeRun: ActiveRun,
   when: Settings['findings'],
-  { traces, problems }: FindingsDependencies,
-): Promise<void> {
+  { traces, problems, runFindings }: FindingsDependencies,
+): Promise<readonly Finding[]> {
   const run = analyzedRunOf(activeRun);
   // The findings of the previous run may be outdated, because the source has probably changed.
   problems.clear(run.program);
-  if (when === 'never') return;
+  if (when === 'never') return [];
   await (when === 'whileRunning' ? activeRun.visible : activeRun.ended);
-  if (!traceExists(activeRun.file)) return;
+  if (!traceExists(activeRun.file)) return [];
   let shown = '';
+  let last: readonly Finding[] = [];
   const { done } = followFindings(traces.acquire(run.trace), (findings) => {
     const now = JSON.stringify(findings.map((finding) => ({ ...finding, evidence: null })));
     if (now !== shown) problems.show(run, findings);
+    runFindings.set(activeRun.file, findings);
     shown = now;
+    last = findings;
   });
   await done;
+  return last;
 }
 
 function traceExists(file: string): boolean {

@@ -5,16 +5,26 @@ import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
 import { findInWorkspace, realPath } from '../workspacePath.ts';
 
+const createdFolders = new Set<string>();
+
+/** Treats a folder that the extension has created for the user, such as the sample, as a part of the workspace. */
+export function includeFolder(path: string): void {
+  createdFolders.add(path);
+}
+
 /** Returns the workspace file for an absolute path or URL; null if it is outside the workspace. */
 export function findWorkspaceFile(file: string): vscode.Uri | null {
   const path = pathOf(file);
   if (path === null) return null;
-  const folders = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file');
+  const folders = [
+    ...(vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri).filter(({ scheme }) => scheme === 'file'),
+    ...Array.from(createdFolders, (folder) => vscode.Uri.file(folder)),
+  ];
   const found = findInWorkspace(
-    folders.map(({ uri }) => uri.fsPath),
+    folders.map(({ fsPath }) => fsPath),
     path,
   );
-  return found === null ? null : vscode.Uri.joinPath(folders[found.folder]!.uri, found.relativePath.replaceAll(sep, '/'));
+  return found === null ? null : vscode.Uri.joinPath(folders[found.folder]!, found.relativePath.replaceAll(sep, '/'));
 }
 
 /** Like {@link findWorkspaceFile}, but returns null for files in `node_modules`. */

@@ -7,6 +7,7 @@ import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
+import { includeFolder } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { Program } from './program.ts';
 import { pickTemplate } from './templateGallery.ts';
@@ -23,6 +24,7 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   const name = parent && (await askName(template, parent));
   if (!template || !parent || !name) return undefined;
   const project = createProject(template, join(parent.fsPath, name), name);
+  includeFolder(project);
   completeStep('template');
   // Completes the step of this template in the walkthrough of the labs.
   await vscode.commands.executeCommand('setContext', `traceConcurrency.created.${template.id}`, true);
@@ -72,10 +74,10 @@ async function installWithProgress(project: string, name: string): Promise<boole
   const title = vscode.l10n.t('Installing the dependencies of {0}', name);
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   try {
-    return await vscode.window.withProgress(options, (progress, token) => {
+    return await vscode.window.withProgress(options, (_progress, token) => {
       const abort = new AbortController();
       token.onCancellationRequested(() => abort.abort());
-      return installDependencies(project, abort.signal, (message) => progress.report({ message }));
+      return installDependencies(project, abort.signal, () => {});
     });
   } catch (error) {
     void vscode.window.showWarningMessage(

@@ -1,4 +1,4 @@
-// A program to trace: a source file, an npm script or a running process.
+// A program to trace (a source file, an npm script or a running process), and the file that a command refers to.
 
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
@@ -38,14 +38,49 @@ export function programOfFile(file: vscode.Uri): Program {
 
 const sourceName = /\.[cm]?[jt]sx?$/;
 
-/** Saves and returns the file at `uri`, or the one in the active editor. Shows a message and returns null if it can't be run. */
+/** Saves and returns the file at `uri`, or else the one that the user sees. Resolves to null if there is none, after saying so. */
 export async function currentFile(uri: vscode.Uri | undefined): Promise<vscode.Uri | null> {
-  const chosen = uri ?? vscode.window.activeTextEditor?.document.uri;
-  if (chosen === undefined || chosen.scheme !== 'file' || !sourceName.test(chosen.path)) {
-    void vscode.window.showInformationMessage(vscode.l10n.t('Open a TypeScript or JavaScript file to run it.'));
+  const candidates = uri === undefined ? listVisibleFiles() : [uri].filter(isSource);
+  const hidden = uri === undefined && candidates.length === 0 ? listOpenFiles() : [];
+  if (candidates.length + hidden.length === 0) {
+    void offerFiles();
     return null;
   }
+  const chosen = candidates.length === 1 ? candidates[0] : await pickFile([...candidates, ...hidden]);
+  if (chosen === undefined) return null;
   const open = vscode.workspace.textDocuments.find((document) => document.uri.toString() === chosen.toString());
-  if (open?.isDirty && !(await open.save())) return null;
-  return chosen;
+  return open?.isDirty && !(await open.save()) ? null : chosen;
+}
+
+function isSource({ scheme, path }: vscode.Uri): boolean {
+  return scheme === 'file' && sourceName.test(path);
+}
+
+function distinctSources(files: readonly vscode.Uri[]): readonly vscode.Uri[] {
+  return [...new Map(files.filter(isSource).map((file) => [file.toString(), file])).values()];
+}
+
+/** Only the active one, if that is a source file. */
+function listVisibleFiles(): readonly vscode.Uri[] {
+  const active = vscode.window.activeTextEditor?.document.uri;
+  if (active !== undefined && isSource(active)) return [active];
+  return distinctSources(vscode.window.visibleTextEditors.map(({ document }) => document.uri));
+}
+
+function listOpenFiles(): readonly vscode.Uri[] {
+  const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
+  return distinctSources(tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? [input.uri] : [])));
+}
+
+async function pickFile(files: readonly vscode.Uri[]): Promise<vscode.Uri | undefined> {
+  const items = files.map((file) => ({ label: basename(file.fsPath), description: vscode.workspace.asRelativePath(file), file }));
+  return (await vscode.window.showQuickPick(items, { placeHolder: vscode.l10n.t('Select the file to run') }))?.file;
+}
+
+async function offerFiles(): Promise<void> {
+  const open = vscode.l10n.t('Open File…');
+  const sample = vscode.l10n.t('Run the Sample');
+  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('Open a TypeScript or JavaScript file to run it.'), open, sample);
+  const openCommand = vscode.workspace.workspaceFolders?.length ? 'workbench.action.quickOpen' : 'workbench.action.files.openFile';
+  if (answer !== undefined) await vscode.commands.executeCommand(answer === open ? openCommand : 'traceConcurrency.runSample');
 }

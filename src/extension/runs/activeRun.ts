@@ -13,7 +13,6 @@ export interface ActiveRun {
   readonly program: Program;
   /** Path of the `.ctrace` file that the run will create. */
   readonly file: string;
-  readonly startedAtMs: number;
   /** Resolves when the trace has been written, or that has failed. */
   readonly ended: Promise<RunEnd>;
   /** Resolves to true when the trace can be opened or after a timeout, and to false if the run ended without a trace. */

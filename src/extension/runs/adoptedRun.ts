@@ -21,7 +21,6 @@ export class AdoptedRun implements ActiveRun {
   readonly program: Program;
   readonly file: string;
   readonly runId: string;
-  readonly startedAtMs: number;
   readonly ended: Promise<RunEnd>;
   readonly visible: Promise<boolean> = Promise.resolve(true);
   readonly endsWithWindow = false;
@@ -34,7 +33,6 @@ export class AdoptedRun implements ActiveRun {
     this.program = programOf(manifest);
     this.file = announcement.file;
     this.runId = manifest.runId;
-    this.startedAtMs = Date.parse(manifest.startedAt);
     const { adopter } = announcement;
     // After the window was reloaded, the adopter is still running.
     this.ended = this.#awaitEnd(path, adopter !== undefined && isAlive(adopter) ? adopter.pid : startAdopter(path, announcement, dist));

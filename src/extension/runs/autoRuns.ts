@@ -103,7 +103,7 @@ export class AutoRuns implements vscode.Disposable {
     const run = new AdoptedRun(path, announcement, this.#dist);
     this.#adopted.add(path);
     void run.ended.then(() => this.#adopted.delete(path));
-    trackRun(run, readSettings(run.program.folder?.uri), this.#dependencies);
+    void trackRun(run, readSettings(run.program.folder?.uri), this.#dependencies);
     this.#started.fire([run, announcement.tag]);
   }
 }

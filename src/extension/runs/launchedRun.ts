@@ -1,6 +1,6 @@
-// A run in the integrated terminal: starts it, pauses and resumes recording, and stops it.
+// A run in the integrated terminal: starts it, shows the terminal when there is a reason, pauses and resumes recording, and stops it.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -15,6 +15,7 @@ import { keyOf } from '../findings/watchFindings.ts';
 import type { Program } from '../programs/program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
+import { readsInput } from './readsInput.ts';
 
 const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */
@@ -42,11 +43,12 @@ export interface LaunchOptions {
 export class LaunchedRun implements ActiveRun {
   readonly program: Program;
   readonly file: string;
-  readonly startedAtMs: number = Date.now();
   readonly ended: Promise<RunEnd>;
   readonly visible: Promise<boolean>;
   readonly endsWithWindow = true;
   #isPaused: boolean;
+  #isShown = false;
+  #isStopped = false;
   readonly #terminal: vscode.Terminal;
   readonly #report: string;
 
@@ -58,6 +60,9 @@ export class LaunchedRun implements ActiveRun {
     // Only the owner can write to this folder, because the report determines which process `stop` signals.
     this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
+    // Not earlier, because the panel closes with its last terminal.
+    void this.#terminal.processId.then(() => this.#closeEarlierTerminals());
+    if (readsInput(program)) this.show();
     this.ended = this.#awaitEnd();
     this.visible = Promise.race([this.ended.then(({ trace }) => trace), waitForFile(join(runFolderOf(file), manifestFileName))]);
   }
@@ -72,14 +77,31 @@ export class LaunchedRun implements ActiveRun {
     this.#isPaused = isPaused;
   }
 
+  /** Keeps the focus where it is. */
   show(): void {
+    this.#isShown = true;
     this.#terminal.show(true);
-    // Not earlier, because the panel closes with its last terminal.
+  }
+
+  /** Prints a text after the program's output. Call it once, after the run has ended, also if the text is empty. */
+  printFindings(text: string): void {
+    const report = this.#readReport();
+    const file = findingsFileOf(this.#report);
+    if (report === null || !isRunning(report.terminal.pid)) {
+      rmSync(dirname(file), { recursive: true, force: true });
+      return;
+    }
+    writeFileSync(`${file}.part`, text);
+    renameSync(`${file}.part`, file);
+  }
+
+  #closeEarlierTerminals(): void {
     for (const terminal of vscode.window.terminals)
       if (terminal !== this.#terminal && idleTerminals.get(terminal) === keyOf(this.program)) terminal.dispose();
   }
 
   stop(): void {
+    this.#isStopped = true;
     const report = this.#readReport();
     if (report === null) this.#terminal.dispose();
     else signalProcess(report.terminal, 'SIGTERM');
@@ -89,11 +111,12 @@ export class LaunchedRun implements ActiveRun {
     for (;;) {
       const report = this.#readReport();
       const ended = report?.ended ?? null;
+      const hasFailed = ended !== null && ended.code !== 0 && !this.#isStopped;
+      if (!this.#isShown && this.#terminal.exitStatus === undefined && (report?.hasOutput || hasFailed)) this.show();
       // If the terminal was killed, the command line continues to run until it has ended the program and packed the trace.
       const isCommandLineRunning = report !== null && isRunning(report.commandLine);
       if (ended !== null || (this.#terminal.exitStatus !== undefined && !isCommandLineRunning)) {
         idleTerminals.set(this.#terminal, keyOf(this.program));
-        rmSync(dirname(this.#report), { recursive: true, force: true });
         return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
       }
       await new Promise((resume) => setTimeout(resume, pollMs));
@@ -110,6 +133,10 @@ export class LaunchedRun implements ActiveRun {
   }
 }
 
+function findingsFileOf(report: string): string {
+  return join(dirname(report), 'findings.txt');
+}
+
 /** Resolves when the file exists, or after {@link startTimeoutMs}. */
 async function waitForFile(file: string): Promise<true> {
   for (let waitedMs = 0; waitedMs < startTimeoutMs && !existsSync(file); waitedMs += visiblePollMs)
@@ -124,8 +151,9 @@ function terminalOptions(
   const run: TerminalRun = {
     parentPid: process.pid,
     report,
+    findings: findingsFileOf(report),
     args: [
-      // The editor shows the findings. A summary would push the program's last output, such as its error, out of view.
+      // The summary of the command line is long enough to push the program's last output, such as its error, out of view.
       ...(program.kind === 'process' ? ['attach'] : ['run', '--quiet', '--node', node.path]),
       ...['--out', file],
       ...(level === defaultLevel ? [] : ['--level', level]),

@@ -2,8 +2,7 @@
 
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/tracesFolder.ts';
-import { columnForTimeline } from '../editor/showTarget.ts';
-import { openTimeline } from '../editor/timelineEditor.ts';
+import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { ActiveRun } from './activeRun.ts';
 import { readRunAt } from './readRun.ts';
@@ -16,13 +15,25 @@ export async function openRunTimeline(run: ActiveRun): Promise<void> {
   const { tabGroups } = vscode.window;
   const findReplaced = (): vscode.Tab[] => tabGroups.all.flatMap(({ tabs }) => tabs.filter((tab) => isReplacedBy(tab, run)));
   const sourceColumn = vscode.window.activeTextEditor?.viewColumn;
-  const viewColumn = findReplaced().find(({ group }) => group.viewColumn !== sourceColumn)?.group.viewColumn ?? columnForTimeline();
-  const splitsRight = vscode.workspace.getConfiguration('workbench.editor').get('openSideBySideDirection') === 'right';
-  const wasSplit = tabGroups.all.length > 1;
-  await openTimeline(vscode.Uri.file(run.file), { preserveFocus: true, viewColumn });
-  if (!wasSplit && splitsRight && tabGroups.all.length === 2) await vscode.commands.executeCommand('vscode.setEditorLayout', splitLayout);
+  const viewColumn = findReplaced().find(({ group }) => group.viewColumn !== sourceColumn)?.group.viewColumn ?? columnBesideEditor();
+  await openWideTimeline(vscode.Uri.file(run.file), { preserveFocus: true, viewColumn });
   // Searched again, because a new editor group invalidates all tab objects.
   await tabGroups.close(findReplaced(), true);
+}
+
+/** If this splits the editor area, the timeline gets the larger part. */
+export async function openWideTimeline(trace: vscode.Uri, options: vscode.TextDocumentShowOptions): Promise<void> {
+  const { tabGroups } = vscode.window;
+  const splitsRight = vscode.workspace.getConfiguration('workbench.editor').get('openSideBySideDirection') === 'right';
+  const wasSplit = tabGroups.all.length > 1;
+  await openTimeline(trace, options);
+  if (!wasSplit && splitsRight && tabGroups.all.length === 2) await vscode.commands.executeCommand('vscode.setEditorLayout', splitLayout);
+}
+
+/** Keeps the active editor visible, also a walkthrough or a preview, unless that is a timeline. */
+export function columnBesideEditor(): vscode.ViewColumn {
+  const hasEditor = vscode.window.tabGroups.activeTabGroup.activeTab !== undefined && activeTrace() === null;
+  return hasEditor ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active;
 }
 
 function isReplacedBy({ input, isPinned }: vscode.Tab, { file, program }: ActiveRun): boolean {

@@ -2,7 +2,6 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { RecordCount } from '../../host/countRecords.ts';
 import { readManifest, readRecordedRun } from '../../host/readRecordedRun.ts';
 import { manifestFileName, type RunManifest } from '../../model/launch.ts';
 import { countRecords } from '../../model/recordedRun.ts';
@@ -16,7 +15,7 @@ export interface ListedRun {
   /** `unfinished`: the run is still being recorded, or ended without packing its trace. */
   readonly kind: 'finished' | 'unfinished';
   readonly bytes: number;
-  /** Number of records written so far. */
+  /** Number of records; 0 for an unfinished run. */
   readonly records: number;
   readonly changedMs: number;
 }
@@ -32,7 +31,11 @@ export function listRuns(folder: string): readonly ListedRun[] {
     return run === null ? [] : [run];
   });
   const files = new Set(runs.filter(({ kind }) => kind === 'finished').map(({ file }) => file));
-  return runs.filter(({ kind, file }) => kind === 'finished' || !files.has(file)).sort((one, other) => startOf(other) - startOf(one));
+  return runs.filter(({ kind, file }) => kind === 'finished' || !files.has(file)).sort(newestFirst);
+}
+
+export function newestFirst(one: ListedRun, other: ListedRun): number {
+  return startOf(other) - startOf(one);
 }
 
 function readNames(folder: string): readonly string[] {
@@ -74,8 +77,7 @@ function readFolder(folder: string): ListedRun | null {
   const stat = statSync(join(folder, manifestFileName), { throwIfNoEntry: false });
   if (stat === undefined || !stat.isFile()) return null;
   const manifest = valueOrNull(() => readManifest(folder));
-  const records = new RecordCount(folder).read();
-  return { file: `${folder}.ctrace`, manifest, kind: 'unfinished', bytes: 0, records, changedMs: stat.mtimeMs };
+  return { file: `${folder}.ctrace`, manifest, kind: 'unfinished', bytes: 0, records: 0, changedMs: stat.mtimeMs };
 }
 
 /** Returns null on errors, because the list also shows traces that can't be read. */

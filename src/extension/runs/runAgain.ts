@@ -12,12 +12,19 @@ import type { ListedRun } from './readRun.ts';
 
 /** The program of a run; null if the trace does not contain its command, or the user cancels. */
 export async function programToRepeat({ manifest }: ListedRun): Promise<Program | null> {
-  if (manifest === null || manifest.command.length === 0) return null;
+  if (manifest === null || manifest.command.length === 0) {
+    showNoCommand();
+    return null;
+  }
   const history = openCacheFolder(process.env);
   const ownCommand = history === null ? null : findOwnCommand(history, manifest);
   if (ownCommand === null && !(await confirmCommand(manifest))) return null;
   const args = await enterSecrets(ownCommand ?? manifest.command);
   return args === null ? null : { ...programOf(manifest), args };
+}
+
+export function showNoCommand(): void {
+  void vscode.window.showInformationMessage(vscode.l10n.t('The command of this trace is unknown, so it cannot be run again.'));
 }
 
 async function confirmCommand({ command, cwd }: RunManifest): Promise<boolean> {

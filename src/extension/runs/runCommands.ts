@@ -10,7 +10,8 @@ import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { deleteRun, renameRun } from './changeRun.ts';
 import { lookCloserAt } from './lookCloserAt.ts';
-import { programToRepeat } from './runAgain.ts';
+import { readRunAt } from './readRun.ts';
+import { programToRepeat, showNoCommand } from './runAgain.ts';
 import type { RunNode, RunsView } from './runsView.ts';
 import { type RunDependencies, startRun } from './startRun.ts';
 
@@ -37,6 +38,8 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
       const program = await programToRepeat(run);
       if (program !== null) await startRun(program, dependencies);
     }),
+    runAgainFromTrace: forTrace((trace) => runAgainFromTrace(trace, dependencies)),
+    stopRunOfTrace: forTrace(async (trace) => stopRunOfTrace(trace, activeRuns)),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
     deleteRun: thenRefresh(({ run }) => deleteRun(run)),
     revealRun: forRun(async ({ run }) => void (await vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(run.file)))),
@@ -54,6 +57,34 @@ function forRun(act: RunAction): CommandHandler {
     const node = target as RunNode | undefined;
     if (node?.kind === 'run') await act(node);
   };
+}
+
+function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
+  return async (trace) => {
+    if (trace instanceof vscode.Uri) await act(trace);
+  };
+}
+
+function stopRunOfTrace(trace: vscode.Uri, activeRuns: ActiveRuns): void {
+  const activeRun = activeRuns.find(trace.fsPath);
+  if (activeRun !== undefined) activeRun.stop();
+  else if (readRunAt(trace.fsPath)?.kind === 'unfinished')
+    void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
+}
+
+/** Stops the program first if it still runs, because two instances may need the same port or files. */
+async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencies): Promise<void> {
+  const activeRun = dependencies.activeRuns.find(trace.fsPath);
+  if (activeRun?.program.kind === 'process')
+    return void vscode.window.showInformationMessage(vscode.l10n.t('This window did not start the program. Stop it where it was started.'));
+  const run = trace.scheme === 'file' ? readRunAt(trace.fsPath) : null;
+  // A run that ended without a trace has no command on disk.
+  const program = run === null ? dependencies.activeRuns.findStarted(trace.fsPath)?.program : await programToRepeat(run);
+  if (program === undefined) return showNoCommand();
+  if (program === null) return;
+  activeRun?.stop();
+  await activeRun?.ended;
+  await startRun(program, dependencies);
 }
 
 /** The active run of `node`; without a node, the only candidate, or the one that the user picks. */

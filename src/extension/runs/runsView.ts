@@ -1,20 +1,23 @@
 // The tree view of the workspace's runs: newest first, grouped by workspace folder if several have runs.
 
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { timePrefix } from '../../host/tracesFolder.ts';
 import { liveWriters } from '../../host/writers.ts';
 import { cleanText } from '../../model/cleanText.ts';
 import { isDetached, type RunManifest, unknownSignal } from '../../model/launch.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
-import { formatBytes, formatDuration } from '../../text/format.ts';
+import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
-import { type ListedRun, listRuns } from './readRun.ts';
-import { recordsText } from './recordsText.ts';
+import { type ListedRun, listRuns, newestFirst } from './readRun.ts';
+import type { FindingKind, RunFindings } from './runFindings.ts';
 
 export const runsViewId = 'traceConcurrency.runs';
+
+const otherFoldersKey = 'otherTracesFolders';
+const maxOtherFolders = 20;
 
 export type RunNode =
   | { readonly kind: 'folder'; readonly folder: vscode.WorkspaceFolder }
@@ -25,16 +28,25 @@ type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'stopped' | 'fa
 
 export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Disposable {
   readonly #activeRuns: ActiveRuns;
+  readonly #findings: RunFindings;
+  /** The folder for the traces of workspaces that can't be written. */
   readonly #storage: string;
+  readonly #state: vscode.Memento;
   readonly #changed = new vscode.EventEmitter<undefined>();
   readonly onDidChangeTreeData: vscode.Event<undefined> = this.#changed.event;
   #watching: vscode.Disposable[] = [];
 
-  /** @param storage - folder for the traces of workspaces that can't be written */
-  constructor(activeRuns: ActiveRuns, storage: string) {
+  constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {
     this.#activeRuns = activeRuns;
-    this.#storage = storage;
-    activeRuns.onChange(() => this.refresh());
+    this.#findings = findings;
+    this.#storage = (context.storageUri ?? context.globalStorageUri).fsPath;
+    this.#state = context.workspaceState;
+    activeRuns.onChange(() => {
+      const folders = new Set([...activeRuns.running.map(({ file }) => dirname(file)), ...this.#otherFolders()]);
+      void this.#state.update(otherFoldersKey, [...folders].filter((folder) => !isOfWorkspace(folder)).slice(0, maxOtherFolders));
+      this.refresh();
+    });
+    findings.onChange(() => this.refresh());
   }
 
   refresh(): void {
@@ -46,11 +58,11 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     if (this.#watching.length === 0) this.#watch(folders);
     if (node?.kind === 'folder') return this.#runsOf(tracesFolderOf(node.folder));
     if (node !== undefined) return [];
-    const stored = this.#runsOf(this.#storage);
+    const stored = this.#otherRuns();
     const withRuns = folders.filter((folder) => folder.uri.scheme === 'file' && this.#runsOf(tracesFolderOf(folder)).length > 0);
     void vscode.commands.executeCommand('setContext', `${settingsSection}.noTrace`, stored.length + withRuns.length === 0);
-    if (withRuns.length > 1) return [...withRuns.map((folder): RunNode => ({ kind: 'folder', folder })), ...stored];
-    return [...withRuns.flatMap((folder) => this.#runsOf(tracesFolderOf(folder))), ...stored];
+    if (withRuns.length > 1) return [...withRuns.map((folder): RunNode => ({ kind: 'folder', folder })), ...stored.map(nodeOf)];
+    return this.all().map(nodeOf);
   }
 
   getTreeItem(node: RunNode): vscode.TreeItem {
@@ -59,7 +71,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
       item.iconPath = vscode.ThemeIcon.Folder;
       return item;
     }
-    return runItem(node, this.#stateOf(node.run));
+    if (this.#activeRuns.find(node.run.file) === undefined) this.#findings.request(node.run);
+    return runItem(node, this.#stateOf(node.run), this.#findings.of(node.run));
   }
 
   /** The runs of the workspace, active or not, newest first. */
@@ -67,7 +80,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     const runs = (vscode.workspace.workspaceFolders ?? [])
       .filter(({ uri }) => uri.scheme === 'file')
       .flatMap((folder) => listRuns(tracesFolderOf(folder)));
-    return [...runs, ...listRuns(this.#storage)].sort((one, other) => startText(other).localeCompare(startText(one)));
+    return [...runs, ...this.#otherRuns()].sort(newestFirst);
   }
 
   dispose(): void {
@@ -76,7 +89,17 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   }
 
   #runsOf(folder: string): RunNode[] {
-    return listRuns(folder).map((run): RunNode => ({ kind: 'run', run }));
+    return listRuns(folder).map(nodeOf);
+  }
+
+  /** The traces folders of programs outside the workspace that this window has run, such as the sample or a new project. */
+  #otherFolders(): readonly string[] {
+    return this.#state.get<readonly string[]>(otherFoldersKey, []);
+  }
+
+  #otherRuns(): readonly ListedRun[] {
+    const folders = new Set([this.#storage, ...this.#otherFolders().filter((folder) => !isOfWorkspace(folder))]);
+    return [...folders].flatMap(listRuns).sort(newestFirst);
   }
 
   #stateOf(run: ListedRun): RunState {
@@ -108,8 +131,12 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   }
 }
 
-function startText({ manifest }: ListedRun): string {
-  return manifest?.startedAt ?? '';
+function nodeOf(run: ListedRun): RunNode {
+  return { kind: 'run', run };
+}
+
+function isOfWorkspace(tracesFolder: string): boolean {
+  return (vscode.workspace.workspaceFolders ?? []).some((folder) => resolve(tracesFolderOf(folder)) === tracesFolder);
 }
 
 /** Display name of a run: the file name if the user has renamed it, else its command. */
@@ -122,17 +149,31 @@ export function nameOf({ file, manifest }: ListedRun): string {
   return [basename(command), ...rest].join(' ');
 }
 
-function runItem(node: RunNode & { kind: 'run' }, state: RunState): vscode.TreeItem {
+function runItem(node: RunNode & { kind: 'run' }, state: RunState, findings: readonly FindingKind[]): vscode.TreeItem {
   const { run } = node;
   const item = new vscode.TreeItem(nameOf(run), vscode.TreeItemCollapsibleState.None);
   item.id = run.file;
   item.contextValue = `run ${state}`;
-  item.iconPath = iconOf(state);
-  item.description = describe(run, state);
+  item.iconPath = (state === 'ended' || state === 'stopped' ? iconOfFindings(findings) : null) ?? iconOf(state);
+  item.description = [...countText(findings.length), describe(run, state)].join(' · ');
   item.tooltip = tooltipOf(run, state);
   item.accessibilityInformation = { label: `${nameOf(run)}, ${stateText(state)}, ${item.description}` };
   item.command = { command: 'traceConcurrency.openRun', title: vscode.l10n.t('Open Timeline'), arguments: [node] };
   return item;
+}
+
+/** Null if there are none. */
+function iconOfFindings(findings: readonly FindingKind[]): vscode.ThemeIcon | null {
+  if (findings.length === 0) return null;
+  const has = (severity: FindingKind['severity']): boolean => findings.some((finding) => finding.severity === severity);
+  if (has('error')) return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsErrorIcon.foreground'));
+  if (has('warning')) return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsWarningIcon.foreground'));
+  return new vscode.ThemeIcon('info', new vscode.ThemeColor('problemsInfoIcon.foreground'));
+}
+
+function countText(findings: number): readonly string[] {
+  if (findings === 0) return [];
+  return [findings === 1 ? vscode.l10n.t('1 finding') : vscode.l10n.t('{0} findings', formatCount(findings))];
 }
 
 function iconOf(state: RunState): vscode.ThemeIcon {
@@ -171,14 +212,14 @@ function stateText(state: RunState): string {
   }
 }
 
-function describe({ manifest, records }: ListedRun, state: RunState): string {
+function describe({ manifest }: ListedRun, state: RunState): string {
   if (manifest === null) return vscode.l10n.t('cannot be read');
   const at = new Date(manifest.startedAt);
   const today = at.toDateString() === new Date().toDateString();
   const when = today ? at.toLocaleTimeString(vscode.env.language) : at.toLocaleString(vscode.env.language);
   const unended = manifest.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
   const howLong = manifest.ended === undefined ? unended : formatDuration(manifest.ended.atNs);
-  return [howLong, recordsText(records), when].join(' · ');
+  return [howLong, when].join(' · ');
 }
 
 function tooltipOf({ manifest, file, bytes }: ListedRun, state: RunState): string {

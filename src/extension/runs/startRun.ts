@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
+import type { Finding } from '../../analysis/finding.ts';
 import { describeSystemError } from '../../host/errors.ts';
 import { tracesFolderName } from '../../model/launch.ts';
 import { maskCommand } from '../../model/secrets.ts';
@@ -11,19 +12,23 @@ import { watchFindings } from '../findings/watchFindings.ts';
 import type { Settings } from '../parseSettings.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import type { Program } from '../programs/program.ts';
+import { sampleFolder } from '../programs/sample.ts';
 import { readSettings, settingsSection, tracesFolderOf } from '../settings.ts';
 import { completeStep } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
+import { findingsText } from './findingsText.ts';
 import { LaunchedRun } from './launchedRun.ts';
 import { type LimitTexts, limitArguments } from './limitArguments.ts';
 import { deleteOldTraces, newTracePath } from './newTracePath.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
+import type { RunFindings } from './runFindings.ts';
 
 export interface RunDependencies {
   readonly activeRuns: ActiveRuns;
   readonly traces: OpenedTraces;
   readonly problems: Problems;
+  readonly runFindings: RunFindings;
   readonly context: vscode.ExtensionContext;
   readonly log: () => vscode.LogOutputChannel;
 }
@@ -41,28 +46,33 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   for (const name of invalid) void showInvalidLimit(name, settings.limits[name]);
   const activeRun = new LaunchedRun({ program, node, file, environment, level, limits: args, startPaused, recordOutput, dist });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
-  trackRun(activeRun, settings, dependencies);
-  activeRun.show();
+  Promise.all([trackRun(activeRun, settings, dependencies), activeRun.ended])
+    .then(([findings]) => findings.filter(({ rule }) => !settings.ignoredRules.includes(rule)))
+    .then((findings) => activeRun.printFindings(findingsText(findings, program.cwd)))
+    .catch((error: unknown) => log().warn(`Could not print the findings: ${describeSystemError(error)}`));
   void finishRun(activeRun, settings);
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
   await openRunTimeline(activeRun);
 }
 
-/** Lists a run as active, shows its findings, and deletes old traces when it has ended. */
-export function trackRun(activeRun: ActiveRun, settings: Settings, { activeRuns, traces, problems, log }: RunDependencies): void {
+/** Lists a run as active, shows its findings, and deletes old traces when it has ended. Resolves to the findings, and never rejects. */
+export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies: RunDependencies): Promise<readonly Finding[]> {
+  const { activeRuns, log } = dependencies;
   activeRuns.add(activeRun);
-  watchFindings(activeRun, settings.findings, { traces, problems }).catch((error: unknown) =>
-    log().warn(`Could not analyze the trace: ${describeSystemError(error)}`),
-  );
   activeRun.ended
     .then(({ trace, code, signal }) => {
       log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
       if (!trace) return;
       completeStep('run');
+      if (activeRun.program.cwd !== sampleFolder(dependencies.context)) completeStep('own');
       deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
     })
     .catch((error: unknown) => log().warn(`Could not delete old traces: ${describeSystemError(error)}`));
+  return watchFindings(activeRun, settings.findings, dependencies).catch((error: unknown) => {
+    log().warn(`Could not analyze the trace: ${describeSystemError(error)}`);
+    return [];
+  });
 }
 
 /** Shows a warning for an invalid limit. The program still runs, without this limit. */

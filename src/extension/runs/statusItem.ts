@@ -1,70 +1,49 @@
-// The status bar item for the newest active run. A click stops the program.
+// The status bar items of active runs: one shows the timeline of the newest run, and one stops it.
 
 import * as vscode from 'vscode';
-import { RecordCount } from '../../host/countRecords.ts';
-import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
-import { recordsText } from './recordsText.ts';
 
-const updateIntervalMs = 1000;
-
-/** Shows the item while there are active runs. */
+/** Shows the items while there are active runs. They have no duration and no count: those are in the header of the timeline. */
 export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
-  let item: vscode.StatusBarItem | undefined;
-  let timer: NodeJS.Timeout | undefined;
-  const counts = new WeakMap<ActiveRun, RecordCount>();
-  const recordsOf = (activeRun: ActiveRun): number => {
-    const count = counts.get(activeRun) ?? new RecordCount(runFolderOf(activeRun.file));
-    counts.set(activeRun, count);
-    return count.read();
-  };
+  const runItem = createItem('recording', 'Trace Concurrency', 'showTimeline', 50.2);
+  const stopItem = createItem('stop', `Trace Concurrency: ${vscode.l10n.t('Stop')}`, 'stop', 50.1);
+  runItem.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
 
   const update = (): void => {
-    const [newest] = activeRuns.running.toReversed();
+    const newest = activeRuns.running.at(-1);
     if (newest === undefined) {
-      clearInterval(timer);
-      timer = undefined;
-      item?.dispose();
-      item = undefined;
+      runItem.hide();
+      stopItem.hide();
       return;
     }
-    item ??= createItem();
-    timer ??= setInterval(update, updateIntervalMs);
-    item.text = `$(${newest.isPaused ? 'debug-pause' : 'record'}) ${textOf(newest, recordsOf(newest), activeRuns.running.length - 1)}`;
-    item.tooltip = tooltipOf(newest);
+    describeRun(runItem, newest, activeRuns.running.length - 1);
+    describeStop(stopItem, activeRuns.running);
+    runItem.show();
+    stopItem.show();
   };
   // After a reload of the window, runs are already active.
   update();
-  const listening = activeRuns.onChange(update);
-  return {
-    dispose() {
-      listening.dispose();
-      clearInterval(timer);
-      item?.dispose();
-    },
-  };
+  return vscode.Disposable.from(activeRuns.onChange(update), runItem, stopItem);
 }
 
-function createItem(): vscode.StatusBarItem {
-  const item = vscode.window.createStatusBarItem('traceConcurrency.recording', vscode.StatusBarAlignment.Left, 50);
-  item.name = 'Trace Concurrency';
-  item.command = 'traceConcurrency.stop';
-  item.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
-  item.show();
+function createItem(id: string, name: string, command: string, priority: number): vscode.StatusBarItem {
+  const item = vscode.window.createStatusBarItem(`traceConcurrency.${id}`, vscode.StatusBarAlignment.Left, priority);
+  item.name = name;
+  item.command = `traceConcurrency.${command}`;
   return item;
 }
 
-function textOf(activeRun: ActiveRun, records: number, others: number): string {
-  const seconds = Math.floor((Date.now() - activeRun.startedAtMs) / 1000);
-  const elapsed = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-  const more = others > 0 ? ` +${others}` : '';
-  return `${activeRun.program.name} ${elapsed} · ${recordsText(records)}${more}`;
+function describeRun(item: vscode.StatusBarItem, { program, isPaused }: ActiveRun, others: number): void {
+  item.text = `$(${isPaused ? 'debug-pause' : 'record'}) ${program.name}${others > 0 ? ` +${others}` : ''}`;
+  item.tooltip = isPaused
+    ? vscode.l10n.t('Recording of {0} is paused. Click to show the timeline.', program.name)
+    : vscode.l10n.t('Recording {0}. Click to show the timeline.', program.name);
 }
 
-function tooltipOf({ program, isPaused }: ActiveRun): string {
-  if (program.kind === 'process') return vscode.l10n.t('Click to detach. The process keeps running.');
-  return isPaused
-    ? vscode.l10n.t('Recording of {0} is paused. Click to stop the program.', program.name)
-    : vscode.l10n.t('Recording {0}. Click to stop the program.', program.name);
+function describeStop(item: vscode.StatusBarItem, running: readonly ActiveRun[]): void {
+  const isAttached = running.every(({ program }) => program.kind === 'process');
+  const label = isAttached ? vscode.l10n.t('Detach') : vscode.l10n.t('Stop');
+  item.text = `$(${isAttached ? 'debug-disconnect' : 'debug-stop'}) ${label}${running.length > 1 ? '…' : ''}`;
+  item.tooltip = isAttached ? vscode.l10n.t('Click to detach. The process keeps running.') : vscode.l10n.t('Click to stop the program.');
 }

@@ -1,23 +1,28 @@
 // The process in the integrated terminal: runs the command line, ends it with the terminal, and keeps the terminal open afterwards.
 
 import { spawn } from 'node:child_process';
-import { renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/lifeline.ts';
 import { findProcess } from '../../host/processes.ts';
 import { isRunning } from '../../host/writers.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
+import { watchOutput } from './watchOutput.ts';
 
 const run = JSON.parse(process.argv[2] ?? '{}') as TerminalRun;
 const watchIntervalMs = 500;
+const pollMs = 50;
+/** The analysis of a long run takes a while. The closing text waits for the findings only this long. */
+const findingsWaitMs = 3000;
 /** File descriptor of the lifeline in the command line's process, after its three standard streams. */
 const lifelineDescriptor = 3;
 let isClosing = false;
 let hasEnded = false;
 
-function report(content: RunReport): void {
+function report(ended: RunReport['ended']): void {
   if (run.report === null) return;
+  const content: RunReport = { terminal, commandLine, hasOutput: hasOutput(), ended };
   writeFileSync(`${run.report}.part`, JSON.stringify(content));
   renameSync(`${run.report}.part`, run.report);
 }
@@ -27,6 +32,7 @@ function print(text: string): void {
   if (!isClosing) process.stdout.write(text);
 }
 
+const hasOutput = run.report === null ? () => true : watchOutput(process.stdout.fd);
 const child = spawn(process.execPath, [join(__dirname, 'cli.cjs'), ...run.args], {
   stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
   env: { ...process.env, [lifelineVariable]: String(lifelineDescriptor) },
@@ -35,11 +41,35 @@ const lifeline = child.stdio[lifelineDescriptor] as Writable | null;
 lifeline?.on('error', () => undefined);
 const commandLine = child.pid ?? 0;
 const terminal = { pid: process.pid, startTime: findProcess(process.pid)?.startTime ?? '' };
-report({ terminal, commandLine, ended: null });
+report(null);
+const outputPoll = setInterval(() => {
+  if (!hasOutput()) return;
+  clearInterval(outputPoll);
+  report(null);
+}, pollMs);
 
 /** Closes the lifeline. The command line then ends all processes that it started, and packs the trace. */
 function endRun(): void {
   lifeline?.destroy();
+}
+
+/** Resolves to an empty text if there are no findings. */
+async function takeFindings(file: string): Promise<string> {
+  while (!existsSync(file) && isRunning(run.parentPid)) await new Promise((resume) => setTimeout(resume, pollMs));
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  rmSync(dirname(file), { recursive: true, force: true });
+  return text;
+}
+
+async function printEnd(closingText: string): Promise<void> {
+  let isPrinted = false;
+  const late = setTimeout(() => {
+    isPrinted = true;
+    print(closingText);
+  }, findingsWaitMs);
+  const findings = run.findings === null ? '' : await takeFindings(run.findings);
+  clearTimeout(late);
+  if (findings !== '' || !isPrinted) print(findings + closingText);
 }
 
 function close(): void {
@@ -63,14 +93,16 @@ const watch = setInterval(() => {
 child.on('exit', (code, signal) => {
   hasEnded = true;
   clearInterval(watch);
-  report({ terminal, commandLine, ended: { code, signal } });
+  clearInterval(outputPoll);
+  report({ code, signal });
   if (isClosing || !process.stdin.isTTY) process.exit(0);
-  print(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m`);
+  void printEnd(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m`);
   process.stdin.setRawMode(true);
   process.stdin.once('data', close);
   process.stdin.once('end', close);
 });
 child.on('error', (error) => {
   print(`${error.message}\r\n`);
-  report({ terminal, commandLine, ended: { code: 125, signal: null } });
+  clearInterval(outputPoll);
+  report({ code: 125, signal: null });
 });

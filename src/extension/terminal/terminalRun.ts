@@ -8,16 +8,20 @@ export interface TerminalRun {
   readonly parentPid: number;
   /** The file that {@link RunReport}s are written to; null if none are needed. */
   readonly report: string | null;
+  /** The file in which the extension provides the findings after the run; null if it provides none. Its folder is then deleted. */
+  readonly findings: string | null;
   /** Arguments of the command line. */
   readonly args: readonly string[];
   /** Printed when the program has ended. `{0}` is replaced by the exit code or the signal. */
   readonly closingText: string;
 }
 
-/** Written when the command line has started, and again when it has ended. */
+/** Written when the command line has started, at the first output, and when it has ended. */
 export interface RunReport {
   /** The process in the terminal. SIGTERM ends the run. */
   readonly terminal: Pick<RunningProcess, 'pid' | 'startTime'>;
   readonly commandLine: number;
+  /** Whether the run has written to the terminal. Also true if that is unknown. */
+  readonly hasOutput: boolean;
   readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
 }

@@ -10,10 +10,15 @@ import { testCommand } from './testCommand.ts';
 
 /** Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run. */
 export async function testAtCursor(dist: string): Promise<Program | undefined> {
-  const editor = vscode.window.activeTextEditor;
-  const file = await currentFile(editor?.document.uri);
-  if (editor === undefined || file === null) return undefined;
-  return testAt(dist, file, editor.selection.active.line);
+  const file = await currentFile(undefined);
+  return file === null ? undefined : testAt(dist, file, cursorLineIn(file));
+}
+
+/** Starts at 0. Null if the file is not visible. */
+export function cursorLineIn(file: vscode.Uri): number | null {
+  const { activeTextEditor, visibleTextEditors } = vscode.window;
+  const editor = [activeTextEditor, ...visibleTextEditors].find((each) => each?.document.uri.toString() === file.toString());
+  return editor?.selection.active.line ?? null;
 }
 
 /** Like {@link testAtCursor}. `line` starts at 0, and is null for the whole file. */

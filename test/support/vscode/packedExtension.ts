@@ -8,7 +8,7 @@ import { root } from './server.ts';
 const packed = join(root, 'build/trace-concurrency.vsix');
 
 /** Files and folders that the package contains. */
-const parts = ['dist', 'l10n', 'media', 'package.json', 'package.nls.json', 'package.nls.es.json', 'package.nls.pt-br.json'];
+const parts = ['dist', 'docs', 'l10n', 'media', 'package.json', 'package.nls.json', 'package.nls.es.json', 'package.nls.pt-br.json'];
 
 /** Returns the path of an up-to-date package. */
 export function packExtension(): string {

@@ -6,9 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { parseSettings } from '../../../src/extension/parseSettings.ts';
 
 const manifest = JSON.parse(readFileSync(join(import.meta.dirname, '../../../package.json'), 'utf8')) as {
-  readonly contributes: { readonly configuration: { readonly properties: Readonly<Record<string, { readonly default?: unknown }>> } };
+  readonly contributes: {
+    readonly configuration: readonly { readonly properties: Readonly<Record<string, { readonly default?: unknown }>> }[];
+  };
 };
-const defaults = manifest.contributes.configuration.properties;
+const defaults = Object.fromEntries(manifest.contributes.configuration.flatMap(({ properties }) => Object.entries(properties)));
 
 describe('parseSettings', () => {
   it('uses the defaults of package.json if no setting has a value', () => {

@@ -1,0 +1,64 @@
+// Prepares the documents of the packaged extension: its page, its changelog, and the manual that opens in the editor.
+
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+const page = 'media/extensionPage.md';
+/** In the package, README.md is the page. */
+const overview = 'docs/overview.md';
+/** Code is matched first, so that it stays as it is. */
+const codeOrLink = /^```.*?^```|`[^`\n]*`|(!?)\[([^[\]\n]*)\]\(([^)\s]+)\)/gms;
+
+/**
+ * Changes the files of `folder`, which is a copy of the repository.
+ * @param {string} folder
+ * @param {string | undefined} baseUrl - where the files of the repository are published, if they are
+ */
+export function prepareDocuments(folder, baseUrl) {
+  if (baseUrl !== undefined && URL.parse(baseUrl)?.protocol !== 'https:') throw new Error(`--base-url ${baseUrl}: expected an https URL.`);
+  /** @type {(path: string) => string | null} */
+  const published = (path) => (baseUrl === undefined ? null : `${baseUrl.replace(/\/$/, '')}/${path}`);
+  /** @type {(from: string, to: string, locate: (path: string) => string | null) => void} */
+  const write = (from, to, locate) => writeFileSync(join(folder, to), rewriteLinks(readFileSync(join(folder, from), 'utf8'), from, locate));
+  const names = readdirSync(join(folder, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+  const manual = names.map((name) => `docs/${name.replaceAll('\\', '/')}`);
+  for (const [from, to] of [...manual.map((path) => [path, path]), ['README.md', overview]])
+    write(from, to, (path) => {
+      const packaged = addToManual(folder, path);
+      return packaged === null ? published(path) : posix.relative(posix.dirname(to), packaged);
+    });
+  // VS Code shows these two without access to the files of the extension.
+  write(page, 'README.md', published);
+  write('CHANGELOG.md', 'CHANGELOG.md', published);
+}
+
+/**
+ * Returns the path of a file in the package; null if it is no part of the manual. Copies pictures into docs/, because the Markdown
+ * preview loads none from above the folder of its document.
+ * @param {string} folder
+ * @param {string} path
+ * @returns {string | null}
+ */
+function addToManual(folder, path) {
+  if (path === 'README.md') return overview;
+  if (!path.endsWith('.webp')) return /^docs\/.*\.md$/.test(path) ? path : null;
+  cpSync(join(folder, path), join(folder, 'docs', path));
+  return `docs/${path}`;
+}
+
+/**
+ * Replaces each relative link. If `locate` returns null, a link becomes its text and a picture is removed.
+ * @param {string} text
+ * @param {string} file - the path of the text in the repository
+ * @param {(path: string) => string | null} locate - gets a path in the repository
+ * @returns {string}
+ */
+function rewriteLinks(text, file, locate) {
+  return text.replaceAll(codeOrLink, (match, mark, label, target) => {
+    if (target === undefined || /^(#|[a-z]+:)/.test(target)) return match;
+    const [path, anchor] = target.split('#');
+    const address = locate(posix.join(posix.dirname(file), path));
+    if (address === null) return mark === '' ? label : '';
+    return `${mark}[${label}](${address}${anchor === undefined ? '' : `#${anchor}`})`;
+  });
+}

@@ -1,0 +1,23 @@
+// The command Run the Sample: copies the sample program to the extension's storage, so that it needs no workspace and can be edited.
+
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as vscode from 'vscode';
+import type { Program } from './program.ts';
+
+const entry = 'crawler.ts';
+
+export function sampleFolder({ globalStorageUri }: vscode.ExtensionContext): string {
+  return join(globalStorageUri.fsPath, 'sample');
+}
+
+/** Opens the source of the sample and returns its program. Keeps the user's changes. @param keepsEditor - opens it behind the active tab */
+export async function openSample(context: vscode.ExtensionContext, keepsEditor: boolean): Promise<Program> {
+  const cwd = sampleFolder(context);
+  cpSync(context.asAbsolutePath('media/sample'), cwd, { recursive: true, force: false });
+  writeFileSync(join(cwd, 'package.json'), '{ "private": true, "type": "module" }\n');
+  const file = vscode.Uri.file(join(cwd, entry));
+  await vscode.commands.executeCommand('vscode.open', file, { viewColumn: vscode.ViewColumn.One, preview: false, background: keepsEditor });
+  await (await vscode.workspace.openTextDocument(file)).save();
+  return { name: entry, kind: 'program', args: [file.fsPath], cwd, folder: undefined };
+}

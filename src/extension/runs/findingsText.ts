@@ -1,0 +1,34 @@
+// The findings of a run as text for its terminal: short, so that the program's last output stays in view.
+
+import { isAbsolute, relative } from 'node:path';
+import type { Finding, Severity } from '../../analysis/finding.ts';
+import { cleanText } from '../../model/cleanText.ts';
+import type { SourceLocation } from '../../model/sourceLocation.ts';
+import { formatCount } from '../../text/format.ts';
+import { t, translateText } from '../../text/translate.ts';
+
+const maxFindings = 3;
+const colors: Readonly<Record<Severity, number>> = { error: 31, warning: 33, information: 36 };
+
+/** Empty if there are no findings. Paths are relative to `cwd`, which makes them links in the terminal. */
+export function findingsText(findings: readonly Finding[], cwd: string): string {
+  const labels: Readonly<Record<Severity, string>> = { error: t('error'), warning: t('warning'), information: t('information') };
+  const lines = findings
+    .slice(0, maxFindings)
+    .flatMap(({ severity, message, location, rule }) => [
+      `\u001b[${colors[severity]}m${labels[severity]}\u001b[39m: ${oneLine(translateText(message))}`,
+      `  ${location === null ? '' : `${oneLine(locationText(location, cwd))} `}(${rule})`,
+    ]);
+  const rest = findings.length - maxFindings;
+  if (rest > 0) lines.push(t('… and {0} more on the timeline', formatCount(rest)));
+  return lines.map((line) => `\r\n${line}`).join('');
+}
+
+function locationText({ file, line }: SourceLocation, cwd: string): string {
+  const path = isAbsolute(file) ? relative(cwd, file) : file;
+  return `${path.startsWith('..') ? file : path}:${line}`;
+}
+
+function oneLine(text: string): string {
+  return cleanText(text.replaceAll(/\s+/g, ' '));
+}

@@ -1,0 +1,13 @@
+// Guesses from its source whether a program reads its standard input, because it may do so without a prompt.
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import type { Program } from '../programs/program.ts';
+
+const input = /\bstdin\b|\bread(?:File)?(?:Sync)?\(\s*0\b|\bfd:\s*0\b/;
+
+/** Searches only the file that is run. */
+export function readsInput({ kind, args: [file = ''], cwd }: Pick<Program, 'kind' | 'args' | 'cwd'>): boolean {
+  return kind === 'program' && input.test(valueOrNull(() => readFileSync(resolve(cwd, file), 'utf8')) ?? '');
+}

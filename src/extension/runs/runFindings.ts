@@ -1,0 +1,75 @@
+// Remembers which runs have findings, for the list of runs. Analyzes the small traces that were recorded elsewhere.
+
+import * as vscode from 'vscode';
+import type { Finding } from '../../analysis/finding.ts';
+import type { OpenedTraces } from '../editor/openedTraces.ts';
+import { followFindings } from '../findings/followFindings.ts';
+import { readSettings } from '../settings.ts';
+import { type ListedRun, readRunAt } from './readRun.ts';
+
+export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
+type Entry = readonly [key: string, findings: readonly FindingKind[]];
+
+const stateKey = 'runFindings';
+const maxEntries = 500;
+/** Takes a fraction of a second. Larger traces are analyzed only on request. */
+const maxRecords = 200_000;
+
+export class RunFindings implements vscode.Disposable {
+  readonly #state: vscode.Memento;
+  readonly #traces: OpenedTraces;
+  /** The oldest first. */
+  readonly #known: Map<string, readonly FindingKind[]>;
+  readonly #requested = new Set<string>();
+  #queue: Promise<void> = Promise.resolve();
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly onChange: vscode.Event<void> = this.#changed.event;
+
+  constructor(state: vscode.Memento, traces: OpenedTraces) {
+    this.#state = state;
+    this.#traces = traces;
+    this.#known = new Map(state.get<readonly Entry[]>(stateKey, []));
+  }
+
+  /** Without the ignored rules. Empty if the trace was not analyzed. */
+  of(run: ListedRun): readonly FindingKind[] {
+    const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
+    return (this.#known.get(keyOf(run)) ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+  }
+
+  /** @param file - path of the trace */
+  set(file: string, findings: readonly Finding[]): void {
+    const run = readRunAt(file);
+    if (run === null) return;
+    const kinds = findings.map(({ rule, severity }) => ({ rule, severity }));
+    const before = this.#known.get(keyOf(run));
+    if (JSON.stringify(before) === JSON.stringify(kinds)) return;
+    this.#known.set(keyOf(run), kinds);
+    void this.#state.update(stateKey, [...this.#known].slice(-maxEntries));
+    if (kinds.length + (before?.length ?? 0) > 0) this.#changed.fire();
+  }
+
+  /** Analyzes one trace at a time, and each at most once. */
+  request(run: ListedRun): void {
+    const key = keyOf(run);
+    const trace = vscode.Uri.file(run.file);
+    if (run.kind !== 'finished' || run.manifest === null || run.records > maxRecords || this.#requested.has(key)) return;
+    if (!vscode.workspace.isTrusted || readSettings(trace).findings === 'never') return;
+    this.#requested.add(key);
+    this.#queue = this.#queue
+      .then(async () => {
+        if (!this.#known.has(key)) await followFindings(this.#traces.acquire(trace), (findings) => this.set(run.file, findings)).done;
+      })
+      // The timeline explains why a trace can't be read.
+      .catch(() => undefined);
+  }
+
+  dispose(): void {
+    this.#changed.dispose();
+  }
+}
+
+/** The traces that were saved from one run have the same id, and a path can be used again. */
+function keyOf({ file, manifest }: ListedRun): string {
+  return `${manifest?.runId} ${file}`;
+}
