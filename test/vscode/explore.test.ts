@@ -1,5 +1,6 @@
 // Make This Test Fail: from the code lens to the story, the timelines, the debugger and the proof of a fix.
 
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
@@ -39,10 +40,12 @@ it('Make This Test Fail explains a race, shows both runs, debugs and replays the
 
   const notes = async (): Promise<readonly string[]> =>
     Promise.all((await workbench.timelines()).map((timeline) => timeline.locator('.note-flags').innerText()));
-  await expect
-    .poll(async () => (await notes()).map((text) => /Second: \w+/.exec(text)?.[0]).sort())
-    .toEqual(['Second: readFile', 'Second: writeFile']);
+  const secondEvents = async (): Promise<unknown> => (await notes()).map((text) => /Second: \w+/.exec(text)?.[0]).sort();
+  await expect.poll(secondEvents).toEqual(['Second: writeFile']);
+  expect(await page.locator('.view-line', { hasText: 'deposit' }).first().isVisible()).toBe(true);
   await workbench.takeScreenshot('explore-failure');
+  await result.getByText('Show Both Timelines').click();
+  await expect.poll(secondEvents).toEqual(['Second: readFile', 'Second: writeFile']);
   await result.locator('ol a').last().click();
   await page.locator('.part.statusbar').getByText('Ln 5, Col').waitFor();
 
@@ -53,9 +56,15 @@ it('Make This Test Fail explains a race, shows both runs, debugs and replays the
   await result.getByText('Replay', { exact: true }).click();
   await page.locator('.terminal-wrapper', { hasText: 'The same failure, in the same order' }).waitFor();
   await result.getByText('Write a Regression Test').click();
-  await workbench.waitForNotification('bank.regression.schedule.json');
+  const offer = await workbench.waitForNotification('bank.regression.schedule.json');
   expect(existsSync(join(folder, 'bank.regression.test.js'))).toBe(true);
   await workbench.takeScreenshot('explore-regression-test');
+  if (isThorough) {
+    await offer.getByRole('button', { name: 'Install' }).click();
+    await workbench.waitForNotification('trace-concurrency was installed.');
+    const { stdout } = spawnSync(process.execPath, ['--test', 'bank.regression.test.js'], { cwd: folder, encoding: 'utf8' });
+    expect(stdout).toContain('The same failure, in the same order');
+  } else await offer.getByRole('button', { name: 'Install' }).waitFor();
 
   await result.getByText('Debug This Failure').click();
   await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();

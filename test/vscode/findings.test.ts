@@ -22,6 +22,9 @@ describe('findings', () => {
 
   const status = (text: string | RegExp): Locator => workbench.page.locator('.statusbar-item', { hasText: text });
   const detailOf = (timeline: Frame): Promise<string> => timeline.locator('[data-page=selection]').innerText();
+  const pressChord = async (second: string): Promise<void> => {
+    for (const key of ['Control+K', second]) await workbench.page.keyboard.press(key);
+  };
   /** Moves the cursor of the active editor to a line. */
   const goToLine = async (line: number): Promise<void> => {
     // Try again, because an editor that was just opened may still take the focus.
@@ -34,16 +37,13 @@ describe('findings', () => {
     }, `line ${line}`);
   };
 
-  it('the code lens runs a program, and the status bar counts its records', async () => {
+  it('the code lens runs a program, and the status bar names it', async () => {
     await workbench.open('wrong.ts');
     const lens = workbench.page.locator('.codelens-decoration a', { hasText: 'Run with Timeline' });
     await lens.waitFor();
     await workbench.takeScreenshot('lens');
     await lens.click();
-    const recording = status(/wrong\.ts \d+:\d\d · \d[\d,]* records/);
-    await recording.waitFor();
-    const first = await recording.innerText();
-    await waitFor(async () => (await recording.innerText()) !== first, 'another count');
+    await status(/^\s*wrong\.ts$/).waitFor();
     await workbench.takeScreenshot('recording');
   });
 
@@ -74,47 +74,47 @@ describe('findings', () => {
     await workbench.takeScreenshot('evidence');
   });
 
-  it('Ctrl+Alt+J selects the calls of the function at the cursor one by one', async () => {
+  it('Ctrl+K J selects the calls of the function at the cursor one by one', async () => {
     // Open the source in the first group, so that the timeline in the second one stays visible.
     await workbench.command('View: Focus First Editor Group');
     await workbench.open('wrong.ts');
     await goToLine(7);
-    await workbench.page.keyboard.press('Control+Alt+J');
+    await pressChord('J');
     await status('wrong.ts:7: match 1 of 2').waitFor();
     const timeline = await workbench.timeline();
     await expect.poll(() => detailOf(timeline), pollOptions).toContain('hang #1');
-    await workbench.page.keyboard.press('Control+Alt+J');
+    await pressChord('J');
     await status('wrong.ts:7: match 2 of 2').waitFor();
     await expect.poll(() => detailOf(timeline), pollOptions).toContain('hang #2');
     await workbench.takeScreenshot('from-line');
-    await workbench.page.keyboard.press('Control+Shift+Alt+J');
+    await pressChord('Shift+J');
     await status('wrong.ts:7: match 1 of 2').waitFor();
     expect(await workbench.page.locator('.tab', { hasText: 'Timeline: wrong.ts' }).count()).toBe(1);
   });
 
   if (isThorough)
-    it('Ctrl+Alt+J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
+    it('Ctrl+K J opens the latest run if no timeline is open, and reports if nothing ran at the line', async () => {
       await closeEditors(workbench);
       await workbench.open('wrong.ts');
       await goToLine(11);
-      await workbench.page.keyboard.press('Control+Alt+J');
+      await pressChord('J');
       const timeline = await workbench.timeline();
       await expect.poll(() => detailOf(timeline), pollOptions).toContain('waits');
       await goToLine(1);
-      await workbench.page.keyboard.press('Control+Alt+J');
+      await pressChord('J');
       await workbench.page.locator('.notification-toast', { hasText: 'No task ran at wrong.ts:1 in wrong.ts.' }).waitFor();
       await workbench.takeScreenshot('nothing-ran');
     });
 
   if (isThorough)
-    it('Ctrl+Alt+J opens the timeline beside the source if its tab is hidden', async () => {
+    it('Ctrl+K J opens the timeline beside the source if its tab is hidden', async () => {
       await closeEditors(workbench);
       await workbench.command('Trace Concurrency: Open Latest Timeline');
       await workbench.timeline();
       // Quick Open lists the timeline under the same name.
       await (await workbench.findInExplorer('wrong.ts')).dblclick();
       await goToLine(7);
-      await workbench.page.keyboard.press('Control+Alt+J');
+      await pressChord('J');
       await expect.poll(async () => detailOf(await workbench.timeline()), pollOptions).toContain('hang #1');
       await workbench.page.locator('.view-line', { hasText: 'async function hang' }).waitFor();
     });
@@ -148,10 +148,10 @@ describe('findings', () => {
     await hint.waitFor({ state: 'detached' });
   });
 
-  it('the Runs view shows the duration and the number of records', async () => {
+  it('the Runs view shows the number of findings and the duration', async () => {
     await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
     const row = workbench.page.locator('.sidebar .monaco-list-row', { hasText: 'wrong.ts' });
-    await expect.poll(() => row.innerText(), pollOptions).toMatch(/\d s · \d[\d,]* records · /);
+    await expect.poll(() => row.innerText(), pollOptions).toMatch(/\d findings · [\d.]+ s · /);
     await workbench.takeScreenshot('runs-counts');
   });
 });

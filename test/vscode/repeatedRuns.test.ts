@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { findProcesses } from '../support/vscode/processes.ts';
-import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { closeEditors, runKey, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
@@ -35,10 +35,10 @@ describe('repeated runs', () => {
     await workbench.takeScreenshot('stopped');
   });
 
-  it('the next run replaces the terminal and the timeline, and its error stays in view', async () => {
+  it('the next run replaces the terminal and the timeline, and its error stays in view above its findings', async () => {
     writeFileSync(join(workspace, 'slow.ts'), "setTimeout(() => {\n  throw new Error('out of stock');\n});\n");
     await workbench.command('Trace Concurrency: Run Current File with Timeline');
-    await waitForOutput(/Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*Program\sended\s\(1\)/s);
+    await waitForOutput(/Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*error:.*stock\s*slow\.ts:2\s\(uncaught-exception\)\s*Program\sended\s\(1\)/s);
     await workbench.timeline('.findings:has-text("out of stock")');
     const tabs = workbench.page.locator('.tab .label-name', { hasText: /Timeline|ctrace/ });
     await expect.poll(() => tabs.allInnerTexts()).toEqual([expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
@@ -46,10 +46,45 @@ describe('repeated runs', () => {
     await workbench.takeScreenshot('replaced');
   });
 
+  it('a program that prints nothing opens no terminal and unfolds no folder, until it fails', async () => {
+    const { page } = workbench;
+    await workbench.command('View: Toggle Panel Visibility');
+    await workbench.findInExplorer('slow.ts');
+    const program = `import { existsSync } from 'node:fs';
+async function poll() { while (!existsSync('enough')) await new Promise((resume) => setTimeout(resume, 50)); }
+poll().then(() => process.exit(3));\n`;
+    writeFileSync(join(workspace, 'slow.ts'), program);
+    await page.locator('.view-line', { hasText: 'existsSync' }).first().waitFor();
+    // With the focus in the timeline, the command takes the source that is visible.
+    await page.locator('.tab', { hasText: 'Timeline: ' }).click();
+    await (await workbench.findInExplorer('slow.ts')).waitFor();
+    const unfolded = await page.locator('.explorer-folders-view .monaco-list-row', { hasText: '.ctrace' }).count();
+    await page.locator('.part.statusbar').press(runKey);
+    await workbench.timeline('.labels .row:has-text("poll")');
+    expect({ unfolded, hasPanel: await page.locator('.part.panel').isVisible() }).toEqual({ unfolded: 0, hasPanel: false });
+    writeFileSync(join(workspace, 'enough'), '');
+    await waitForOutput(/Program\sended\s\(3\)/);
+    expect(await page.locator('.terminal-wrapper .xterm.focus').count()).toBe(0);
+  });
+
+  it('Run the Sample in the walkthrough shows a timeline beside it, and its run and findings in Runs', async () => {
+    const { page } = workbench;
+    await closeEditors(workbench);
+    await workbench.command('Welcome: Open Walkthrough');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
+    await page.locator('.getting-started-step[data-step-id$="#run"]').click();
+    const button = page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' });
+    await button.click();
+    await workbench.timeline('.findings:has-text("never settled")');
+    await (await workbench.runs()).filter({ hasText: /crawler\.ts.*\d findings/ }).waitFor();
+    expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
+    await closeEditors(workbench);
+  });
+
   it('the walkthrough shows that a program was recorded and its timeline opened', async () => {
     await workbench.command('Welcome: Open Walkthrough');
     await workbench.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
-    for (const step of ['run', 'read']) await workbench.page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
+    for (const step of ['run', 'read', 'own']) await workbench.page.locator(`.complete[data-done-step-id$="#${step}"]`).waitFor();
     await workbench.takeScreenshot('walkthrough');
   });
 });

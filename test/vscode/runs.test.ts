@@ -205,7 +205,7 @@ describe('runs and traces', () => {
     await workbench.open('two words.ts');
     // Try again, because an editor that was just opened may ignore keys. But a second run would replace the timeline of the first one.
     await waitFor(async () => {
-      await page.keyboard.press('Control+Alt+R');
+      for (const key of ['Control+K', 'F5']) await page.keyboard.press(key);
       await page.locator('.tab', { hasText: 'Timeline: ' }).first().waitFor({ timeout: 60_000 });
       return true;
     }, 'the tab that the keys open');
@@ -213,7 +213,7 @@ describe('runs and traces', () => {
     await timeline.locator('.status .recording').waitFor({ state: 'hidden' });
     await timeline.locator('.labels .row', { hasText: 'greet' }).waitFor();
     // Focus the editor group, then the timeline; select the first slice of the function, and open its source.
-    await page.keyboard.press('Control+Alt+L');
+    for (const key of ['Control+K', 'L']) await page.keyboard.press(key);
     await selectWithKeys(timeline, 'greet');
     // Try again, because a tab that was just activated may take the focus. But an editor that opens late must not lose it.
     await waitFor(async () => {

@@ -49,6 +49,7 @@ describe('New from Template', () => {
     await page.locator('.notifications-center .monaco-button', { hasText: 'Run with Timeline' }).click();
     await workbench.timeline();
     await waitFor(async () => existsSync(join(workspace, 'my-shop/.trace-concurrency')), 'the trace');
+    await (await workbench.runs()).first().waitFor();
     await workbench.takeScreenshot('templates-timeline');
     await workbench.command('Terminal: Kill All Terminals');
   });

@@ -208,9 +208,13 @@ describe('packaged extension', () => {
       expect(await visibleRange(await workbench.timeline())).toBe(selectedRange);
     });
 
-  it('a click in the status bar stops the program and shows its trace', async () => {
-    const timeline = await runSlow();
+  it('a click in the status bar shows the timeline of the running program, and Stop beside it ends the program', async () => {
+    await runSlow();
+    await closeEditors(workbench);
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).click();
+    const timeline = await workbench.timeline();
+    await timeline.locator('.status .recording', { hasText: /recording/ }).waitFor();
+    await workbench.page.locator('.statusbar-item', { hasText: /^\s*Stop$/ }).click();
     await timeline.locator('.status .outcome', { hasText: 'killed by SIGTERM' }).waitFor();
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
   });

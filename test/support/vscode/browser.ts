@@ -44,8 +44,8 @@ export function recordBlockedRequests(page: Page): readonly string[] {
 }
 
 export interface WorkbenchOptions {
-  /** Path of a folder or of a `.code-workspace` file. */
-  readonly workspace: string;
+  /** Path of a folder or of a `.code-workspace` file; null for an empty window. */
+  readonly workspace: string | null;
   /** Folder of an extension to load without packaging it. */
   readonly development?: string | undefined;
   /** Bundle of the tests to run in the extension host. */
@@ -60,6 +60,7 @@ export function workbenchAddress(server: Server, { workspace, development, tests
     ...(tests === undefined ? [] : [['extensionTestsPath', remote(tests)] as const]),
     ['skipWelcome', 'true'],
   ];
-  const kind = workspace.endsWith('.code-workspace') ? 'workspace' : 'folder';
-  return `${server.url}/?${kind}=${encodeURIComponent(workspace)}&payload=${encodeURIComponent(JSON.stringify(payload))}`;
+  const kind = workspace?.endsWith('.code-workspace') ? 'workspace' : 'folder';
+  const opened = workspace === null ? 'ew=true' : `${kind}=${encodeURIComponent(workspace)}`;
+  return `${server.url}/?${opened}&payload=${encodeURIComponent(JSON.stringify(payload))}`;
 }

@@ -17,9 +17,8 @@ export const platforms = {
   macOS: { agent: 'Macintosh; Intel Mac OS X 10_15_7', modifier: 'Meta' },
 } as const;
 
-/** The server must have these entries in its keybindings.json. */
+/** The server must have this entry in its keybindings.json. */
 export const keysToReadDefaults: readonly Keybinding[] = [
-  { key: 'f6', command: 'workbench.action.openDefaultKeybindingsFile' },
   { key: 'f7', command: 'editor.action.clipboardCopyAction' },
 ];
 
@@ -38,8 +37,10 @@ export async function readDefaultKeys(
   }, agent);
   await page.goto(workbenchAddress(server, { workspace }));
   await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
-  await page.locator('.part.statusbar').press('F6');
-  await page.locator('.view-line', { hasText: '"command"' }).first().click({timeout:15000}).catch(async e=>{await page.screenshot({path:'/tmp/editor-x/k.png'});throw e});
+  await page.locator('.part.statusbar').press('F1');
+  await page.locator('.quick-input-widget input[type="text"]').fill('>Open Default Keyboard Shortcuts');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Default Keyboard Shortcuts' }).first().click();
+  await page.locator('.view-line', { hasText: '"command"' }).first().click();
   await page.keyboard.press(`${modifier}+A`);
   await page.keyboard.press('F7');
   const text = await waitFor(() => page.evaluate(() => navigator.clipboard.readText()), 'the keybindings');

@@ -17,6 +17,8 @@ const settingsFile = join(workspace, '.vscode/settings.json');
 
 const closeKey = 'F6';
 const resetKey = 'F7';
+/** Runs the current file wherever the focus is, as a button of the walkthrough or the Runs view does. */
+export const runKey = 'F3';
 /** The last command shows that the others have finished. */
 const resetCommands = [
   'workbench.action.debug.stop',
@@ -39,6 +41,7 @@ const hooks = test.extend('workbench', { scope: 'worker' }, async ({}, { onClean
   writeFileSync(settingsFile, '{}');
   const keybindings = [
     { key: closeKey, command: 'workbench.action.closeAllEditors' },
+    { key: runKey, command: 'traceConcurrency.runCurrentFile' },
     { key: resetKey, command: 'runCommands', args: { commands: resetCommands } },
   ];
   const settings = { 'workbench.colorTheme': 'Dark Modern' };

@@ -40,8 +40,8 @@ export interface Workbench {
   takeScreenshot(name: string): Promise<void>;
   /** Saves a screenshot of each window to build/screenshots. */
   recordFailure(testName: string): Promise<void>;
-  /** Opens a workspace in another window of the same server. */
-  openWorkspace(workspace: string): Promise<Workbench>;
+  /** Opens a workspace in another window of the same server; null opens an empty window. */
+  openWorkspace(workspace: string | null): Promise<Workbench>;
   stop(): Promise<void>;
 }
 
@@ -57,12 +57,12 @@ export async function openWorkbench(workspace: string, options: ServerOptions, l
   return openWindow(browser, server, workspace);
 }
 
-async function openWindow(browser: BrowserContext, server: Server, workspace: string): Promise<Workbench> {
+async function openWindow(browser: BrowserContext, server: Server, workspace: string | null): Promise<Workbench> {
   const page = await browser.newPage();
   const blockedRequests = recordBlockedRequests(page);
-  const ready = (): Promise<void> => page.locator('.monaco-workbench .explorer-folders-view .monaco-list-row').first().waitFor();
+  const loaded = workspace === null ? '.statusbar-item' : '.explorer-folders-view .monaco-list-row';
   await page.goto(workbenchAddress(server, { workspace }));
-  await ready();
+  await page.locator(`.monaco-workbench ${loaded}`).first().waitFor();
 
   const input = page.locator('.quick-input-widget input[type="text"]');
   // The title of a timeline contains the name of its program.

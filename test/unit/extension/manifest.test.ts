@@ -1,0 +1,18 @@
+// The conditions and keys in package.json.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+const text = readFileSync(join(import.meta.dirname, '../../../package.json'), 'utf8');
+const { keybindings } = (JSON.parse(text) as { contributes: { keybindings: readonly { readonly key: string }[] } }).contributes;
+
+describe('package.json', () => {
+  it('accepts remote files wherever it accepts local ones', () => {
+    expect(new Set(text.match(/resourceScheme \S+ [^\s"]+/g))).toEqual(new Set(['resourceScheme =~ /^(file|vscode-remote)$/']));
+  });
+
+  it('has no key with Ctrl and Alt, which types a character on Windows', () => {
+    expect(keybindings.filter(({ key }) => /ctrl\S*alt/.test(key))).toEqual([]);
+  });
+});

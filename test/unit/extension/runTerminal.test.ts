@@ -1,0 +1,48 @@
+// What the terminal of a run shows, and when it opens.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../../src/analysis/finding.ts';
+import { findingsText } from '../../../src/extension/runs/findingsText.ts';
+import { readsInput } from '../../../src/extension/runs/readsInput.ts';
+
+const findingAt = (file: string | null, name = 'order'): Finding =>
+  ({
+    severity: 'error',
+    rule: 'deadlock',
+    message: { english: '{0} waits.', values: [name] },
+    location: file === null ? null : { file, line: 9, column: 1 },
+  }) as unknown as Finding;
+
+describe('findingsText', () => {
+  it('lists three findings with their lines, and counts the others', () => {
+    const findings = ['/app/src/shop.ts', '/lib/lock.ts', null, '/app/a.ts', '/app/b.ts'].map((file) => findingAt(file));
+    expect(stripVTControlCharacters(findingsText(findings, '/app')).split('\r\n')).toEqual([
+      '',
+      ...['src/shop.ts:9 ', '/lib/lock.ts:9 ', ''].flatMap((location) => ['error: order waits.', `  ${location}(deadlock)`]),
+      '… and 2 more on the timeline',
+    ]);
+  });
+
+  it('does not pass the control characters of a name to the terminal', () => {
+    expect(findingsText([findingAt('/app/\u001b[2J.ts', 'a\u001b[2J')], '/app')).not.toContain('\u001b[2J');
+  });
+});
+
+describe('readsInput', () => {
+  it.for([
+    ['for await (const chunk of process.stdin) {}', true],
+    ["import { stdin as input } from 'node:process';", true],
+    ["fs.readFileSync(0, 'utf8')", true],
+    ["fs.readFileSync('/dev/stdin')", true],
+    ["fs.readFileSync('0.txt')", false],
+  ] as const)('of %s is %s', ([source, expected], { onTestFinished }) => {
+    const cwd = mkdtempSync(join(tmpdir(), 'input-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    writeFileSync(join(cwd, 'main.js'), source);
+    expect(readsInput({ kind: 'program', args: ['main.js'], cwd })).toBe(expected);
+  });
+});
