@@ -21,7 +21,7 @@ import { sampleFolder } from './programs/sample.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';
 import { RunFindings } from './runs/runFindings.ts';
-import { RunsView, runsViewId } from './runs/runsView.ts';
+import { RunsView } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
 
@@ -61,7 +61,6 @@ export function activate(context: vscode.ExtensionContext): void {
     registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
-    vscode.window.registerTreeDataProvider(runsViewId, view),
     vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(context, traces, timelines, debugRuns, log), {
       supportsMultipleEditorsPerDocument: true,
     }),

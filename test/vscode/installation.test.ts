@@ -19,7 +19,11 @@ let workbench: Workbench;
 beforeAll(async () => {
   cpSync(join(root, 'test/programs/flakyBank'), workspace, { recursive: true });
   cpSync(packExtension(), join(workspace, 'extension.vsix'));
-  workbench = await openWorkbench(workspace, { keybindings: keysToReadDefaults }, process.env.SCREENSHOTS === undefined ? 'lean' : 'default');
+  workbench = await openWorkbench(
+    workspace,
+    { keybindings: keysToReadDefaults },
+    process.env.SCREENSHOTS === undefined ? 'lean' : 'default',
+  );
   await workbench.page.setViewportSize({ width: 1440, height: 900 });
   await workbench.open('bank.test.js');
   await workbench.chooseFromMenu(workbench.page.locator('.monaco-list-row', { hasText: 'extension.vsix' }), 'Install Extension VSIX');
@@ -71,7 +75,7 @@ describe('after an installation into a running window', () => {
       await empty.page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' }).click();
       await empty.page.locator('.xterm-rows', { hasText: /never-settled.*Program\sended/s }).waitFor();
       const timeline = await empty.timeline('.findings:has-text("never settled")');
-      await (await empty.runs()).filter({ hasText: /crawler\.ts.*\d findings/ }).waitFor();
+      await (await empty.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
       await empty.takeScreenshot('empty-sample');
       for (const key of ['n', 'Enter']) await timeline.locator('.timeline').press(key);
       await empty.page.locator('.tab.active', { hasText: /^crawler\.ts/ }).waitFor();

@@ -38,7 +38,9 @@ describe('repeated runs', () => {
   it('the next run replaces the terminal and the timeline, and its error stays in view above its findings', async () => {
     writeFileSync(join(workspace, 'slow.ts'), "setTimeout(() => {\n  throw new Error('out of stock');\n});\n");
     await workbench.command('Trace Concurrency: Run Current File with Timeline');
-    await waitForOutput(/Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*error:.*stock\s*slow\.ts:2\s\(uncaught-exception\)\s*Program\sended\s\(1\)/s);
+    await waitForOutput(
+      /Error:\sout\sof\sstock.*Node\.js\sv[\d.]+\s*error:.*stock\s*slow\.ts:2\s\(uncaught-exception\)\s*Program\sended\s\(1\)/s,
+    );
     await workbench.timeline('.findings:has-text("out of stock")');
     const tabs = workbench.page.locator('.tab .label-name', { hasText: /Timeline|ctrace/ });
     await expect.poll(() => tabs.allInnerTexts()).toEqual([expect.stringMatching(/^Timeline: slow\.ts \(\d+:\d\d/)]);
@@ -76,7 +78,7 @@ poll().then(() => process.exit(3));\n`;
     const button = page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' });
     await button.click();
     await workbench.timeline('.findings:has-text("never settled")');
-    await (await workbench.runs()).filter({ hasText: /crawler\.ts.*\d findings/ }).waitFor();
+    await (await workbench.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
     expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
     await closeEditors(workbench);
   });

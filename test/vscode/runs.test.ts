@@ -60,9 +60,11 @@ describe('runs and traces', () => {
     await waitFor(() => tracesIn(workspace).length === before + 1, 'the trace of the third run');
   });
 
-  it('Rename renames the trace file of a run', async () => {
+  it('F2 renames the trace file of a run', async () => {
     const runs = await workbench.runs();
-    await workbench.chooseFromMenu(runs.filter({ hasText: 'report.ts' }), 'Rename');
+    await runs.filter({ hasText: 'report.ts' }).click();
+    await workbench.timeline();
+    await workbench.page.locator('.sidebar .monaco-list').press('F2');
     const box = workbench.page.locator('.quick-input-widget input[type="text"]');
     await box.waitFor();
     await box.fill('no/such');

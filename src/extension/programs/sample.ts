@@ -16,6 +16,8 @@ export async function openSample(context: vscode.ExtensionContext, keepsEditor: 
   const cwd = sampleFolder(context);
   cpSync(context.asAbsolutePath('media/sample'), cwd, { recursive: true, force: false });
   writeFileSync(join(cwd, 'package.json'), '{ "private": true, "type": "module" }\n');
+  // The folder has no types of Node.js, so the editor would report each import. Unlike a tsconfig.json, this file doesn't affect the run.
+  writeFileSync(join(cwd, 'jsconfig.json'), '{ "compilerOptions": { "module": "nodenext", "noCheck": true } }\n');
   const file = vscode.Uri.file(join(cwd, entry));
   await vscode.commands.executeCommand('vscode.open', file, { viewColumn: vscode.ViewColumn.One, preview: false, background: keepsEditor });
   await (await vscode.workspace.openTextDocument(file)).save();

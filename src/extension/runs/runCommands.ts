@@ -19,11 +19,13 @@ type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
 
 export function runCommands(dependencies: RunDependencies, view: RunsView): Readonly<Record<string, CommandHandler>> {
   const { activeRuns } = dependencies;
-  const thenRefresh = (act: RunAction): CommandHandler =>
-    forRun(async (node) => {
-      await act(node);
+  // A key passes no node.
+  const thenRefresh =
+    (act: RunAction): CommandHandler =>
+    async (node) => {
+      await forRun(act)(node ?? view.selected);
       view.refresh();
-    });
+    };
   return {
     stop: (node) => stop(activeRuns, node as RunNode | undefined),
     pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),

@@ -14,7 +14,7 @@ import type { ActiveRuns } from './activeRuns.ts';
 import { type ListedRun, listRuns, newestFirst } from './readRun.ts';
 import type { FindingKind, RunFindings } from './runFindings.ts';
 
-export const runsViewId = 'traceConcurrency.runs';
+const runsViewId = 'traceConcurrency.runs';
 
 const otherFoldersKey = 'otherTracesFolders';
 const maxOtherFolders = 20;
@@ -34,6 +34,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   readonly #state: vscode.Memento;
   readonly #changed = new vscode.EventEmitter<undefined>();
   readonly onDidChangeTreeData: vscode.Event<undefined> = this.#changed.event;
+  readonly #tree = vscode.window.createTreeView(runsViewId, { treeDataProvider: this });
   #watching: vscode.Disposable[] = [];
 
   constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {
@@ -47,6 +48,10 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
       this.refresh();
     });
     findings.onChange(() => this.refresh());
+  }
+
+  get selected(): RunNode | undefined {
+    return this.#tree.selection[0];
   }
 
   refresh(): void {
@@ -84,6 +89,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   }
 
   dispose(): void {
+    this.#tree.dispose();
     this.#changed.dispose();
     for (const watcher of this.#watching) watcher.dispose();
   }

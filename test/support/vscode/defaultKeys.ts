@@ -18,9 +18,7 @@ export const platforms = {
 } as const;
 
 /** The server must have this entry in its keybindings.json. */
-export const keysToReadDefaults: readonly Keybinding[] = [
-  { key: 'f7', command: 'editor.action.clipboardCopyAction' },
-];
+export const keysToReadDefaults: readonly Keybinding[] = [{ key: 'f7', command: 'editor.action.clipboardCopyAction' }];
 
 /** Includes the keybindings of the installed extensions. */
 export async function readDefaultKeys(

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { manifestFileName } from '../../../src/model/launch.ts';
 import { readRun } from '../../../src/model/recordedRun.ts';
 import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 
@@ -116,6 +117,30 @@ export const hostTests: readonly HostTest[] = [
       await waitFor(() => !pids.some(isAlive), 'the three processes to end');
       const { manifest } = readRun(readFileSync(await running));
       assert.equal(manifest.ended?.signal, 'SIGTERM');
+    },
+  },
+  {
+    name: 'the buttons of a timeline restart and stop the program of its trace',
+    async run(context) {
+      const { vscode, workspace } = context;
+      const folder = join(workspace, '.trace-concurrency');
+      const findLive = (): string | undefined =>
+        readdirSync(folder)
+          .filter((name) => /-slow(-\d+)?$/.test(name) && existsSync(join(folder, name, manifestFileName)))
+          .map((name) => join(folder, `${name}.ctrace`))
+          .find((trace) => !existsSync(trace));
+      rmSync(join(workspace, 'enough'), { force: true });
+      const running = runProgram(context, 'slow.ts');
+      const first = await waitFor(findLive, 'the first run');
+      await vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', vscode.Uri.file(first));
+      assert.equal(await running, first);
+      const second = await waitFor(findLive, 'the second run');
+      await vscode.commands.executeCommand('traceConcurrency.stopRunOfTrace', vscode.Uri.file(second));
+      await waitFor(() => existsSync(second), 'the second trace');
+      assert.deepEqual(
+        [first, second].map((trace) => readRun(readFileSync(trace)).manifest.ended?.signal),
+        ['SIGTERM', 'SIGTERM'],
+      );
     },
   },
   {
