@@ -1,6 +1,6 @@
 // The terminal, the tabs and the walkthrough when a program is run, stopped and run again.
 
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { findProcesses } from '../support/vscode/processes.ts';
@@ -69,8 +69,12 @@ poll().then(() => process.exit(3));\n`;
     expect(await page.locator('.terminal-wrapper .xterm.focus').count()).toBe(0);
   });
 
-  it('Run the Sample in the walkthrough shows a timeline beside it, and its run and findings in Runs', async () => {
-    const { page } = workbench;
+  it('Run the Sample in the walkthrough shows a timeline beside it, and its run and findings in Runs', async ({ onTestFinished }) => {
+    const { page, server } = workbench;
+    // Other test files expect no runs in the shared window.
+    onTestFinished(() =>
+      rmSync(join(server.home, 'data/User/globalStorage/trace-concurrency.trace-concurrency/sample'), { recursive: true }),
+    );
     await closeEditors(workbench);
     await workbench.command('Welcome: Open Walkthrough');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
@@ -80,6 +84,7 @@ poll().then(() => process.exit(3));\n`;
     await workbench.timeline('.findings:has-text("never settled")');
     await (await workbench.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
     expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
+    await waitForOutput(/never-settled.*Program\sended/s);
     await closeEditors(workbench);
   });
 
