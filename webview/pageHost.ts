@@ -27,6 +27,7 @@ export function createPageHost(page: () => BlobPart[]): ViewHost {
     sharing: createPageSharing(page),
     compare: null,
     lookCloser: null,
+    editor: null,
     live: null,
   };
 }

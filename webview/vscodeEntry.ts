@@ -64,7 +64,7 @@ async function openChannel(): Promise<Channel> {
   };
 }
 
-function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNotes']): ViewHost {
+function createEditorHost(live: LiveSource | null, { notes: savedNotes, canStop }: EditorMessage & { kind: 'opened' }): ViewHost {
   return {
     async revealSource(location) {
       post({ kind: 'reveal', location });
@@ -86,15 +86,16 @@ function createEditorHost(live: LiveSource | null, savedNotes: ViewHost['savedNo
     sharing: { linkTo: () => null, saveFile: (shared) => post({ kind: 'share', view: shared }), onView: () => undefined },
     compare: () => post({ kind: 'compare' }),
     lookCloser: () => post({ kind: 'lookCloser' }),
+    editor: { canStop, run: (kind) => post({ kind }) },
     live,
   };
 }
 
-async function open({ live, notes }: EditorMessage & { kind: 'opened' }): Promise<View> {
+async function open(message: EditorMessage & { kind: 'opened' }): Promise<View> {
   current?.close();
   current = await openChannel();
   const { client } = current;
-  const parts = await startView(root, client, createEditorHost(live ? client : null, notes));
+  const parts = await startView(root, client, createEditorHost(message.live ? client : null, message));
   return { parts, showDebugState: addDebugView(parts, post) };
 }
 

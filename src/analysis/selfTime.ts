@@ -3,6 +3,7 @@
 import type { WaitIndex } from '../model/indexes.ts';
 import type { Trace } from '../model/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
+import { unheldTime } from './heldTime.ts';
 
 /** Self time by task. In each thread, self times add up to the length of the slices at depth 0. O(slices). */
 export function selfTimes({ threads, tasks, slices }: Trace): Float64Array {
@@ -20,16 +21,19 @@ export function selfTimes({ threads, tasks, slices }: Trace): Float64Array {
   return own;
 }
 
-/** Length of a wait; an open wait lasts until the end of the trace. */
+/** Length of a wait, without the stops of its thread in a debugger. An open wait lasts until the end of the trace. */
 export function waitLength(trace: Trace, wait: WaitIndex): Nanoseconds {
-  const end = trace.waits.endNs.at(wait);
-  return (Number.isNaN(end) ? trace.header.durationNs : end) - trace.waits.startNs.at(wait);
+  return timeUntilEnd(trace, wait, trace.waits.startNs.at(wait));
 }
 
 /** How long a task was ready before it ran; 0 if unknown. */
 export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   const ready = trace.waits.readyNs.at(wait);
-  if (Number.isNaN(ready)) return 0;
-  const end = trace.waits.endNs.at(wait);
-  return (Number.isNaN(end) ? trace.header.durationNs : end) - ready;
+  return Number.isNaN(ready) ? 0 : timeUntilEnd(trace, wait, ready);
+}
+
+function timeUntilEnd(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds): Nanoseconds {
+  const { waits, tasks, header } = trace;
+  const end = waits.endNs.at(wait);
+  return unheldTime(trace, tasks.thread[waits.task[wait]], fromNs, Number.isNaN(end) ? header.durationNs : end);
 }

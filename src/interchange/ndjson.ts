@@ -45,7 +45,17 @@ function traceLine(header: TraceHeader): string {
   const { startedAt, durationNs, clockErrorNs, lost, lostAtMost, dropped, command, cwd, machine, processes, ended, excerpt, gaps } = header;
   const losses = lost === lostAtMost ? { lost } : { lostAtMost };
   const times = { durationNs: Math.round(durationNs), clockErrorNs: Math.round(clockErrorNs), ...(excerpt === null ? {} : { excerpt }) };
-  const run = { command, cwd, level: levelInJson(header), machine, processes, ended, trigger: header.trigger, gaps };
+  const run = {
+    command,
+    cwd,
+    level: levelInJson(header),
+    machine,
+    processes,
+    ended,
+    trigger: header.trigger,
+    standstills: header.standstills,
+    gaps,
+  };
   const fields = { type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, ...run };
   return `${JSON.stringify(withDeprecatedFields(fields, deprecatedNames.traceLineFields))}\n`;
 }

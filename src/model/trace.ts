@@ -27,6 +27,7 @@ import type { MachineDescription, ProcessDescription, SamplerDescription } from 
 import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
 import type { EndlessStall } from './stackSamples.ts';
+import type { Standstill } from './standstills.ts';
 import type { Times } from './times.ts';
 import type { Trigger } from './triggers.ts';
 import type { Nanoseconds } from './units.ts';
@@ -94,6 +95,8 @@ export interface TraceHeader {
   readonly excerpt: RunExcerpt | null;
   /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */
   readonly gaps: readonly string[];
+  /** In order of time; absent if there are none. No time or duration of the trace includes them. */
+  readonly standstills?: readonly Standstill[];
   /** Set if the run is stored in an older layout. */
   readonly convertedFrom?: OlderLayout;
 }
@@ -167,7 +170,10 @@ export interface ThreadGap extends TimeRange {
 
 export interface TaskTable {
   readonly count: number;
-  /** Increases when a task of an earlier snapshot changes its group: the function of a task that started in a gap is found out later. */
+  /**
+   * Increases when a task of an earlier snapshot changes its group, because the function of a task that started in a gap is found out later,
+   * and when a standstill changes the times of earlier rows.
+   */
   readonly revision: number;
   readonly thread: Column<TaskIndex, ThreadIndex>;
   /** Index of a lane of kind `taskGroup`. */

@@ -24,6 +24,10 @@ export type ViewMessage =
   | { readonly kind: 'share'; readonly view: string }
   | { readonly kind: 'compare' }
   | { readonly kind: 'lookCloser' }
+  | { readonly kind: 'stop' }
+  | { readonly kind: 'runAgain' }
+  /** Gives the timeline the room of the other editors, or returns it. */
+  | { readonly kind: 'maximize' }
   /** The user chose to try again on the error page. */
   | { readonly kind: 'reopen' }
   /** A request on a channel. The server validates it. Each channel has its own timeline source. */
@@ -39,8 +43,8 @@ export type DebugRequest =
 
 /** To the webview. */
 export type EditorMessage =
-  /** The trace is open and ready for requests. `live`: its program still runs. */
-  | { readonly kind: 'opened'; readonly live: boolean; readonly notes: readonly RunNotes[] }
+  /** The trace is open and ready for requests. `live`: its program still runs. `canStop`: this window controls that run. */
+  | { readonly kind: 'opened'; readonly live: boolean; readonly canStop: boolean; readonly notes: readonly RunNotes[] }
   /** The trace can't be shown: the error and what to do about it. `retryLabel`: the label of the retry button. */
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
@@ -68,6 +72,9 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   share: shape({ view: text(10_000_000) }),
   compare: isRecord,
   lookCloser: isRecord,
+  stop: isRecord,
+  runAgain: isRecord,
+  maximize: isRecord,
   reopen: isRecord,
   step: shape({ sessionId: text(), action: oneOf(stepActions) }),
   addBreakpoint: shape({ offers: listOf(isBreakpointOffer) }),

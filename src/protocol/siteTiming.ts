@@ -19,4 +19,5 @@ export interface SiteTiming {
 export interface Percentiles {
   readonly medianNs: Nanoseconds;
   readonly p99Ns: Nanoseconds;
+  readonly maxNs: Nanoseconds;
 }

@@ -94,3 +94,6 @@ export interface Distribution {
   readonly p99Ns: Nanoseconds;
   readonly maxNs: Nanoseconds;
 }
+
+/** Of fewer values, the 99th percentile is only another name for the largest. */
+export const minCountForP99 = 100;

@@ -12,6 +12,7 @@ import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
 import type { RunExcerpt } from '../model/launch.ts';
 import type { TraceLevel } from '../model/levels.ts';
 import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { Standstill } from '../model/standstills.ts';
 import type { Trigger } from '../model/triggers.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
@@ -153,6 +154,8 @@ export interface Overview {
   readonly durationNs: Nanoseconds;
   /** The loaded part of a long run; null if the whole run is loaded. */
   readonly excerpt: RunExcerpt | null;
+  /** The breaks in the time axis; absent if there are none. */
+  readonly standstills?: readonly Standstill[];
   readonly counts: {
     readonly machines: number;
     readonly processes: number;
@@ -188,7 +191,7 @@ interface RowList {
 export interface Minimap {
   /** One series per process, with `columns` values: the average number of threads that ran in each part of the run. */
   readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
-  /** Where the window of a new view begins: after loading if that takes most of the run, otherwise at 0. */
+  /** Where the window of a new view begins: after loading if that takes much of the run, otherwise at 0. */
   readonly workStartNs: Nanoseconds;
 }
 
@@ -218,7 +221,7 @@ export interface AsyncFrame {
 
 export interface Detail {
   readonly title: string;
-  /** `slice 2 of 5` */
+  /** `running, part 2 of 5` */
   readonly kind: string;
   /** The line of the item itself, as opposed to links in its facts. Null if unknown. */
   readonly source: SourceLocation | null;

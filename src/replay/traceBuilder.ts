@@ -23,6 +23,7 @@ import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
 import { viewTables } from './rows/viewTables.ts';
 import { SegmentReplay } from './segmentReplay.ts';
+import { ProgramClock } from './standstills/programClock.ts';
 import { assembleAggregates } from './synchronization/assembleAggregates.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
@@ -35,6 +36,7 @@ export class TraceBuilder {
   readonly #segments: SegmentReplay[] = [];
   readonly #laneList = new LaneList();
   readonly #groupColumns = new GroupColumns();
+  readonly #clock = new ProgramClock();
   #derived: DerivedTables | undefined;
   #last: Trace | undefined;
   #openWaits: number[] = [];
@@ -85,7 +87,7 @@ export class TraceBuilder {
       ...derived,
       pendingPromises: header.ended === null ? noPendingPromises : assemblePendingPromises(parts, tables, this.#waitingTasks()),
     };
-    return this.#last;
+    return this.#clock.convert(this.#last, parts);
   }
 
   #waitingTasks(): readonly number[] {

@@ -3,10 +3,12 @@
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
 import type { Column, LaneIndex, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
+import { traceTime } from '../model/standstills.ts';
 import { aggregateOfWait, historyOf, waitsOf } from '../model/taskHistory.ts';
 import type { Trace } from '../model/trace.ts';
 import { codeOf, spanKinds, waitReasons } from '../model/vocabulary.ts';
 import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
+import { displayName } from '../text/displayName.ts';
 
 const pausedKind = codeOf(spanKinds, 'paused');
 const maxFrames = 100;
@@ -28,7 +30,8 @@ function taskWithId({ tasks }: Trace, thread: number, id: number): TaskIndex {
   return task;
 }
 
-function taskPausedAt({ spans }: Trace, thread: number, timeNs: number): TaskIndex {
+function taskPausedAt({ spans, header }: Trace, thread: number, clockNs: number): TaskIndex {
+  const timeNs = traceTime(header.standstills ?? [], clockNs);
   for (let span = spans.count - 1; span >= 0; span--) {
     // Records contain rounded times.
     const startsThen = Math.abs(spans.startNs.at(span) - timeNs) <= 1000;
@@ -65,7 +68,7 @@ export function asyncStackOf(trace: Trace, selection: Selection): readonly Async
     const source: SourceIndex = (wait < 0 ? 0 : waits.source[wait]) || tasks.source[task];
     frames.set(task, {
       relation: wait < 0 ? 'creator' : 'awaiter',
-      name: strings[tasks.name[task]],
+      name: displayName(strings[tasks.name[task]]),
       source: sourceLocation(trace, source),
       select: { kind: 'task', index: task },
     });

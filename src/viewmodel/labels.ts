@@ -9,6 +9,7 @@ import { threadOfEvent } from '../model/threadEvents.ts';
 import type { Trace } from '../model/trace.ts';
 import { nameOf, transports } from '../model/vocabulary.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
+import { displayName } from '../text/displayName.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { taskKindLabel } from './kindLabels.ts';
@@ -26,7 +27,7 @@ export function sourcePhrases(trace: Trace, source: SourceIndex, before: string 
  * `fetchPage #12`: the task's name and its number among the tasks of the function on its thread. Without the number if it is the only one.
  */
 export function taskTitle(index: TraceIndex, task: TaskIndex): string {
-  const name = index.trace.strings[index.trace.tasks.name[task]] || taskKindLabel(index.trace.tasks.kind[task]);
+  const name = displayName(index.trace.strings[index.trace.tasks.name[task]]) || taskKindLabel(index.trace.tasks.kind[task]);
   const group = index.groups.get(index.trace.tasks.lane[task]);
   return group === undefined || group.tasks.length === 1 ? name : `${name} #${formatCount(group.ordinalOf(task) + 1)}`;
 }

@@ -24,6 +24,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     level: header.level,
     durationNs: header.durationNs,
     excerpt: header.excerpt,
+    ...(header.standstills && { standstills: header.standstills }),
     counts: {
       tasks: trace.tasks.count,
       slices: trace.slices.count,

@@ -37,9 +37,9 @@ describe('lanes', () => {
     for (const strength of [undefined, 'calling', 'waiting'] as const)
       await poll(() => countPixels('main', 0, strength)).toBeGreaterThan(30);
     await page.getByRole('button', { name: 'Expand Node and libraries' }).first().click();
-    await poll(() => countPixels('promise reaction', 6, 'waiting')).toBeGreaterThan(30);
-    await page.getByRole('button', { name: 'Show promise reaction on tracks' }).click();
-    await poll(async () => (await item('promise reaction').boundingBox())?.height).toBeGreaterThan(60);
+    await poll(() => countPixels('promise callback', 6, 'waiting')).toBeGreaterThan(30);
+    await page.getByRole('button', { name: 'Show promise callback on tracks' }).click();
+    await poll(async () => (await item('promise callback').boundingBox())?.height).toBeGreaterThan(60);
   });
 
   it('ArrowLeft collapses the focused function and keeps the focus', async () => {

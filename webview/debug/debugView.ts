@@ -1,7 +1,9 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
+import { traceTime } from '../../src/model/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
+import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { listenToKeys } from '../input/keyboard.ts';
@@ -34,7 +36,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   panels.toolbar.element.after(bar.element);
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
-  context.store.subscribe(({ window }) => placeNow(now, state, window));
+  context.store.subscribe(({ window }) => placeNow(now, state, window, parts.trace.overview));
   listenToKeys(document, area.lanes.timeline, [{ id: 'breakpoint', keys: ['b'], scope: 'page' }], addBreakpoint);
   return (next) => {
     if (next?.focus) clearTimeout(resumeTimer);
@@ -44,13 +46,13 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);
     controls.show(state?.stops ?? []);
-    placeNow(now, state, context.store.get().window);
+    placeNow(now, state, context.store.get().window, parts.trace.overview);
     setFocus(state?.focus ?? null);
   };
 }
 
-function placeNow(line: HTMLElement, state: DebugState | null, window: TimeWindow): void {
-  const fraction = state?.focus ? fractionAt(window, state.focus.position.timeNs) : -1;
+function placeNow(line: HTMLElement, state: DebugState | null, window: TimeWindow, { standstills = [] }: Overview): void {
+  const fraction = state?.focus ? fractionAt(window, traceTime(standstills, state.focus.position.timeNs)) : -1;
   line.hidden = fraction < 0 || fraction > 1;
   line.style.left = `${fraction * 100}%`;
 }

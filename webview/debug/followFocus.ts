@@ -1,5 +1,6 @@
 // Follows the debugger on the timeline: selects the task of its stack frame, and moves the time of the stop into view.
 
+import { traceTime } from '../../src/model/standstills.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { DebugFocus } from '../../src/protocol/debugMessages.ts';
 import type { ViewParts } from '../view/showTrace.ts';
@@ -34,12 +35,17 @@ export function followFocus(parts: ViewParts, onFound: (found: FocusedTask) => v
 }
 
 /** Shows the life of the task so far, and as much time before it. */
-async function reveal({ context, trace }: ViewParts, { task, selection }: FocusedTask, nowNs: Nanoseconds): Promise<void> {
+async function reveal({ context }: ViewParts, { task, selection }: FocusedTask, clockNs: Nanoseconds): Promise<void> {
   const { source, store, navigation, selecting } = context;
-  const [{ fromNs }] = await Promise.all([source.locate(task), selecting.select(selection, { reveal: 'pan' })]);
+  const [{ fromNs }, overview] = await Promise.all([
+    source.locate(task),
+    source.overview(),
+    selecting.select(selection, { reveal: 'pan' }),
+  ]);
   if (store.get().selection !== selection) return;
+  const nowNs = traceTime(overview.standstills ?? [], clockNs);
   const historyNs = Math.min(nowNs, Math.max(minHistoryNs, 2 * (nowNs - fromNs)));
   const window = { fromNs: nowNs - historyNs, toNs: nowNs + historyNs / 5 };
-  navigation.setDuration(Math.max(trace.overview.durationNs, window.toNs), null);
+  navigation.setDuration(Math.max(overview.durationNs, window.toNs), null);
   navigation.goTo(window);
 }

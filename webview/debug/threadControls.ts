@@ -1,4 +1,4 @@
-// The buttons below the name of each stopped thread: continue, step, and go to its line.
+// The buttons beside the name of each stopped thread: continue, step, and go to its line.
 
 import { shortLocation } from '../../src/model/sourceLocation.ts';
 import { type DebugStop, type StepAction, stepActions } from '../../src/protocol/debugMessages.ts';
@@ -48,8 +48,8 @@ export class ThreadControls {
     return element(
       'div',
       { role: 'group' },
-      ...buttons,
       location && sourceLink(location, this.#context.links.reveal, shortLocation(location)),
+      ...buttons,
     );
   }
 
@@ -59,7 +59,8 @@ export class ThreadControls {
       const row = rows.findIndex(({ kind, key }) => kind === 'thread' && key === lane);
       group.hidden = row < 0;
       if (row < 0) continue;
-      group.style.top = `${rows[row].y + rows[row].barTop + rows[row].barHeight / 2 - scrollTop}px`;
+      group.style.top = `${rows[row].y + rows[row].height / 2 - scrollTop}px`;
+      group.style.setProperty('--level', String(rows[row].level));
       // Tab can move the focus to a thread that is scrolled out of view.
       group.onkeyup = () => this.#context.navigation.scrollToRow(row);
       group.ariaLabel = t('Paused thread {0}', `${rows[row].label} (${rows[row].subtitle})`);

@@ -7,6 +7,8 @@ const paths = {
   edit: 'M3 13l.7-3L11 2.7 13.3 5 6 12.3z',
   check: 'M3 8.5l3.5 3.5L13 4',
   stop: 'M4 4h8v8H4z',
+  runAgain: 'M3 8a5 5 0 105-5H4.5M6.5 .8L4.3 3l2.2 2.2',
+  maximize: 'M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10',
   follow: 'M2 8h9M7.5 4.5L11 8l-3.5 3.5M14 3v10',
   pause: 'M5.5 3v10M10.5 3v10',
   lookCloser: 'M7 2.5a4.5 4.5 0 110 9 4.5 4.5 0 010-9zM10.5 10.5L14 14M5 7h4M7 5v4',

@@ -1,8 +1,11 @@
 // Draws the time axis: labeled ticks, and the time under the pointer.
 
 import type { Theme } from '../theme/theme.ts';
+import { drawBreaks } from './drawBreaks.ts';
 import { type Scale, xOf } from './scale.ts';
 import { setFont, textWidth } from './text.ts';
+
+const breakHeight = 12;
 
 interface AxisTick {
   readonly timeNs: number;
@@ -12,6 +15,8 @@ interface AxisTick {
 export interface AxisData {
   readonly ticks: readonly AxisTick[];
   readonly cursor: AxisTick | null;
+  /** The times of the standstills, ascending. */
+  readonly breaks?: readonly number[];
 }
 
 export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: Scale, theme: Theme): void {
@@ -23,6 +28,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
   const cursorX = data.cursor === null ? -1 : xOf(scale, data.cursor.timeNs);
   const cursor = cursorX >= 0 && cursorX <= scale.width ? data.cursor : null;
   const box = cursor && cursorBox(ctx, cursor, scale);
+  const breakXs = (data.breaks ?? []).map((timeNs) => xOf(scale, timeNs)).filter((x) => x >= 0 && x <= scale.width);
   for (const { timeNs, label } of data.ticks) {
     const x = Math.round(xOf(scale, timeNs));
     ctx.fillStyle = theme.gridLine;
@@ -31,8 +37,10 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
     // Omits a label that doesn't fit, because a truncated time would be misleading.
     const right = x + 4 + textWidth(ctx, label);
     const isCovered = box !== null && right > box.left && x < box.left + box.width;
-    if (right <= scale.width && !isCovered) ctx.fillText(label, x + 4, scale.height / 2);
+    const isBroken = breakXs.some((breakX) => breakX > x - 2 && breakX < right + 4);
+    if (right <= scale.width && !isCovered && !isBroken) ctx.fillText(label, x + 4, scale.height / 2);
   }
+  drawBreaks(ctx, breakXs, scale.height - breakHeight, scale.height, theme);
   if (cursor !== null) drawCursorTime(ctx, cursor, scale, theme);
 }
 

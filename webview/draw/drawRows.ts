@@ -17,7 +17,8 @@ export interface RowBackground {
   readonly grid: readonly number[];
 }
 
-export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackground, scale: Scale, theme: Theme): void {
+/** `hasChain`: the labels of a chain of causes need the place of the legend. */
+export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackground, scale: Scale, theme: Theme, hasChain = false): void {
   ctx.fillStyle = theme.background;
   ctx.fillRect(0, 0, scale.width, scale.height);
   const { first, end } = visibleRowRange(scale);
@@ -36,7 +37,7 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
     if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
-    if (hasLegend) drawStrengths(ctx, Math.round(middleOf(scale, at)), scale, theme);
+    if (hasLegend && !hasChain) drawStrengths(ctx, Math.round(middleOf(scale, at)), scale, theme);
   }
 }
 

@@ -50,7 +50,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
     },
     drawScene(scene, scale, theme) {
       const { background, tile, selectedMessages } = scene;
-      drawRows(sceneContext, background, scale, theme);
+      drawRows(sceneContext, background, scale, theme, scene.hasChain);
       if (tile === null) return;
       const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
       // A few lines cross idle threads, so that their receivers are clear. Many would look like work.

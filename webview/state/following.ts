@@ -11,8 +11,8 @@ export interface Following {
   /** Keeps the length of `window`, or continues to show the whole run if `window` does. */
   start(window: TimeWindow, bounds: TimeWindow): void;
   stop(): void;
-  /** The time range to show when the run has reached this duration. `workStartNs` is known when it has ended. */
-  windowFor(durationNs: Nanoseconds, workStartNs?: Nanoseconds): TimeWindow;
+  /** The time range to show when the run has reached this duration. A run that has ended is shown from the start of its work. */
+  windowFor(durationNs: Nanoseconds, workStartNs?: Nanoseconds, hasEnded?: boolean): TimeWindow;
 }
 
 export function createFollowing(isActive: boolean): Following {
@@ -30,9 +30,9 @@ export function createFollowing(isActive: boolean): Following {
     stop() {
       following = false;
     },
-    windowFor(durationNs, workStartNs = 0) {
+    windowFor(durationNs, workStartNs = 0, hasEnded = false) {
       const whole = windowFrom(workStartNs, wholeRun(durationNs));
-      const span = spanNs ?? maxFullRunNs;
+      const span = spanNs ?? (hasEnded ? Infinity : maxFullRunNs);
       return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
     },
   };

@@ -1,6 +1,7 @@
 // A distribution in the panel: its percentiles, and a histogram with a button over each bar for pointer, keyboard and screen reader.
 
 import type { Bucket, Distribution } from '../../src/protocol/statistics.ts';
+import { minCountForP99 } from '../../src/protocol/statistics.ts';
 import { formatCount, formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
@@ -20,11 +21,14 @@ interface HistogramOptions {
 const charts = new WeakMap<HTMLCanvasElement, { readonly buckets: readonly Bucket[]; readonly hue: number }>();
 
 /** Null without durations. Call {@link paintHistograms} when it is on the page. */
-export function histogramSection({ buckets, medianNs, p99Ns, maxNs }: Distribution, options: HistogramOptions): HTMLElement | null {
+export function histogramSection({ count, buckets, medianNs, p99Ns, maxNs }: Distribution, options: HistogramOptions): HTMLElement | null {
   if (buckets.length === 0) return null;
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   charts.set(canvas, { buckets, hue: options.hue });
-  const figures = Object.entries({ p50: medianNs, p99: p99Ns, max: maxNs }).map(([name, ns]) => ({ name, value: formatDuration(ns) }));
+  const figures = Object.entries({ p50: medianNs, ...(count >= minCountForP99 && { p99: p99Ns }), max: maxNs }).map(([name, ns]) => ({
+    name,
+    value: formatDuration(ns),
+  }));
   return section(
     options.title,
     options.hint,

@@ -1,7 +1,6 @@
-// The overview of the trace that the page shows, and the status that depends on it.
+// The overview of the trace that the page shows.
 
 import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
-import type { RunStatus } from '../panels/header/status.ts';
 import { emptyView } from './openedView.ts';
 
 export interface CurrentTrace {
@@ -12,7 +11,7 @@ export interface CurrentTrace {
   show(overview: Overview, minimap: Minimap): void;
 }
 
-export function createCurrentTrace(status: RunStatus): CurrentTrace {
+export function createCurrentTrace(onShow: (overview: Overview) => void): CurrentTrace {
   let isOpen = false;
   let { overview, minimap } = emptyView;
   return {
@@ -29,7 +28,7 @@ export function createCurrentTrace(status: RunStatus): CurrentTrace {
       isOpen = true;
       overview = newOverview;
       minimap = newMinimap;
-      status.show(overview);
+      onShow(overview);
     },
   };
 }

@@ -29,6 +29,16 @@ export interface Sharing {
   onView(show: (view: string) => void): void;
 }
 
+/** The commands that only an editor has. */
+export type HostCommand = 'stop' | 'runAgain' | 'maximize';
+
+/** Those that apply now. */
+export function hostCommandsOf({ editor }: ViewHost, isRunning: boolean): readonly HostCommand[] {
+  if (editor === null) return [];
+  if (!isRunning) return ['runAgain', 'maximize'];
+  return editor.canStop ? ['stop', 'maximize'] : ['maximize'];
+}
+
 export interface ViewHost {
   /** Opens a source location, or copies it if there is no editor. Returns a message for the user, or null. */
   revealSource(location: SourceLocation): Promise<string | null>;
@@ -46,6 +56,8 @@ export interface ViewHost {
   readonly compare: (() => void) | null;
   /** Makes the running program record in full detail for a while. Null if the host can't reach it. */
   readonly lookCloser: (() => void) | null;
+  /** Null in an exported page. `canStop`: whether the editor's window controls the run. */
+  readonly editor: { readonly canStop: boolean; run(command: HostCommand): void } | null;
   /** The source of a live trace; null if the trace is complete, as it always is in an exported page. */
   readonly live: LiveSource | null;
 }

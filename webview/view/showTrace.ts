@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
-import { revealInterval } from '../state/timeWindow.ts';
+import { revealInterval, wholeRun, windowFrom } from '../state/timeWindow.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
 import type { LiveMode } from './live/liveMode.ts';
@@ -91,6 +91,8 @@ export async function showNewLanes({ context, area, panels, trace, painter }: Vi
   store.update({ rowOptions });
   const { overview, minimap, list } = await fetchInitialData(source, rowOptions);
   const activateTile = await area.tiles.prepare(area.lanes.viewport(list));
+  // The rest of a trace can have standstills, which shorten the run.
+  if (overview.standstills) navigation.setDuration(runDuration(overview), windowFrom(minimap.workStartNs, wholeRun(runDuration(overview))));
   trace.show(overview, minimap);
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();

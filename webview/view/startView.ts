@@ -9,7 +9,7 @@ import { followTheme } from '../theme/currentTheme.ts';
 import type { ViewTools } from './commands/runCommand.ts';
 import { createCurrentTrace } from './currentTrace.ts';
 import { createExcerptLoader } from './excerptLoader.ts';
-import type { ViewHost } from './host.ts';
+import { hostCommandsOf, type ViewHost } from './host.ts';
 import { createTimelineArea } from './lanes/timelineArea.ts';
 import { createLiveMode } from './live/liveMode.ts';
 import { onlyPointerMoved, openView } from './openedView.ts';
@@ -38,6 +38,7 @@ export async function startView(
   const parts: ViewParts = buildView(root, source, host, () => tools);
   showOpenedTrace(parts, await opening);
   const tools = addViewTools(parts);
+  parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
   const { rowControl, onError } = parts.context;
   followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
   return { ...parts, notebook: tools.notebook };
@@ -59,7 +60,10 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace.overview.durationNs),
     togglePause: () => live.updates?.togglePause(),
   });
-  const trace = createCurrentTrace(panels.status);
+  const trace = createCurrentTrace((overview) => {
+    panels.status.show(overview);
+    area.lanes.setStandstills(overview.standstills ?? []);
+  });
   const painter = createPainter({ context, area, panels, trace, live, theme, timings });
 
   store.subscribe((now, before) => {
@@ -98,6 +102,7 @@ function showLiveState(parts: ViewParts): void {
   panels.toolbar.showRecordingState(
     shownState === null ? null : { following: live.following.isActive, paused: shownState.paused, canLookCloser: canLookCloser(parts) },
   );
+  panels.toolbar.showHostCommands(hostCommandsOf(context.host, live.updates?.state.live ?? false));
   // An update in progress repaints the lanes itself.
   if (!live.updates?.isUpdating) context.frames.request(painter.paintScene);
 }

@@ -62,7 +62,7 @@ export function createViewPanels(
     commands,
     runCommand,
     search,
-    toolbar: createToolbar(status.element, search.element, commands, runCommand),
+    toolbar: createToolbar(status.element, search.element, commands, runCommand, (command) => host.editor?.run(command)),
     status,
     minimap: createMinimapPanel((window) => navigation.show(window), links.select),
     side,

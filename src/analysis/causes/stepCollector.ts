@@ -5,7 +5,7 @@ import { lastSliceBy } from '../../model/taskHistory.ts';
 import { eventAt } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
+import { taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import { type Point, threadOfSlice, waitBefore } from '../path/blocks.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
 import { wakerOf } from '../waits.ts';
@@ -51,7 +51,7 @@ export class StepCollector {
     const wait = waitBefore(trace, hop.to.block);
     if (hop.what === 'started') this.steps.push({ ...arrivalStep(trace, eventAt(trace.threads[to.thread], 1)), to });
     else if (hop.event >= 0) this.steps.push(arrivalStep(trace, hop.event));
-    else if (wait >= 0) {
+    else if (wait >= 0 && waitReasons[trace.waits.reason[wait]] !== 'debugger') {
       this.#addWait(hop, wait);
       this.#addWaker(hop, wait);
     }

@@ -5,6 +5,7 @@ import { threadOfEvent } from '../../model/threadEvents.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
+import { lastHoldBefore } from '../heldTime.ts';
 import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
@@ -168,9 +169,13 @@ export class PathSearch {
 
   #add(what: PathStep['what'], { name, source }: StepLabel, thread: ThreadIndex, row: PathStep['row'], sinceNs: Nanoseconds): void {
     const startNs = Math.max(sinceNs, this.#fromNs);
-    if (startNs < this.#nowNs) {
-      this.steps.prepend({ what, name, source, thread, startNs, endNs: this.#nowNs, row, chain: this.#chain });
-      this.#nowNs = startNs;
+    while (startNs < this.#nowNs) {
+      // The step has a hole wherever a debugger held its thread.
+      const hold = lastHoldBefore(this.#trace, thread, this.#nowNs);
+      const fromNs = Math.max(startNs, hold?.toNs ?? startNs);
+      if (fromNs < this.#nowNs)
+        this.steps.prepend({ what, name, source, thread, startNs: fromNs, endNs: this.#nowNs, row, chain: this.#chain });
+      this.#nowNs = Math.max(startNs, hold?.fromNs ?? startNs);
     }
     while (this.#chain !== null && this.#trace.waits.startNs.at(this.#chain.wait) >= this.#nowNs) this.#chain = this.#chain.outer;
   }

@@ -41,6 +41,11 @@ export class OpenedTrace implements vscode.CustomDocument {
     this.#findStartedRun = findStartedRun;
   }
 
+  /** Whether this window has started or adopted the run. */
+  get isStartedHere(): boolean {
+    return this.#findStartedRun(this.uri) !== undefined;
+  }
+
   /** Adds a reference, which the caller releases with {@link dispose}. */
   acquire(): this {
     this.#references++;

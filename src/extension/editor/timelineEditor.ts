@@ -34,6 +34,14 @@ async function activateSourceIn(viewColumn: vscode.ViewColumn): Promise<void> {
     await vscode.commands.executeCommand('vscode.open', input.uri, { viewColumn, preserveFocus: true });
 }
 
+/** Without other editor groups, only the side bars and the panel have room to give. */
+async function toggleMaximized(panel: vscode.WebviewPanel): Promise<void> {
+  panel.reveal();
+  const commands =
+    vscode.window.tabGroups.all.length > 1 ? ['toggleMaximizeEditorGroup'] : ['closeSidebar', 'closeAuxiliaryBar', 'closePanel'];
+  for (const command of commands) await vscode.commands.executeCommand(`workbench.action.${command}`);
+}
+
 /** The column in which the timeline is open. Prefers the active editor group. */
 function columnOf(trace: vscode.Uri): vscode.ViewColumn | undefined {
   const { activeTabGroup, all } = vscode.window.tabGroups;
@@ -94,7 +102,7 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
       if (view !== null) trace.removeView(view);
       view = trace.addView({
         read(live) {
-          post({ kind: 'opened', live, notes: storedNotes(globalState.get(notesKey)) });
+          post({ kind: 'opened', live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)) });
           postDebugState();
           timeline.opened();
           panel.title = timelineTitle(trace.uri);
@@ -133,6 +141,12 @@ export class TimelineEditor implements vscode.CustomReadonlyEditorProvider<Opene
           return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
         case 'lookCloser':
           return lookCloserAt(trace.uri.fsPath);
+        case 'stop':
+          return void vscode.commands.executeCommand('traceConcurrency.stopRunOfTrace', trace.uri);
+        case 'runAgain':
+          return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri);
+        case 'maximize':
+          return void toggleMaximized(panel);
         case 'step':
         case 'addBreakpoint':
           return void this.#debug.handle(trace.uri, message).catch((error: Error) => this.#log().error(error));

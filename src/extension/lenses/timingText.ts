@@ -1,13 +1,16 @@
 // Formats the times of a function or an await for the source code.
 
 import type { Percentiles, SiteTiming } from '../../protocol/siteTiming.ts';
+import { minCountForP99 } from '../../protocol/statistics.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 
-/** `12 calls · ran 40 µs (p99 1.2 ms) · waited 31 ms (p99 210 ms) · 1 still waiting`; for an await, `12× waited 31 ms (p99 210 ms)`. */
+/** `12 calls · ran 40 µs (max 1.2 ms) · waited 31 ms (max 210 ms) · 1 still waiting`; for an await, `12× waited 31 ms (max 210 ms)`. */
 export function timingText({ kind, ended, pending, running, waiting }: SiteTiming): string {
-  const time = ({ medianNs, p99Ns }: Percentiles): string =>
-    ended === 1 ? formatDuration(medianNs) : `${formatDuration(medianNs)} (p99 ${formatDuration(p99Ns)})`;
+  const time = ({ medianNs, p99Ns, maxNs }: Percentiles): string => {
+    const slow = ended < minCountForP99 ? `max ${formatDuration(maxNs)}` : `p99 ${formatDuration(p99Ns)}`;
+    return ended === 1 ? formatDuration(medianNs) : `${formatDuration(medianNs)} (${slow})`;
+  };
   const times = kind === 'await' && ended > 1 ? `${formatCount(ended)}× ` : '';
   const parts = [
     kind === 'function' && translateCount(ended + pending, 'call', 'calls'),

@@ -5,10 +5,11 @@ import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { type NewRow, normalSize, type RowBuilder } from './rowBuilder.ts';
+import { compactSize, type NewRow, normalSize, type RowBuilder } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
-import { chartSize, pitches, tallChartSize, trackSize } from './trackSize.ts';
+import { chartSize, lowChartSize, pitches, tallChartSize, trackSize } from './trackSize.ts';
 
+const chartSizes = { low: lowChartSize, normal: chartSize, tall: tallChartSize };
 const maxTracks = 6;
 /** With more calls, each is narrower than a pixel in the whole run, so that tracks would only be solid lines. */
 const maxCallsOnTracks = 5_000;
@@ -39,15 +40,16 @@ function countCalls(calls: number, failed: number): string {
 export function addTracksOrChart(builder: RowBuilder, row: NewRow, tracks: number, calls: number): void {
   const key = rowKey('tracks', row.lane);
   const isCrowded = tracks > maxTracks || (row.kind === 'tasks' ? tracks > 1 && calls > maxCallsOnTracks : calls > maxActivitiesOnTracks);
-  const isTall = builder.options.viewHeight === 'tall';
+  const { viewHeight = 'normal' } = builder.options;
   if (isCrowded && builder.isCollapsed(key, true)) {
-    builder.add({ ...row, ...(isTall ? tallChartSize : chartSize), crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
+    builder.add({ ...row, ...chartSizes[viewHeight], crowded: 'chart' }, row.kind === 'tasks' ? 'collapsed' : 'nothing');
     return;
   }
   const content = row.kind === 'tasks' ? 'packed' : 'nothing';
-  const pitch = isCrowded ? pitches.expanded : isTall ? pitches.tall : pitches.normal;
-  builder.add({ ...row, ...trackSize(0, tracks, pitch), ...(isCrowded && { crowded: 'tracks' }) }, content);
-  for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks, pitch), content);
+  const pitch = isCrowded ? pitches.expanded : pitches[viewHeight];
+  const size = viewHeight === 'low' ? compactSize : normalSize;
+  builder.add({ ...row, ...trackSize(0, tracks, pitch, size), ...(isCrowded && { crowded: 'tracks' }) }, content);
+  for (let track = 1; track < tracks; track++) builder.addTrack(trackSize(track, tracks, pitch, size), content);
 }
 
 function addOneTaskPerRow(builder: RowBuilder, group: TaskGroup, row: NewRow): void {

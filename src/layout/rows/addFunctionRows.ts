@@ -9,7 +9,7 @@ import type { TraceIndex } from '../traceIndex.ts';
 import { addCallRows } from './addCallRows.ts';
 import { type Callers, findCallers, flattenTree } from './callTree.ts';
 import { foldedRow } from './foldedRow.ts';
-import type { RowBuilder } from './rowBuilder.ts';
+import { compactSize, type RowBuilder, type RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';
 import { chooseFunctions, functionsOfThread, planFirstScreen, type ThreadFunctions } from './threadFunctions.ts';
 import { lowSize } from './trackSize.ts';
@@ -45,7 +45,7 @@ function addTopLevel(builder: RowBuilder, index: TraceIndex, own: ThreadFunction
     return;
   }
   const facts = own.functions.length === 0 ? '' : translateCount(own.functions.length, 'function', 'functions');
-  builder.add({ ...row, ...lowSize, kind: 'group', lane, facts }, 'userCode');
+  builder.add({ ...row, ...groupSize(builder), kind: 'group', lane, facts }, 'userCode');
   if (own.topLevel !== undefined) addCallRows(builder, index, { lane: own.topLevel, level: level + 1 });
 }
 
@@ -89,6 +89,10 @@ function addRuntime(builder: RowBuilder, index: TraceIndex, { thread, functions,
   const tasks = runtime.reduce((sum: number, group) => sum + index.groups.get(group)!.tasks.length, 0);
   const collapsed = functions.length > 0;
   const row = { key: rowKey('runtime', lane), label: t('Node and libraries'), facts: `×${formatCount(tasks)}`, hue: grayHue };
-  builder.add({ ...row, ...lowSize, kind: 'group', lane, level, collapsible: true, collapsed }, 'runtime');
+  builder.add({ ...row, ...groupSize(builder), kind: 'group', lane, level, collapsible: true, collapsed }, 'runtime');
   for (const group of runtime) addCallRows(builder, index, { lane: group, level: level + 1, hue: grayHue });
+}
+
+function groupSize({ options }: RowBuilder): RowSize {
+  return options.viewHeight === 'low' ? compactSize : lowSize;
 }

@@ -19,6 +19,7 @@ const sizes = {
   large: { height: 68, barTop: 15, barHeight: 38 },
   medium: { height: 48, barTop: 12, barHeight: 26 },
   small: { height: 34, barTop: 10, barHeight: 18 },
+  tiny: { height: 28, barTop: 7, barHeight: 16 },
 } as const satisfies Record<string, RowSize>;
 
 export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
@@ -33,7 +34,8 @@ export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
 
 function sizeOf(strips: number, viewHeight?: ViewHeight): RowSize {
   if (viewHeight === 'tall') return strips > 8 ? sizes.medium : strips > 4 ? sizes.large : sizes.huge;
-  return viewHeight === 'low' || strips > 8 ? sizes.small : strips > 4 ? sizes.medium : sizes.large;
+  if (viewHeight === 'low') return sizes.tiny;
+  return strips > 8 ? sizes.small : strips > 4 ? sizes.medium : sizes.large;
 }
 
 function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly ThreadIndex[], size: RowSize): void {
@@ -46,9 +48,10 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
     subtitle: names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', '),
     facts: busyShare(index, threads),
   };
-  const ownSize = builder.isCollapsed(key, true) ? size : sizes.small;
+  const memberSize = size === sizes.tiny ? size : sizes.small;
+  const ownSize = builder.isCollapsed(key, true) ? size : memberSize;
   builder.add({ kind: 'thread', lane, key, collapsible: true, collapsed: true, ...texts, ...ownSize }, 'nothing');
-  for (const thread of threads) builder.add({ ...threadRow(index, thread), level: 1, ...sizes.small }, 'nothing');
+  for (const thread of threads) builder.add({ ...threadRow(index, thread), level: 1, ...memberSize }, 'nothing');
 }
 
 function threadRow(index: TraceIndex, thread: ThreadIndex): NewRow {

@@ -1,6 +1,7 @@
 // Collects rows from top to bottom, and drops those below a collapsed row.
 
 import type { LaneIndex } from '../../model/indexes.ts';
+import { displayName } from '../../text/displayName.ts';
 import type { Row } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { RowChoices, RowContent, RowLayout, RowOptions } from './rowLayout.ts';
@@ -11,7 +12,8 @@ export type RowSize = Pick<Row, 'height' | 'barTop' | 'barHeight'>;
 export type NewRow = Pick<Row, 'kind' | 'lane'> & Partial<Omit<Row, 'y'>>;
 
 export const normalSize: RowSize = { height: 26, barTop: 3, barHeight: 19 };
-const headingHeight = 24;
+export const compactSize: RowSize = { height: 20, barTop: 2, barHeight: 15 };
+const headingHeights = { normal: 24, low: 17 };
 const defaults = { ...normalSize, rowInGroup: 0, level: 0, facts: '', collapsible: false, task: -1 };
 
 export class RowBuilder implements RowLayout {
@@ -39,7 +41,14 @@ export class RowBuilder implements RowLayout {
 
   /** The heading appears only if rows follow. */
   startSection(label: string, more: Partial<Pick<Row, 'facts' | 'hasLegend'>> = {}): void {
-    this.#heading = { kind: 'heading', lane: -1, label, height: headingHeight, startsBlock: true, ...more };
+    this.#heading = {
+      kind: 'heading',
+      lane: -1,
+      label,
+      height: headingHeights[this.options.viewHeight === 'low' ? 'low' : 'normal'],
+      startsBlock: true,
+      ...more,
+    };
   }
 
   isCollapsed(key: number, byDefault: boolean): boolean {
@@ -78,7 +87,11 @@ export class RowBuilder implements RowLayout {
 
   #push(row: NewRow, content: RowContent): void {
     const last = this.rows.at(-1);
-    const ofLane = { key: row.lane, label: this.#index.trace.lanes[row.lane]?.name, hue: this.#index.hueOfLane[row.lane] ?? 0 };
+    const ofLane = {
+      key: row.lane,
+      label: displayName(this.#index.trace.lanes[row.lane]?.name ?? ''),
+      hue: this.#index.hueOfLane[row.lane] ?? 0,
+    };
     this.rows.push({ ...defaults, ...ofLane, collapsed: false, ...row, y: last === undefined ? 0 : last.y + last.height });
     this.contents.push(content);
   }

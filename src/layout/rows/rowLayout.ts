@@ -23,7 +23,7 @@ export interface RowOptions {
   readonly filter: string;
   /** Whether to hide the rows without matches. */
   readonly hideUnmatched: boolean;
-  /** In a low view, threads have their smallest height, however few they are. In a tall one, threads, tracks and charts are higher. */
+  /** In a low view, all rows have their smallest height. In a tall one, threads, tracks and charts are higher. */
   readonly viewHeight?: ViewHeight;
 }
 

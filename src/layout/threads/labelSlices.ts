@@ -4,6 +4,7 @@ import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadFile } from '../../analysis/threadNames.ts';
 import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { TileWindow } from '../tiles/tileWindow.ts';
@@ -24,7 +25,7 @@ export function labelSlices(index: TraceIndex, thread: ThreadIndex, window: Tile
   };
   const forWideSlices = (track: Track, visit: (name: string, from: Nanoseconds, to: Nanoseconds, slice: SliceIndex) => void): void =>
     walkTrack(track, window.fromNs, window.toNs, minPixels * window.stepNs, {
-      single: (slice, from, to) => visit(trace.strings[trace.tasks.name[trace.slices.task[slice]]], from, to, slice),
+      single: (slice, from, to) => visit(displayName(trace.strings[trace.tasks.name[trace.slices.task[slice]]]), from, to, slice),
       merged: () => undefined,
     });
   const user = index.userTrackOfThread(thread);

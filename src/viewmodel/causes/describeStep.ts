@@ -2,6 +2,7 @@
 
 import type { Moment, Step } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { unheldTime } from '../../analysis/heldTime.ts';
 import { isAccept } from '../../analysis/path/arrivals.ts';
 import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
@@ -11,6 +12,7 @@ import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { CauseStep } from '../../protocol/causes.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { sourceOfEvent, sourceOrTask } from '../detail/description.ts';
@@ -30,7 +32,7 @@ export function describeStep(index: TraceIndex, step: Step): CauseStep {
   const wording = wordingOf(index, step);
   const text = step.count === undefined ? wording.text : `${wording.text} ×${formatCount(step.count)}`;
   const isInstant = to.atNs <= from.atNs;
-  const time = isInstant ? t('at {0}', formatInstant(to.atNs)) : formatDuration(to.atNs - from.atNs);
+  const time = isInstant ? t('at {0}', formatInstant(to.atNs)) : formatDuration(unheldTime(trace, to.thread, from.atNs, to.atNs));
   return {
     ...wording,
     text,
@@ -80,7 +82,7 @@ function codeName(index: TraceIndex, slice: SliceIndex): string {
   const { tasks, slices, strings } = index.trace;
   const task = slices.task[slice];
   if (tasks.source[task] !== 0) return taskTitle(index, task);
-  const name = strings[tasks.name[task]] || taskTitle(index, task);
+  const name = displayName(strings[tasks.name[task]]) || taskTitle(index, task);
   const isResource = taskKinds[tasks.kind[task]] === 'io' && name !== 'callback';
   return t('{0} in {1}', isResource ? t('{0} callback', name) : name, threadName(index.trace, tasks.thread[task]));
 }
@@ -132,6 +134,6 @@ function waitText(index: TraceIndex, { kind, wait, outer }: Step & { kind: 'wait
   if (kind === 'ready') return t('{0} waited for its busy thread', name);
   const isCallback = outer !== wait && ['start', 'next'].includes(waitReasons[waits.reason[wait]]);
   if (isCallback && taskKinds[tasks.kind[task]] === 'timer') return t('{0} waited for a timer', name);
-  const target = isCallback ? t('for {0}', strings[tasks.name[task]]) : plainText(waitTargetPhrases(index, wait));
+  const target = isCallback ? t('for {0}', displayName(strings[tasks.name[task]])) : plainText(waitTargetPhrases(index, wait));
   return Number.isNaN(waits.endNs.at(wait)) ? t('{0} is waiting {1}', name, target) : t('{0} {1} {2}', name, t('waited'), target);
 }

@@ -8,6 +8,7 @@ import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration, formatInstant, formatPercent } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 import { sourcePhrases, threadPhrase } from '../labels.ts';
@@ -21,7 +22,7 @@ export function describeLane(index: TraceIndex, lane: LaneIndex): Description {
   if (spans?.length === 1) return describeSpan(index, spans[0]);
   const kind = t(lanes[lane].kind === 'taskGroup' ? translatable('function') : lanes[lane].kind);
   return {
-    title: lanes[lane].name,
+    title: displayName(lanes[lane].name),
     kind: kind,
     source: sourceLocation(index.trace, lanes[lane].source),
     facts: factsOf(index, lane),

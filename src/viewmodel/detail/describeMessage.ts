@@ -20,7 +20,7 @@ const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
   peerNotTraced: translatable('the peer was not traced'),
   closed: translatable('the receiver was closed or had no listener'),
   ambiguous: translatable('the sender is ambiguous'),
-  lost: translatable('the records of the peer were lost'),
+  lost: translatable('the events of the peer were lost'),
 };
 
 export function describeMessage(index: TraceIndex, message: MessageIndex): Description {

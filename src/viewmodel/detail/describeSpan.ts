@@ -1,5 +1,6 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { unheldTime } from '../../analysis/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -11,6 +12,7 @@ import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
+import { describePause } from './describePause.ts';
 import { type Description, noHistory, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
@@ -19,6 +21,8 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   const { spans } = index.trace;
   const word = spanKindLabel(spans.kind[span]);
   const task = spans.task[span];
+  const [thread, fromNs, toNs] = [spans.thread[span], spans.startNs.at(span), endOfSpan(index, span)];
+  if (spanKinds[spans.kind[span]] === 'paused') return describePause(index, thread, task, fromNs, toNs);
   return {
     title: spanName(index.trace, span) || word,
     kind: word,
@@ -30,16 +34,12 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
         name: t('duration'),
         value: [
           {
-            text: t(
-              '{0}, starting at {1}',
-              formatDuration(endOfSpan(index, span) - spans.startNs.at(span)),
-              formatInstant(spans.startNs.at(span)),
-            ),
+            text: t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs)),
           },
         ],
       },
-      ...cpuFacts(index, spans.thread[span], spans.startNs.at(span), endOfSpan(index, span)),
-      { name: t('thread'), value: [threadPhrase(index.trace, spans.thread[span])] },
+      ...cpuFacts(index, thread, fromNs, toNs),
+      { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
       ...(task >= 0 ? [{ name: t('task'), value: [taskPhrase(index, task)] }] : []),
     ],
     history: task >= 0 ? historyOfTask(index, task) : noHistory,

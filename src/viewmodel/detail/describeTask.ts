@@ -1,17 +1,20 @@
 // Describes a task, a slice or a wait.
 
+import { unheldTime } from '../../analysis/heldTime.ts';
 import { waitBefore } from '../../analysis/path/blocks.ts';
+import { readyLength, waitLength } from '../../analysis/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf, weightOf } from '../../layout/tracks/track.ts';
+import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
 import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
-import { outcomes } from '../../model/vocabulary.ts';
+import { outcomes, waitReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
+import { describePause } from './describePause.ts';
 import { type Description, sourceOrTask } from './description.ts';
 import { historyOfTask, historyOfWait } from './history.ts';
 import { cpuFacts } from './machineFacts.ts';
@@ -41,7 +44,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
   const before = waitBefore(index.trace, slice);
   const facts: Facts = [
     {
-      name: t('this slice'),
+      name: t('this part'),
       value: [
         { text: t('{0}, starting at {1}', formatDuration(durationOf(index.slices, slice)), formatInstant(slices.startNs.at(slice))) },
         ...(before < 0 ? [] : sourcePhrases(index.trace, waits.source[before])),
@@ -54,7 +57,7 @@ export function describeSlice(index: TraceIndex, slice: SliceIndex): Description
   return {
     title: taskTitle(index, task),
     kind: t(
-      'slice {0} of {1}',
+      'running, part {0} of {1}',
       formatCount(slicesOf(index.trace, task).indexOf(slice) + 1),
       formatCount(slicesOf(index.trace, task).length),
     ),
@@ -70,8 +73,12 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
   const { waits, events } = index.trace;
   const task = waits.task[wait];
   const open = Number.isNaN(waits.endNs.at(wait));
-  const ready = weightOf(index.waits, wait);
-  const durationNs = durationOf(index.waits, wait);
+  if (waitReasons[waits.reason[wait]] === 'debugger') {
+    const fromNs = waits.startNs.at(wait);
+    return describePause(index, index.trace.tasks.thread[task], task, fromNs, fromNs + durationOf(index.waits, wait));
+  }
+  const ready = readyLength(index.trace, wait);
+  const durationNs = waitLength(index.trace, wait);
   const duration = formatDuration(durationNs);
   const facts: Facts = [
     { name: open ? t('waiting') : t('waited'), value: describeWaitTarget(index, wait) },
@@ -115,15 +122,15 @@ function taskFacts(index: TraceIndex, task: TaskIndex): Facts {
 function ranText(index: TraceIndex, task: TaskIndex): string {
   const own = slicesOf(index.trace, task);
   const ran = own.reduce((sum: number, slice) => sum + durationOf(index.slices, slice), 0);
-  return t('{0} in {1}', formatDuration(ran), translateCount(own.length, 'slice', 'slices'));
+  return t('{0} in {1}', formatDuration(ran), translateCount(own.length, 'part', 'parts'));
 }
 
 function waitedText(index: TraceIndex, task: TaskIndex): string {
   let waited = 0;
   let ready = 0;
   for (const wait of waitsOf(index.trace, task)) {
-    waited += durationOf(index.waits, wait);
-    ready += weightOf(index.waits, wait);
+    waited += waitLength(index.trace, wait);
+    ready += readyLength(index.trace, wait);
   }
   return ready > 0 ? t('{0}, including {1} ready', formatDuration(waited), formatDuration(ready)) : formatDuration(waited);
 }
@@ -131,7 +138,11 @@ function waitedText(index: TraceIndex, task: TaskIndex): string {
 function livedText(index: TraceIndex, task: TaskIndex): string {
   const start = index.trace.tasks.createdNs.at(task);
   const end = index.trace.tasks.outcome[task] === pending ? endOfPending(index) : taskEnd(index.trace, task);
-  return t('{0}, starting at {1}', formatDuration(end - start), formatInstant(start));
+  return t(
+    '{0}, starting at {1}',
+    formatDuration(unheldTime(index.trace, index.trace.tasks.thread[task], start, end)),
+    formatInstant(start),
+  );
 }
 
 const pending = outcomes.indexOf('pending');

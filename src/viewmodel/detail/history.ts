@@ -1,13 +1,14 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
+import { readyLength, waitLength } from '../../analysis/selfTime.ts';
 import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf, weightOf } from '../../layout/tracks/track.ts';
+import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { historyOf } from '../../model/taskHistory.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
-import { type EventKind, eventKinds, outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { type EventKind, eventKinds, outcomes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
@@ -47,7 +48,8 @@ function ranPhrases(index: TraceIndex, slice: SliceIndex): Phrase[] {
 
 function waitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { waits } = index.trace;
-  const duration = formatDuration(durationOf(index.waits, wait));
+  if (waitReasons[waits.reason[wait]] === 'debugger') return [{ text: t('paused in the debugger'), select: { kind: 'wait', index: wait } }];
+  const duration = formatDuration(waitLength(index.trace, wait));
   const text = Number.isNaN(waits.endNs.at(wait)) ? t('waiting {0}', duration) : t('waited {0}', duration);
   const own: Phrase = { text, select: { kind: 'wait', index: wait } };
   return [own, { text: ' ' }, ...waitTargetPhrases(index, wait), ...sourcePhrases(index.trace, waits.source[wait])];
@@ -59,7 +61,7 @@ function waitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
  */
 export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   const { waits, tasks } = index.trace;
-  const duration = formatDuration(durationOf(index.waits, wait));
+  const duration = formatDuration(waitLength(index.trace, wait));
   const open = Number.isNaN(waits.endNs.at(wait));
   const lines: Line[] = [
     {
@@ -70,14 +72,18 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
       ],
     },
   ];
-  const ready = weightOf(index.waits, wait);
+  const ready = readyLength(index.trace, wait);
   if (ready > 0) lines.push({ time: formatDuration(ready), text: [{ text: t('ready, but its thread was busy') }] });
   let thread = tasks.thread[waits.task[wait]];
   const end = open ? index.trace.header.durationNs : waits.endNs.at(wait);
-  const hops = findWaitCauses(index.trace, wait).filter((hop) => !isInternalStep(index, hop, durationOf(index.waits, wait)));
+  const hops = findWaitCauses(index.trace, wait).filter((hop) => !isInternalStep(index, hop, waitLength(index.trace, wait)));
   for (const hop of hops) {
     const time =
-      hop.kind === 'wait' ? formatDuration(hop.durationNs) : hop.otherThread ? t('{0} earlier', formatDuration(end - hop.timeNs)) : '';
+      hop.kind === 'wait'
+        ? formatDuration(waitLength(index.trace, hop.wait))
+        : hop.otherThread
+          ? t('{0} earlier', formatDuration(end - hop.timeNs))
+          : '';
     lines.push({ time, text: hopPhrases(index, hop, thread) });
     if (hop.kind === 'event') thread = threadOfEvent(index.trace, hop.event);
   }

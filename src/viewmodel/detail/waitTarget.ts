@@ -1,8 +1,8 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { waitLength } from '../../analysis/selfTime.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/tracks/track.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { aggregateOfWait } from '../../model/taskHistory.ts';
@@ -23,7 +23,7 @@ const receive = codeOf(eventKinds, 'receive');
 export function describeWaitTarget(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { waits } = index.trace;
   return [
-    ...translatePhrases('{0} {1}', formatDuration(durationOf(index.waits, wait)), waitTargetPhrases(index, wait)),
+    ...translatePhrases('{0} {1}', formatDuration(waitLength(index.trace, wait)), waitTargetPhrases(index, wait)),
     ...sourcePhrases(index.trace, waits.source[wait]),
   ];
 }

@@ -2,6 +2,7 @@
 
 import type { SourceLocation } from '../../model/sourceLocation.ts';
 import type { Action } from '../../protocol/runStory.ts';
+import { displayName } from '../../text/displayName.ts';
 import { t, translatable } from '../../text/translate.ts';
 
 /** `{0}` is the name of a function or thread. `short` and `cost` default to the name. */
@@ -97,7 +98,8 @@ export function createActions(): ActionOf {
     let action = known.get(id);
     if (action === undefined) {
       const { state, label, short = '{0}', cost = '{0}' } = wordings[kind];
-      action = { id, label: t(label, name), shortLabel: t(short, name), cost: t(cost, name), source, state };
+      const shown = displayName(name);
+      action = { id, label: t(label, shown), shortLabel: t(short, shown), cost: t(cost, shown), source, state };
       known.set(id, action);
     }
     return action;

@@ -1,5 +1,6 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
+import { waitLength } from '../../analysis/selfTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -94,7 +95,7 @@ function scanWaits(scan: Scan, found: IntegerColumn): void {
     if (sources[waits.source[wait]] === 0 || !matchesTask(scan, waits.task[wait])) continue;
     // The waits of a callback have its location, and would repeat its match.
     if (findsCallbacks && waits.source[wait] === tasks.source[waits.task[wait]]) continue;
-    if (matchesDuration(query, durationOf(index.waits, wait))) found.push(wait);
+    if (matchesDuration(query, waitLength(index.trace, wait))) found.push(wait);
   }
 }
 

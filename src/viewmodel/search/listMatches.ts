@@ -6,6 +6,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { threadOfEvent } from '../../model/threadEvents.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { eventKindLabel, spanKindLabel } from '../kindLabels.ts';
@@ -66,7 +67,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
     case 'lane': {
       const tasks = index.groups.get(at)?.tasks.length;
       return {
-        title: lanes[at].name,
+        title: displayName(lanes[at].name),
         facts:
           tasks === undefined
             ? t(index.counters.has(at) ? translatable('counter') : lanes[at].kind)

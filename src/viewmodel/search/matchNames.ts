@@ -3,9 +3,10 @@
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import type { LaneIndex } from '../../model/indexes.ts';
 import type { Lane, Trace } from '../../model/trace.ts';
+import { displayName } from '../../text/displayName.ts';
 import type { Query } from './parseQuery.ts';
 
-const lowerCaseStrings = oncePerTrace((trace) => trace.strings.map((string) => string.toLowerCase()));
+const lowerCaseStrings = oncePerTrace((trace) => trace.strings.map((string) => displayName(string).toLowerCase()));
 
 /** By string: 1 if it contains all words. O(strings × words). */
 export function matchNames(trace: Trace, words: readonly string[]): Uint8Array {
@@ -44,7 +45,8 @@ export function matchLanes(lanes: readonly Lane[], filters: readonly string[]): 
   for (const filter of filters) {
     const passes = new Uint8Array(lanes.length);
     lanes.forEach(({ name, parent }, at) => {
-      if (passes[parent] === 1 || name.toLowerCase().includes(filter) || filter === `${quotable(name).toLowerCase()}#${at}`) passes[at] = 1;
+      if (passes[parent] === 1 || displayName(name).toLowerCase().includes(filter) || filter === `${quotable(name).toLowerCase()}#${at}`)
+        passes[at] = 1;
       else matches[at] = 0;
     });
   }
@@ -55,11 +57,11 @@ export function matchLanes(lanes: readonly Lane[], filters: readonly string[]): 
 export function laneTerm(lanes: readonly Lane[], lane: LaneIndex): string {
   const name = quotable(lanes[lane].name);
   const lowerCase = name.toLowerCase();
-  const isUnique = lanes.every((other, at) => other.name.toLowerCase().includes(lowerCase) === (at === lane));
+  const isUnique = lanes.every((other, at) => displayName(other.name).toLowerCase().includes(lowerCase) === (at === lane));
   const filter = isUnique ? name : `${name}#${lane}`;
   return /^[\w.#$]+$/.test(filter) ? `lane:${filter}` : `lane:"${filter}"`;
 }
 
 function quotable(name: string): string {
-  return name.slice(0, 80).replace(/["”»]/g, '');
+  return displayName(name).slice(0, 80).replace(/["”»]/g, '');
 }

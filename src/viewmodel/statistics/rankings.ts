@@ -7,6 +7,7 @@ import type { LaneIndex, SourceIndex } from '../../model/indexes.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Phrase } from '../../protocol/selection.ts';
 import type { Ranking } from '../../protocol/statistics.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { waitTargetPhrases } from '../detail/waitTarget.ts';
@@ -22,7 +23,7 @@ export function functionKey({ lanes, sources }: Trace, lane: LaneIndex, source: 
 }
 
 export function lanePhrase({ lanes }: Trace, lane: LaneIndex): Phrase {
-  return { text: lanes[lane].name, select: { kind: 'lane', index: lane } };
+  return { text: displayName(lanes[lane].name), select: { kind: 'lane', index: lane } };
 }
 
 export function sumOf<Item>(items: readonly Item[], value: (item: Item) => number): number {

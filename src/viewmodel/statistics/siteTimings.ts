@@ -5,7 +5,7 @@ import { isWatchedBetween } from '../../analysis/watchedTime.ts';
 import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
-import { codeOf, spanKinds, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
+import { codeOf, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import type { Percentiles, SiteTiming } from '../../protocol/siteTiming.ts';
 import { percentiles } from './distribution.ts';
 
@@ -20,11 +20,10 @@ interface Samples {
 }
 
 /**
- * Combines all threads. Empty if a debugger has stopped the program, which makes all waits longer. Ignores calls that started at level
- * `watch`, which records the slow ones rather than the typical ones. O(tasks + slices + waits).
+ * Combines all threads. Ignores calls that started at level `watch`, which
+ * records the slow ones rather than the typical ones. O(tasks + slices + waits).
  */
 export function siteTimings(trace: Trace): readonly SiteTiming[] {
-  if ([...trace.spans.kind].includes(codeOf(spanKinds, 'paused'))) return [];
   return Array.from(collectSamples(trace), ([source, { kind, runningNs, waitingNs, pending }]) => ({
     kind,
     name: trace.strings[trace.sources.name[source]],
@@ -66,6 +65,6 @@ function collectSamples(trace: Trace): ReadonlyMap<SourceIndex, Samples> {
 
 function percentilesOf(values: readonly number[]): Percentiles | null {
   if (values.length === 0) return null;
-  const [medianNs, p99Ns] = percentiles(Float64Array.from(values), [0.5, 0.99]);
-  return { medianNs, p99Ns };
+  const [medianNs, p99Ns, maxNs] = percentiles(Float64Array.from(values), [0.5, 0.99, 1]);
+  return { medianNs, p99Ns, maxNs };
 }

@@ -5,6 +5,7 @@ import type { RunStory } from '../../../src/protocol/runStory.ts';
 import type { Minimap } from '../../../src/protocol/timelineSource.ts';
 import type { TimeWindow } from '../../state/timeWindow.ts';
 import type { Theme } from '../../theme/theme.ts';
+import { drawBreaks } from '../drawBreaks.ts';
 import { drawGap } from '../drawSpans.ts';
 import { type BandScale, drawBand } from './drawBand.ts';
 
@@ -13,6 +14,8 @@ export interface MinimapScale {
   readonly durationNs: number;
   /** The loaded part of a long run; null if all of it is loaded. */
   readonly loaded: TimeWindow | null;
+  /** The times of the standstills, ascending. */
+  readonly breaks?: readonly number[];
   readonly width: number;
   readonly height: number;
 }
@@ -23,6 +26,9 @@ export interface MinimapData {
   readonly highlightedAction: string | null;
 }
 
+/** A lower minimap shows only the critical path. */
+export const minHeightOfBothBands = 32;
+
 export function minimapX(scale: MinimapScale, timeNs: number): number {
   return ((timeNs - scale.bounds.fromNs) / (scale.bounds.toNs - scale.bounds.fromNs)) * scale.width;
 }
@@ -31,7 +37,8 @@ export function drawMinimap(ctx: CanvasRenderingContext2D, data: MinimapData, sc
   const { map, story, highlightedAction } = data;
   const xOf = (timeNs: number): number => minimapX(scale, timeNs);
   const margin = Math.round(scale.height / 8);
-  const height = Math.floor(scale.height / 2) - margin - 2;
+  const hasBothBands = scale.height >= minHeightOfBothBands;
+  const height = hasBothBands ? Math.floor(scale.height / 2) - margin - 2 : scale.height - 2 * margin;
   const [program, path] = [margin, scale.height - margin - height].map((top) => ({ top, height, xOf }));
   ctx.fillStyle = theme.background;
   ctx.fillRect(0, 0, scale.width, scale.height);
@@ -39,11 +46,11 @@ export function drawMinimap(ctx: CanvasRenderingContext2D, data: MinimapData, sc
   for (const { top } of [program, path]) ctx.fillRect(xOf(0), top, xOf(scale.durationNs) - xOf(0), height);
   drawActivity(ctx, map, program, scale.durationNs, theme);
   if (scale.loaded !== null) drawUnloaded(ctx, scale, scale.loaded, theme);
-  if (story === null) return;
-  drawBand(ctx, { segments: story.program, highlighted: null }, program, theme);
-  drawBand(ctx, { segments: story.path, highlighted: highlightedAction }, path, theme);
+  if (story !== null && hasBothBands) drawBand(ctx, { segments: story.program, highlighted: null }, program, theme);
+  if (story !== null) drawBand(ctx, { segments: story.path, highlighted: highlightedAction }, path, theme);
+  drawBreaks(ctx, (scale.breaks ?? []).map(xOf), 1, scale.height - 1, theme);
   ctx.fillStyle = theme.alarm;
-  for (const { flag } of story.findings) ctx.fill(new Path2D(`M${xOf(flag.fromNs)} ${margin - 1}l-4 -5h8z`));
+  for (const { flag } of story?.findings ?? []) ctx.fill(new Path2D(`M${xOf(flag.fromNs)} ${Math.max(4, margin - 1)}l-4 -5h8z`));
 }
 
 /** How busy the busiest process was. It stays visible where the top-level code had ended, as in a server, or has not been analyzed yet. */

@@ -2,15 +2,18 @@
 
 import type { RunExcerpt } from '../../../src/model/launch.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
-import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
+import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import type { LiveState } from '../../view/live/followLiveTrace.ts';
 
-/** For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused. */
-export function recordingText({ live, paused, change }: LiveState): string {
+/**
+ * For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused.
+ * @param durationNs - replaces that of the change, which includes the stops in a debugger
+ */
+export function recordingText({ live, paused, change }: LiveState, durationNs: number = change.durationNs): string {
   const state =
     live || !paused
-      ? t('recording {0} · {1}', formatDuration(change.durationNs), translateCount(change.events, 'event', 'events'))
+      ? t('recording {0} · {1}', formatDuration(durationNs), translateCount(change.events, 'event', 'events'))
       : t('the program has ended');
   return paused ? t('updates paused · {0}', state) : state;
 }
@@ -26,8 +29,9 @@ export function mainCounts({ counts }: Overview): string[] {
 
 export function otherCounts({ counts }: Overview): string[] {
   const texts = [translateCount(counts.messages, 'message', 'messages'), translateCount(counts.events, 'event', 'events')];
-  if (counts.lostAtMost > counts.lost) return [...texts, t('up to {0} records lost', formatCount(counts.lostAtMost))];
-  return counts.lost > 0 ? [...texts, t('{0} records lost', formatCount(counts.lost))] : texts;
+  // Losses are counted in records, which are not the same number as events.
+  if (counts.lost > 0) return [...texts, t('some events are lost')];
+  return counts.lostAtMost > 0 ? [...texts, t('some events may be lost')] : texts;
 }
 
 /** Why the timeline does not show the whole run, one sentence for each reason. */

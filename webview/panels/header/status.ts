@@ -1,6 +1,7 @@
 // The status of the run: one line for the header, a notice about missing data for the footer, and a dialog with both in full.
 
 import { runDuration } from '../../../src/model/excerpt.ts';
+import { stoodStillNs } from '../../../src/model/standstills.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../../../src/text/format.ts';
@@ -47,7 +48,7 @@ export function createRunStatus(): RunStatus {
     showRecordingState(state) {
       recording.hidden = state === null;
       summary.hidden = state !== null;
-      recording.textContent = state === null ? '' : recordingText(state);
+      recording.textContent = state === null ? '' : recordingText(state, shown?.standstills ? shown.durationNs : undefined);
     },
   };
 }
@@ -82,6 +83,7 @@ function summaryOf(overview: Overview): Child[] {
 function details(overview: Overview): Child[] {
   const fact = (name: string, value: string): Child[] => [element('dt', {}, name), element('dd', {}, value)];
   const missing = missingDataTexts(overview);
+  const pausedNs = stoodStillNs(overview.standstills ?? [], 0, Infinity);
   return [
     element(
       'dl',
@@ -89,6 +91,7 @@ function details(overview: Overview): Child[] {
       ...fact(t('Command'), overview.title),
       ...fact(t('Started'), new Date(overview.startedAt).toLocaleString()),
       ...fact(t('Duration'), formatDuration(runDuration(overview))),
+      ...(pausedNs > 0 ? fact(t('Paused in the debugger'), t('{0}, not counted in durations', formatDuration(pausedNs))) : []),
       ...(overview.ended === null ? [] : fact(t('Result'), overview.ended)),
       ...(overview.trigger === null ? [] : fact(t('Trace'), describeTrigger(overview.trigger))),
       ...fact(t('Loaded'), [...mainCounts(overview), ...otherCounts(overview)].join(' · ')),

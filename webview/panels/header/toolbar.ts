@@ -2,8 +2,9 @@
 
 import { t, translatable } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
-import { icon } from '../../dom/icons.ts';
+import { icon, iconButton } from '../../dom/icons.ts';
 import { type Command, type CommandId, keyLabel } from '../../input/commands.ts';
+import type { HostCommand } from '../../view/host.ts';
 import { createMenu } from './menu.ts';
 
 /** On a narrow page, these are in the menu. */
@@ -19,6 +20,12 @@ const menuGroups: readonly (readonly CommandId[])[] = [
   ['hideIdle', 'panel', 'legend', 'theme'],
 ];
 
+const hostTitles: Readonly<Record<HostCommand, string>> = {
+  stop: translatable('Stop'),
+  runAgain: translatable('Run Again'),
+  maximize: translatable('Maximize or Restore'),
+};
+
 export interface Toolbar {
   readonly element: HTMLElement;
   show(state: {
@@ -27,13 +34,20 @@ export interface Toolbar {
     readonly canRedo: boolean;
     readonly canFitSelection: boolean;
   }): void;
+  showHostCommands(shown: readonly HostCommand[]): void;
   /** @param state - null hides the buttons for live traces */
   showRecordingState(state: { readonly following: boolean; readonly paused: boolean; readonly canLookCloser: boolean } | null): void;
 }
 
 type Run = (id: CommandId) => void;
 
-export function createToolbar(status: HTMLElement, search: HTMLElement, commands: readonly Command[], run: Run): Toolbar {
+export function createToolbar(
+  status: HTMLElement,
+  search: HTMLElement,
+  commands: readonly Command[],
+  run: Run,
+  runInHost: (command: HostCommand) => void,
+): Toolbar {
   const commandOf = (id: CommandId): Command => commands.find((command) => command.id === id)!;
   const follow = toolButton(commandOf('follow'), run, icon('follow'), element('span', { class: 'label' }, t('Follow')));
   const pause = toolButton(commandOf('pause'), run, icon('pause'), element('span', { class: 'label' }, t('Pause updates')));
@@ -42,8 +56,16 @@ export function createToolbar(status: HTMLElement, search: HTMLElement, commands
   const main = element('div', { class: 'tools' }, ...mainCommands.map(([id, label]) => toolButton(commandOf(id), run, t(label))));
   const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) => ids.map(commandOf));
   const menu = createMenu(groups, run);
+  const hostButtons = (Object.keys(hostTitles) as HostCommand[]).map(
+    (id) => [id, iconButton(id, t(hostTitles[id]), () => runInHost(id), { class: 'outlined' })] as const,
+  );
+  const hostTools = element('div', { class: 'host-tools', hidden: true }, ...hostButtons.map(([, each]) => each));
   return {
-    element: element('header', { class: 'toolbar' }, status, live, search, main, menu.element),
+    element: element('header', { class: 'toolbar' }, status, live, hostTools, search, main, menu.element),
+    showHostCommands(shown) {
+      hostTools.hidden = shown.length === 0;
+      for (const [id, each] of hostButtons) each.hidden = !shown.includes(id);
+    },
     showRecordingState(state) {
       live.hidden = state === null;
       look.hidden = state?.canLookCloser !== true;

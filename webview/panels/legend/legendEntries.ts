@@ -42,8 +42,8 @@ function threadEntries(): readonly LegendEntry[] {
     { meaning: t('Console line, output, signal or performance.mark.'), ...mark('console') },
     { meaning: t('Interval marked with performance.measure.'), ...span('performance.measure') },
     { meaning: t('Uncaught error or unhandled rejection.'), ...mark('uncaughtException') },
-    { meaning: t('Gap: records were dropped or lost here.'), ...span('gap') },
-    { meaning: t('Paused in the debugger: not counted as running time.'), ...span('paused') },
+    { meaning: t('Gap: events were dropped or lost here.'), ...span('gap') },
+    { meaning: t('Paused in the debugger: not counted in durations. If no thread ran on, the axis has a break.'), ...span('paused') },
     { meaning: t('Level watch: only requests, and waits that outlast a turn of the event loop, were recorded.'), ...span('watch') },
     { meaning: t('Closer look: recorded in full detail, like the parts without dots.'), ...span('look') },
   ];

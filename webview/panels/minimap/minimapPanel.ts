@@ -19,7 +19,7 @@ export interface MinimapPanel {
   /** Redraws the minimap. Call it after a change of size, data or theme. */
   paint(data: MinimapData, theme: Theme): void;
   /** @param bounds - the time range that the minimap covers */
-  setBounds(bounds: TimeWindow, overview: Pick<Overview, 'durationNs' | 'excerpt'>): void;
+  setBounds(bounds: TimeWindow, overview: Pick<Overview, 'durationNs' | 'excerpt' | 'standstills'>): void;
   /** Updates the box for the visible time range. */
   show(window: TimeWindow): void;
 }
@@ -28,6 +28,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
   let story: MinimapData['story'] = null;
   let durationNs = 0;
   let loaded: TimeWindow | null = null;
+  let breaks: readonly number[] = [];
   let bounds = wholeRun(durationNs);
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const box = createWindowBox();
@@ -37,7 +38,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
   /** Reading it in each frame would force a layout. */
   let size = { width: 0, height: 0 };
 
-  const scale = (): MinimapScale => ({ bounds, durationNs, loaded, ...size });
+  const scale = (): MinimapScale => ({ bounds, durationNs, loaded, breaks, ...size });
   const show = (window: TimeWindow): void => {
     shown = window;
     box.classList.toggle('whole', window.fromNs <= 0 && window.toNs >= durationNs);
@@ -75,6 +76,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
       bounds = newBounds;
       durationNs = runDuration(overview);
       loaded = overview.excerpt;
+      breaks = overview.standstills?.map(({ atNs }) => atNs) ?? [];
     },
     show,
   };
@@ -96,7 +98,7 @@ function createCaption(pathLength: HTMLElement): HTMLElement {
     { class: 'caption' },
     line(
       t('Program'),
-      element('span', {}, t('ran, awaited')),
+      element('span', {}, t('top-level code')),
       t('What the top-level code ran and awaited. After its end: how busy the program was.'),
     ),
     line(

@@ -5,6 +5,7 @@ import type { BandSegment, RunStory, StoryItem } from '../../../src/protocol/run
 import { formatCount, formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { type Child, element, replaceChildren } from '../../dom/element.ts';
+import { minHeightOfBothBands } from '../../draw/minimap/drawMinimap.ts';
 import { timeAtPointer } from '../../input/minimapInput.ts';
 import { spanOf, type TimeWindow } from '../../state/timeWindow.ts';
 
@@ -20,7 +21,8 @@ const minShareOfRun = 0.005;
 export function segmentAt(panel: HTMLElement, event: PointerEvent, { bounds, story }: StepControl): BandSegment | undefined {
   const { top, height } = panel.getBoundingClientRect();
   const atNs = timeAtPointer(panel, event, bounds());
-  return story()?.[event.clientY < top + height / 2 ? 'program' : 'path'].find(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
+  const band = height >= minHeightOfBothBands && event.clientY < top + height / 2 ? 'program' : 'path';
+  return story()?.[band].find(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
 }
 
 export function createStepCard(panel: HTMLElement, control: StepControl): HTMLElement {

@@ -1,7 +1,9 @@
 // The time axis above the lanes.
 
 import { timeAxis } from '../../../src/layout/timeAxis.ts';
-import { formatInstant } from '../../../src/text/format.ts';
+import { type Standstill, stoodStillNs } from '../../../src/model/standstills.ts';
+import { formatDuration, formatInstant } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
 import { drawAxis } from '../../draw/drawAxis.ts';
 import { context2d, resizeCanvas } from '../../draw/renderer.ts';
@@ -14,12 +16,16 @@ interface AxisView {
   readonly element: HTMLElement;
   /** Adapts the canvas to the current size of the page. */
   measure(): void;
+  /** Takes effect at the next paint. */
+  setStandstills(standstills: readonly Standstill[]): void;
   paint(state: ViewState, scale: Scale, theme: Theme): void;
 }
 
 /** CSS pixels for each character of a label, and between two labels. */
 const characterWidth = 7;
 const labelGap = 24;
+/** Within this distance in pixels, the pointer is on a break. */
+const breakReach = 5;
 
 export function ticksOf(window: TimeWindow, width: number): ReturnType<typeof timeAxis>['ticks'] {
   const digits = Math.max(2, Math.log10(Math.max(1, window.toNs) / spanOf(window)) + 2);
@@ -33,16 +39,25 @@ export function createAxisView(): AxisView {
   const axis = element('div', { class: 'axis', 'aria-hidden': 'true' }, canvas);
   const context = context2d(canvas, { alpha: false });
   let height = 0;
+  let standstills: readonly Standstill[] = [];
   return {
     element: axis,
     measure() {
       height = axis.clientHeight;
       resizeCanvas(canvas, context, axis.clientWidth, height, devicePixelRatio);
     },
+    setStandstills(next) {
+      standstills = next;
+    },
     paint({ window, cursorNs }, scale, theme) {
       const ticks = ticksOf(window, scale.width).map(({ at, label }) => ({ timeNs: at, label }));
-      const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs, scale.nsPerPixel) };
-      drawAxis(context, { ticks, cursor }, { ...scale, height }, theme);
+      const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: cursorLabel(cursorNs, scale.nsPerPixel, standstills) };
+      drawAxis(context, { ticks, cursor, breaks: standstills.map(({ atNs }) => atNs) }, { ...scale, height }, theme);
     },
   };
+}
+
+function cursorLabel(cursorNs: number, nsPerPixel: number, standstills: readonly Standstill[]): string {
+  const pausedNs = stoodStillNs(standstills, cursorNs - breakReach * nsPerPixel, cursorNs + breakReach * nsPerPixel);
+  return pausedNs > 0 ? t('Paused in the debugger for {0}', formatDuration(pausedNs)) : formatInstant(cursorNs, nsPerPixel);
 }

@@ -1,6 +1,7 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
 import type { Tile } from '../../../src/layout/geometry.ts';
+import type { Standstill } from '../../../src/model/standstills.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
 import { causeShapes } from '../../draw/focus/causeShapes.ts';
@@ -23,6 +24,8 @@ export interface LanesView {
   scale(): Scale;
   /** @param list - rows that are about to replace the current ones */
   viewport(list?: Pick<ViewState, 'rows' | 'generation'>): Viewport;
+  /** Sets the breaks of the axis. */
+  setStandstills(standstills: readonly Standstill[]): void;
   /** Adapts the canvases to the current size of the page. */
   measure(): void;
   paintScene(tile: Tile | null, theme: Theme): void;
@@ -57,6 +60,10 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
     timeline,
     scale,
     viewport: (list) => viewportOf({ ...store.get(), ...list }, scale()),
+    setStandstills(standstills) {
+      axis.setStandstills(standstills);
+      focusedFor = null;
+    },
     measure() {
       width = Math.max(1, timeline.clientWidth);
       height = Math.max(1, timeline.clientHeight);

@@ -103,7 +103,10 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;
-  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor(overview.durationNs, minimap.workStartNs) : null);
+  navigation.setDuration(
+    overview.durationNs,
+    following.isActive ? following.windowFor(overview.durationNs, minimap.workStartNs, overview.ended !== null) : null,
+  );
   activateTile();
   store.update({
     ...list,

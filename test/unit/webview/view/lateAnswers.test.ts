@@ -26,7 +26,7 @@ function createView() {
 
 it('two quick selections in a collapsed lane leave it expanded', async () => {
   const { source, store, selecting } = createView();
-  const { matches } = await source.search('kind:task promise reaction', 2);
+  const { matches } = await source.search('kind:task promise callback', 2);
   await Promise.all(matches.map(({ selection }) => selecting.select(selection, { reveal: 'pan' })));
   expect(store.get().position?.row).toBeGreaterThan(0);
 });
