@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { summarize } from '../analysis/summary.ts';
+import { totalsOfTrace } from '../analysis/totalsOfTrace.ts';
 import { loadTotals, loadTrace } from '../host/loadTrace.ts';
 import type { PackedRun } from '../host/superviseRun.ts';
 import { levelInJson } from '../model/deprecatedNames.ts';
@@ -53,7 +54,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     const fields = {
       trace: result.trace,
       html: page,
-      ...summarize(loadTotals(result.trace, choosePart).totals),
+      ...summarize(loadTotals(result.trace, totalsOfTrace, choosePart).totals),
       level: levelInJson(header, level),
       gaps,
       headline: report.headline,

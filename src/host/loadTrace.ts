@@ -52,12 +52,13 @@ interface OpenedTotals {
 /**
  * Like {@link loadTrace}, but only computes totals, in less than half of the time and a fraction of the memory. Also keeps V8 from reserving
  * more than 100 MB for new objects, for the rest of the process, which makes other work a little slower.
+ * @param ofTrace - for a run that a debugger has stopped, which is loaded as a trace
  */
-export function loadTotals(path: string, choosePart: ChoosePart = (run) => run): OpenedTotals {
+export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals, choosePart: ChoosePart = (run) => run): OpenedTotals {
   const run = choosePart(readRecordedRun(path));
   if (run.threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
   const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest) });
-  return { totals, damage: run.damage };
+  return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, damage: run.damage };
 }
 
 function isLive(path: string, { ended }: RunManifest): boolean {

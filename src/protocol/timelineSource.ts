@@ -72,7 +72,7 @@ export interface TimelineSource {
   findRows(bookmark: RowsBookmark): Promise<RowOptions>;
   /** Compares this run, A, with the bytes of another `.ctrace` file, B. */
   compare(bytes: ArrayBuffer): Promise<Comparison>;
-  /** The task in which a debugger has stopped; null if there is none, or its records have not arrived yet. */
+  /** The task in which a debugger has stopped, or else the slice that ended last; null if the records of the stop have not arrived yet. */
   findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
   /** The lane of a thread; null if its records have not arrived yet. */
   findThread(address: Omit<TaskAddress, 'taskId'>): Promise<number | null>;

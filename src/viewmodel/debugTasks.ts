@@ -1,7 +1,8 @@
 // Connects a debugger with the trace: finds the task at a stop, and continues its call stack beyond `await`.
 
+import { pointOfThread } from '../analysis/path/blocks.ts';
 import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
-import type { Column, LaneIndex, SourceIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
+import type { Column, LaneIndex, SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
 import { sourceLocation } from '../model/sourceLocation.ts';
 import { traceTime } from '../model/standstills.ts';
 import { aggregateOfWait, historyOf, waitsOf } from '../model/taskHistory.ts';
@@ -17,11 +18,14 @@ export function findThread({ threads }: Trace, { pid, threadId }: Omit<TaskAddre
   return threads.findLast((each) => each.pid === pid && each.threadId === threadId)?.lane ?? null;
 }
 
-/** O(tasks + spans). */
+/** At a stop outside of any task, such as the end of an async function, the slice that ended last. O(tasks + slices + spans). */
 export function findTask(trace: Trace, { taskId, timeNs, ...address }: Omit<DebugPosition, 'runId'>): Selection | null {
   const thread = trace.lanes[findThread(trace, address) ?? -1]?.thread ?? -1;
-  const index = taskId === 0 ? taskPausedAt(trace, thread, timeNs) : taskWithId(trace, thread, taskId);
-  return index < 0 ? null : { kind: 'task', index };
+  const pause = taskId === 0 ? pauseAt(trace, thread, timeNs) : -1;
+  const index = taskId === 0 ? (trace.spans.task[pause] ?? -1) : taskWithId(trace, thread, taskId);
+  if (index >= 0) return { kind: 'task', index };
+  const last = pause < 0 ? null : pointOfThread(trace, thread, trace.spans.startNs.at(pause));
+  return last && { kind: 'slice', index: last.block };
 }
 
 function taskWithId({ tasks }: Trace, thread: number, id: number): TaskIndex {
@@ -30,12 +34,12 @@ function taskWithId({ tasks }: Trace, thread: number, id: number): TaskIndex {
   return task;
 }
 
-function taskPausedAt({ spans, header }: Trace, thread: number, clockNs: number): TaskIndex {
+function pauseAt({ spans, header }: Trace, thread: number, clockNs: number): SpanIndex {
   const timeNs = traceTime(header.standstills ?? [], clockNs);
   for (let span = spans.count - 1; span >= 0; span--) {
     // Records contain rounded times.
     const startsThen = Math.abs(spans.startNs.at(span) - timeNs) <= 1000;
-    if (startsThen && spans.kind[span] === pausedKind && spans.thread[span] === thread) return spans.task[span];
+    if (startsThen && spans.kind[span] === pausedKind && spans.thread[span] === thread) return span;
   }
   return -1;
 }

@@ -1,6 +1,7 @@
 // Formats traces as text for golden comparisons. Times are in microseconds.
 
-import { indexes, orderByTime } from '../../src/analysis/orderByTime.ts';
+import { indexes } from '../../src/analysis/orderByTime.ts';
+import { tasksByLane } from '../../src/analysis/totalsOfTrace.ts';
 import { slicesOf, waitsOf } from '../../src/model/taskHistory.ts';
 import { sequenceOfEvent, threadOfEvent, visitEvents } from '../../src/model/threadEvents.ts';
 import type { Trace } from '../../src/model/trace.ts';
@@ -58,12 +59,6 @@ export function tasksToText(trace: Trace, { times = true }: TextOptions = {}): s
     }
   }
   return `${strings.length > 0 ? lines.join('\n') : ''}\n`;
-}
-
-/** In the order of the timeline, whatever their indexes. */
-export function tasksByLane({ tasks, laneOrder }: Trace): readonly number[] {
-  const byLane = Map.groupBy(orderByTime(tasks.createdNs, indexes(0, tasks.count)), (task) => tasks.lane[task]);
-  return laneOrder.flatMap((lane) => byLane.get(lane) ?? []);
 }
 
 /** One line per event, with its cause. */

@@ -24,7 +24,10 @@ export function createDebugBar(links: LinkActions, addBreakpoint: () => void): D
     element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, add),
     showText: (text) => show([[{ text }]]),
     showStack: ({ task, title, callers }) =>
-      show([[{ text: `${t('Paused in')} ` }, { text: title, select: task }], ...callers.flatMap(describeCaller)]),
+      show([
+        [{ text: `${task.kind === 'task' ? t('Paused in') : t('Paused after')} ` }, { text: title, select: task }],
+        ...callers.flatMap(describeCaller),
+      ]),
   };
 }
 

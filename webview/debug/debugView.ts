@@ -58,7 +58,7 @@ function placeNow(line: HTMLElement, state: DebugState | null, window: TimeWindo
 }
 
 function resumeFollowing({ live, trace, context: { navigation } }: ViewParts): void {
-  if (!live.following.isActive) live.toggleFollowing(navigation, navigation.bounds, trace.overview.durationNs);
+  if (!live.following.isActive) live.toggleFollowing(navigation, navigation.bounds, trace);
 }
 
 async function offerBreakpoints({ source, store, announcer }: ViewContext, post: Post): Promise<void> {

@@ -4,6 +4,7 @@ import type { DebugFocus } from '../../src/protocol/debugMessages.ts';
 import type { AsyncFrame, Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 
 export interface FocusedTask {
+  /** A slice if the thread has stopped after its task. */
   readonly task: Selection;
   readonly title: string;
   readonly callers: readonly AsyncFrame[];

@@ -1,18 +1,24 @@
 // Follows a live trace: keeps the latest events at the right edge until the user navigates elsewhere.
 
 import type { Nanoseconds } from '../../src/model/units.ts';
+import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
 import { spanOf, type TimeWindow, wholeRun, windowFrom } from './timeWindow.ts';
 
 /** Shows the whole run up to this duration, then only its last part. */
 const maxFullRunNs = 10e9;
+
+export interface FollowedRun {
+  readonly overview: Pick<Overview, 'durationNs' | 'ended'>;
+  readonly minimap: Pick<Minimap, 'workStartNs'>;
+}
 
 export interface Following {
   readonly isActive: boolean;
   /** Keeps the length of `window`, or continues to show the whole run if `window` does. */
   start(window: TimeWindow, bounds: TimeWindow): void;
   stop(): void;
-  /** The time range to show when the run has reached this duration. A run that has ended is shown from the start of its work. */
-  windowFor(durationNs: Nanoseconds, workStartNs?: Nanoseconds, hasEnded?: boolean): TimeWindow;
+  /** The time range to show. Unless the user has chosen a length, a run that has ended is shown as a whole, from the start of its work. */
+  windowFor(run: FollowedRun): TimeWindow;
 }
 
 export function createFollowing(isActive: boolean): Following {
@@ -30,9 +36,9 @@ export function createFollowing(isActive: boolean): Following {
     stop() {
       following = false;
     },
-    windowFor(durationNs, workStartNs = 0, hasEnded = false) {
+    windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } }) {
       const whole = windowFrom(workStartNs, wholeRun(durationNs));
-      const span = spanNs ?? (hasEnded ? Infinity : maxFullRunNs);
+      const span = spanNs ?? (ended === null ? maxFullRunNs : Infinity);
       return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
     },
   };

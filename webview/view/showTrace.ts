@@ -109,7 +109,7 @@ export async function showNewLanes({ context, area, panels, trace, painter }: Vi
 function startLiveUpdates({ context, area, panels, trace, live, painter, frame }: ViewParts, source: LiveSource): void {
   const { store, frames, navigation, onError } = context;
   const { tiles, lanes, hovering } = area;
-  live.start(source, trace.overview, {
+  live.start(source, trace, {
     store,
     navigation,
     tiles,

@@ -57,7 +57,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   const area = createTimelineArea(context, () => frames.request(painter.paintScene));
   const panels = createViewPanels(context, area, theme, {
     tools,
-    toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace.overview.durationNs),
+    toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace),
     togglePause: () => live.updates?.togglePause(),
   });
   const trace = createCurrentTrace((overview) => {

@@ -1,6 +1,7 @@
 // `trace-concurrency info`: shows what a trace contains.
 
 import { type Summary, summarize } from '../../analysis/summary.ts';
+import { totalsOfTrace } from '../../analysis/totalsOfTrace.ts';
 import { loadTotals } from '../../host/loadTrace.ts';
 import { formatVersion } from '../../model/container.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
@@ -22,7 +23,7 @@ export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'fl
 
 function info(parsed: ParsedOptions): void {
   const path = traceArgument(parsed.positionals);
-  const { totals, damage } = loadTotals(path);
+  const { totals, damage } = loadTotals(path, totalsOfTrace);
   warnOfDamage(path, damage);
   const summary = summarize(totals);
   const text = parsed.flags.has('json') ? summaryJson(infoFields(path, totals, summary)) : infoLines(totals, summary).join('\n');

@@ -2,6 +2,7 @@
 
 import type { RunManifest } from '../../model/launch.ts';
 import type { RunTotals } from '../../model/runTotals.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
 import { assembleCounters } from '../assembleCounters.ts';
 import { assembleMetadata, type ThreadPart } from '../assembleMetadata.ts';
 import { LaneList } from '../laneList.ts';
@@ -19,18 +20,24 @@ interface TotalsOptions extends ReplayOptions {
   readonly limitFor?: RowLimit;
 }
 
+interface StreamedTotals extends RunTotals {
+  /** Set if a debugger has stopped the run. The times are then those of the clock, because only a trace tells when it stood still. */
+  readonly includesPauses?: true;
+}
+
 /** The rows of a thread then need at most 10 MB, unless many tasks are pending. */
 const limitRows: RowLimit = (kept) => Math.max(50_000, 1.5 * kept);
 
 /**
- * Returns the same totals as the trace of the run. Does not throw on damaged or unknown records: counts the records before them and
+ * Returns the same totals as the trace of the run, unless they have `includesPauses`.
+ * Does not throw on damaged or unknown records: counts the records before them and
  * describes the damage in `header.gaps`. O(records). Needs memory for messages, and for tasks and promises that are pending.
  */
 export function totalsOf(
   manifest: RunManifest,
   segments: readonly SegmentInput[],
   { live = false, limitFor = limitRows }: TotalsOptions = {},
-): RunTotals {
+): StreamedTotals {
   const texts = new TraceTexts();
   let budget = new RowBudget(segments);
   const replayed = segments.map((segment) => {
@@ -64,6 +71,7 @@ export function totalsOf(
     stalls: stallTotals(parts, threads),
     counters: counted.counters,
     strings: texts.strings,
+    ...(parts.some(({ spans }) => spans.some(({ kind }) => spanKinds[kind] === 'paused')) && { includesPauses: true }),
   };
 }
 

@@ -9,6 +9,7 @@ import type { EventIndex, TaskIndex } from '../../model/indexes.ts';
 import { IntegerColumn } from '../../model/integerColumn.ts';
 import { taskEnd } from '../../model/taskHistory.ts';
 import type { Selection } from '../../protocol/timelineSource.ts';
+import { displayName } from '../../text/displayName.ts';
 import { matchLanes, matchNames, matchSources } from './matchNames.ts';
 import { limitsDuration, type Query, type SearchKind } from './parseQuery.ts';
 
@@ -63,7 +64,8 @@ function scanLanes({ index, query, lanes, sources }: Scan, found: IntegerColumn)
   if (limitsDuration(query)) return;
   for (const lane of index.trace.laneOrder) {
     const { name, source } = index.trace.lanes[lane];
-    if (lanes[lane] === 0 || sources[source] === 0 || !query.words.every((word) => name.toLowerCase().includes(word))) continue;
+    if (lanes[lane] === 0 || sources[source] === 0 || !query.words.every((word) => displayName(name).toLowerCase().includes(word)))
+      continue;
     // A lane with one activity would repeat the match of that activity.
     if (!query.kinds.includes('span') || index.activities.lanes.get(lane)?.spans.length !== 1) found.push(lane);
   }

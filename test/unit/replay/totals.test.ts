@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { totalsOfTrace } from '../../../src/analysis/totalsOfTrace.ts';
 import type { RunTotals } from '../../../src/model/runTotals.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
@@ -16,7 +17,6 @@ import { programFrames, randomProgram } from '../../support/randomProgram.ts';
 import { type RandomRecord, randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
 import { framesOf } from '../../support/randomRuns.ts';
 import { recordedBytes, segmentOf, site, testManifest } from '../../support/recordStream.ts';
-import { totalsOfTrace } from '../../support/totalsOfTrace.ts';
 
 const stall = codeOf(spanKinds, 'stall');
 

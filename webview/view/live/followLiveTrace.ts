@@ -103,10 +103,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;
-  navigation.setDuration(
-    overview.durationNs,
-    following.isActive ? following.windowFor(overview.durationNs, minimap.workStartNs, overview.ended !== null) : null,
-  );
+  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor({ overview, minimap }) : null);
   activateTile();
   store.update({
     ...list,

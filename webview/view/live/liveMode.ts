@@ -1,11 +1,10 @@
 // Live mode of a view: receives updates while the program runs, and follows the latest events until the user navigates elsewhere.
 
-import type { Nanoseconds } from '../../../src/model/units.ts';
 import type { LiveSource } from '../../../src/protocol/liveSource.ts';
-import type { Overview } from '../../../src/protocol/timelineSource.ts';
-import { createFollowing, type Following } from '../../state/following.ts';
+import { createFollowing, type FollowedRun, type Following } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { TimeWindow } from '../../state/timeWindow.ts';
+import type { CurrentTrace } from '../currentTrace.ts';
 import type { OpenedView } from '../openedView.ts';
 import { restoreFollowing } from '../savedView.ts';
 import { followLiveTrace, type LiveState, type LiveUpdateDependencies, type LiveUpdates } from './followLiveTrace.ts';
@@ -18,11 +17,11 @@ export interface LiveMode {
   readonly shownState: LiveState | null;
   stopFollowing(): void;
   /** @param window - the visible time range, whose length is kept */
-  toggleFollowing(navigation: Navigation, window: TimeWindow, durationNs: Nanoseconds): void;
+  toggleFollowing(navigation: Navigation, window: TimeWindow, run: FollowedRun): void;
   /** Restores what a saved view had followed. */
   restore(opened: OpenedView, isLive: boolean, bounds: TimeWindow): void;
-  /** Starts to receive updates. `shown`: the overview that the page already shows. */
-  start(source: LiveSource, shown: Overview, dependencies: Omit<LiveUpdateDependencies, 'following' | 'onStateChange'>): void;
+  /** Starts to receive updates. `shown`: what the page already shows. */
+  start(source: LiveSource, shown: CurrentTrace, dependencies: Omit<LiveUpdateDependencies, 'following' | 'onStateChange'>): void;
 }
 
 /** @param onStateChange - called after each change of following or of `updates.state` */
@@ -50,18 +49,19 @@ export function createLiveMode(onStateChange: () => void): LiveMode {
       return state.live || state.paused || isUpdating ? state : null;
     },
     stopFollowing,
-    toggleFollowing(navigation, window, durationNs) {
+    toggleFollowing(navigation, window, run) {
       if (following.isActive) return stopFollowing();
       following.start(window, navigation.bounds);
-      navigation.setDuration(durationNs, following.windowFor(durationNs));
+      navigation.setDuration(run.overview.durationNs, following.windowFor(run));
       onStateChange();
     },
     restore({ savedView, generation }, isLive, bounds) {
       openedGeneration = generation;
       following = restoreFollowing(savedView, isLive, bounds);
     },
-    start(source, { durationNs, counts }, dependencies) {
-      if (following.isActive) dependencies.navigation.setDuration(durationNs, following.windowFor(durationNs));
+    start(source, shown, dependencies) {
+      const { durationNs, counts } = shown.overview;
+      if (following.isActive) dependencies.navigation.setDuration(durationNs, following.windowFor(shown));
       const first = { generation: openedGeneration, durationNs, events: counts.events, live: true };
       updates = followLiveTrace(source, first, { ...dependencies, following, onStateChange });
       onStateChange();

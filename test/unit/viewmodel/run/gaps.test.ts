@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../../src/analysis/findings.ts';
 import { summarize } from '../../../../src/analysis/summary.ts';
+import { totalsOfTrace } from '../../../../src/analysis/totalsOfTrace.ts';
 import { colorsFor } from '../../../../src/cli/colors.ts';
 import { summaryLines } from '../../../../src/cli/summaryText.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
@@ -15,7 +16,6 @@ import { translateText } from '../../../../src/text/translate.ts';
 import { describeLane } from '../../../../src/viewmodel/detail/describeLane.ts';
 import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
-import { totalsOfTrace } from '../../../support/totalsOfTrace.ts';
 
 const second = 1e9;
 const stopped = { ended: { atNs: 10 * second, code: null, signal: 'SIGINT' } };

@@ -1,10 +1,10 @@
 // Finds functions that were still pending at the end of their thread's records, and where they wait.
 
-import { isBackgroundTask, maxWaitsPerRound } from '../../src/model/backgroundTask.ts';
-import type { TaskIndex, WaitIndex } from '../../src/model/indexes.ts';
-import { openWaitOf } from '../../src/model/taskHistory.ts';
-import type { Trace } from '../../src/model/trace.ts';
-import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../src/model/vocabulary.ts';
+import { isBackgroundTask, maxWaitsPerRound } from '../model/backgroundTask.ts';
+import type { TaskIndex, WaitIndex } from '../model/indexes.ts';
+import { openWaitOf } from '../model/taskHistory.ts';
+import type { Trace } from '../model/trace.ts';
+import { codeOf, outcomes, taskCodesOf, taskKinds } from '../model/vocabulary.ts';
 
 interface PendingTask {
   readonly task: TaskIndex;

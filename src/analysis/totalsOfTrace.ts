@@ -1,11 +1,11 @@
-// Computes the totals of a run from its trace, as the expected result for totals that are computed without one.
+// Computes the totals of a run from its trace. The same totals can be computed without one, unless a debugger has stopped the run.
 
-import { readyLength, selfTimes, waitLength } from '../../src/analysis/selfTime.ts';
-import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../src/model/runTotals.ts';
-import type { Trace } from '../../src/model/trace.ts';
-import { codeOf, outcomes, spanKinds } from '../../src/model/vocabulary.ts';
+import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../model/runTotals.ts';
+import type { Trace } from '../model/trace.ts';
+import { codeOf, outcomes, spanKinds } from '../model/vocabulary.ts';
+import { indexes, orderByTime } from './orderByTime.ts';
 import { pendingTasks } from './pendingTasks.ts';
-import { tasksByLane } from './traceToText.ts';
+import { readyLength, selfTimes, waitLength } from './selfTime.ts';
 
 const pending = codeOf(outcomes, 'pending');
 const rejected = codeOf(outcomes, 'rejected');
@@ -35,6 +35,12 @@ function runningOf({ threads, slices, tasks }: Trace): Float64Array {
     if (slices.depth[slice] === 0) running[tasks.thread[slices.task[slice]]] += slices.endNs.at(slice) - slices.startNs.at(slice);
   }
   return running;
+}
+
+/** In the order of the lanes, then of creation. */
+export function tasksByLane({ tasks, laneOrder }: Trace): readonly number[] {
+  const byLane = Map.groupBy(orderByTime(tasks.createdNs, indexes(0, tasks.count)), (task) => tasks.lane[task]);
+  return laneOrder.flatMap((lane) => byLane.get(lane) ?? []);
 }
 
 function groupsOf(trace: Trace): readonly GroupTotals[] {
