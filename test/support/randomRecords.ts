@@ -89,3 +89,10 @@ function writeOne(records: RecordWriter, { kind, a, b }: RandomRecord, time: num
   ];
   calls[kind]();
 }
+
+const pauseKinds: ReadonlySet<number> = new Set([30, 31]);
+
+/** Without the stops in a debugger, which change the times of other records. */
+export function withoutStops(random: readonly RandomRecord[]): readonly RandomRecord[] {
+  return random.filter(({ kind }) => !pauseKinds.has(kind));
+}

@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { commands } from '../../webview/input/commands.ts';
+import { measureRoom } from '../support/timelineRoom.ts';
 import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 
 describe('window sizes and toolbar', () => {
@@ -39,6 +40,22 @@ describe('window sizes and toolbar', () => {
     expect(await bottomOf('.finding [data-link=source] >> nth=0')).toBeLessThanOrEqual(450);
     expect(await bottomOf('.row[data-kind=thread] >> nth=3')).toBeLessThan(await bottomOf('.lanes-frame'));
     await low.close();
+  });
+
+  it.each([
+    [649, 480, 'beside the source and above the terminal'],
+    [541, 480, 'beside the views of the debugger'],
+    [649, 777, 'without the terminal'],
+  ])('at %d × %d pixels, %s, the lanes have 60 percent, with six functions and the first finding', async (width, height) => {
+    await page.setViewportSize({ width, height });
+    await expect.poll(async () => (await measureRoom(page)).functions.length, { timeout: timeoutMs }).toBeGreaterThanOrEqual(6);
+    const { lanes, findingLine } = await measureRoom(page);
+    expect(lanes).toBeGreaterThanOrEqual(0.6);
+    expect(findingLine).toMatch(/\.ts:\d+$/);
+  });
+
+  it('an exported page has no buttons to stop, run again or maximize', async () => {
+    expect(await page.getByRole('button', { name: /^(Stop|Run Again|Maximize)/ }).count()).toBe(0);
   });
 
   it('the strips of threads shrink when the view becomes low, and grow when it becomes tall', async () => {

@@ -14,10 +14,12 @@ import { replayTotals } from '../../../src/replay/totals/threadTotals.ts';
 import { TraceTexts } from '../../../src/replay/traceTexts.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { programFrames, randomProgram } from '../../support/randomProgram.ts';
-import { type RandomRecord, randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
+import { type RandomRecord, randomRecords, withoutStops, writeRandomRecords } from '../../support/randomRecords.ts';
 import { framesOf } from '../../support/randomRuns.ts';
 import { recordedBytes, segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
+/** The totals of a run with stops come from its trace. */
+const unstoppedRecords = randomRecords.map(withoutStops);
 const stall = codeOf(spanKinds, 'stall');
 
 /** Sorts rows without a defined order, and replaces string indexes by their strings, because these depend on the other strings. */
@@ -56,7 +58,7 @@ function writeStalled(records: RecordWriter, random: readonly RandomRecord[], ag
 describe('totalsOf', () => {
   it.each(['full', 'watch'] as const)('property: equals the totals of the trace for any records of the %s level', (level) => {
     fc.assert(
-      fc.property(randomRecords, fc.boolean(), (random, live) => {
+      fc.property(unstoppedRecords, fc.boolean(), (random, live) => {
         expectSame([segmentOf({}, (records) => writeRandomRecords(records, random))], level, { live });
       }),
     );
@@ -71,7 +73,7 @@ describe('totalsOf', () => {
       { numRuns: 50 },
     );
     fc.assert(
-      fc.property(randomRecords, fc.integer({ min: 1, max: 9 }), (random, recordsPerFrame) => {
+      fc.property(unstoppedRecords, fc.integer({ min: 1, max: 9 }), (random, recordsPerFrame) => {
         expectSame([{ frames: framesOf({}, random, [recordsPerFrame]), cutBytes: 0 }], level, removing);
       }),
       { numRuns: 50 },
@@ -80,7 +82,7 @@ describe('totalsOf', () => {
 
   it('property: equals the totals of the trace when several threads stalled', () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(randomRecords, fc.nat(2000)), { minLength: 1, maxLength: 3 }), (threads) => {
+      fc.property(fc.array(fc.tuple(unstoppedRecords, fc.nat(2000)), { minLength: 1, maxLength: 3 }), (threads) => {
         const segments = threads.map(([random, ago], threadId) =>
           segmentOf({ threadId, name: `thread ${threadId}` }, (records) => writeStalled(records, random, ago)),
         );
@@ -118,7 +120,7 @@ describe('totalsOf', () => {
 
   it('property: equals the totals of the trace for a truncated stream', () => {
     fc.assert(
-      fc.property(randomRecords, fc.nat(), (random, place) => {
+      fc.property(unstoppedRecords, fc.nat(), (random, place) => {
         const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
         expectSame([{ frames: [{ payload: bytes.subarray(0, place % bytes.length) }], cutBytes: 0 }], 'full');
       }),

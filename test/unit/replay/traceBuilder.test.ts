@@ -7,6 +7,7 @@ import { codeOf, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { checkStableIndexes } from '../../support/checkStableIndexes.ts';
 import { LiveRun } from '../../support/liveRun.ts';
+import { withoutStops } from '../../support/randomRecords.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
 import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';
 import { traceToText } from '../../support/traceToText.ts';
@@ -44,7 +45,10 @@ it('a segment that does not start with the header of a thread adds no rows', () 
 
 it('property: every item keeps its index, and the last snapshot equals the trace of the file', () => {
   fc.assert(
-    fc.property(randomRun, fc.constantFrom('full', 'watch'), ({ threads, sizes, turns }, level) => {
+    fc.property(randomRun, fc.constantFrom('full', 'watch'), fc.boolean(), ({ threads: all, sizes, turns }, level, hasStops) => {
+      const threads = hasStops ? all : all.map(withoutStops);
+      // Items are recognized by their times, which a standstill can change.
+      const check: typeof checkStableIndexes = (a, b) => (a.header.standstills || b.header.standstills ? [] : checkStableIndexes(a, b));
       const manifest = { ...testManifest, level };
       const segments = threads.map((random, thread) => ({ frames: framesOf(headers[thread], random, sizes), cutBytes: 0 }));
       const rest = segments.map(({ frames }) => [...frames]);
@@ -53,13 +57,14 @@ it('property: every item keeps its index, and the last snapshot equals the trace
       for (const turn of turns) {
         run.push(turn, rest[turn].splice(0, 1));
         const after = run.copy();
-        expect(checkStableIndexes(before, after)).toEqual([]);
+        expect(check(before, after)).toEqual([]);
         before = after;
       }
       for (const [thread, frames] of rest.entries()) run.push(thread, frames);
       const last = run.copy('ended');
-      expect(checkStableIndexes(before, last)).toEqual([]);
+      expect(check(before, last)).toEqual([]);
       expect(traceToText(last)).toBe(traceToText(replay(manifest, segments)));
     }),
+    { numRuns: 200 },
   );
 });

@@ -103,7 +103,7 @@ describe('detail', () => {
     expect(detail.history.lines.map(({ time, text }) => `${time} ${text.map((phrase) => phrase.text).join('')}`).join('\n')).toMatch(
       /^\+0 ns ran 10\.0 µs\n\+10\.0 µs waited 30\.0 µs .*\n\+40\.0 µs ran 11\.0 µs\n\+51\.0 µs fulfilled$/,
     );
-    expect(factsOf(detail)).toMatchObject({ ran: '21.0 µs in 2 slices', outcome: 'fulfilled' });
+    expect(factsOf(detail)).toMatchObject({ ran: '21.0 µs in 2 parts', outcome: 'fulfilled' });
   });
   it('shows both sides of a message and its latency', async () => {
     const facts = factsOf(await detailOf({ kind: 'message', index: 0 }));

@@ -170,9 +170,10 @@ describe('a server with untraced clients and upstreams', () => {
   });
 });
 
-it('the first window skips loading only if that takes most of a finished run', () => {
+it('the first window skips loading only if that takes much of the run so far', () => {
   const drawing = 'A: loading                                enter(f) exit(f) exit';
   const endingAt = (atNs: number): Trace => traceFromText(drawing, { atNs, code: 0, signal: null });
   expect(workStartOf(endingAt(70_000))).toBeGreaterThan(35_000);
-  expect([endingAt(700_000), traceFromText(drawing)].map(workStartOf)).toEqual([0, 0]);
+  expect(workStartOf(traceFromText(drawing))).toBeGreaterThan(35_000);
+  expect(workStartOf(endingAt(700_000))).toBe(0);
 });

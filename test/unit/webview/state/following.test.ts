@@ -2,10 +2,17 @@
 
 import { expect, it } from 'vitest';
 import { createFollowing } from '../../../../webview/state/following.ts';
-import { wholeRun, windowFrom } from '../../../../webview/state/timeWindow.ts';
+import { spanOf, wholeRun, windowFrom } from '../../../../webview/state/timeWindow.ts';
 
-it('skips a long startup when the run has ended, as the view of a trace file does', () => {
-  const following = createFollowing(true);
-  expect(following.windowFor(1e9)).toEqual(wholeRun(1e9));
-  expect(following.windowFor(1e9, 0.8e9)).toEqual(windowFrom(0.8e9, wholeRun(1e9)));
+const windowFor = (durationNs: number, workStartNs: number, ended: string | null) =>
+  createFollowing(true).windowFor({ overview: { durationNs, ended }, minimap: { workStartNs } });
+
+it('skips a long startup, as the view of a trace file does', () => {
+  expect(windowFor(1e9, 0, null)).toEqual(wholeRun(1e9));
+  expect(windowFor(1e9, 0.8e9, null)).toEqual(windowFrom(0.8e9, wholeRun(1e9)));
+});
+
+it('shows the last ten seconds of a long run, and all of it when it has ended', () => {
+  expect(spanOf(windowFor(60e9, 0, null))).toBe(10e9);
+  expect(windowFor(60e9, 0, 'ended normally')).toEqual(wholeRun(60e9));
 });

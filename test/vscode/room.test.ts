@@ -1,0 +1,99 @@
+// The timeline on a laptop, beside the source and between the side bar and the terminal: while a program runs, afterwards, and at a stop.
+
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Frame } from 'playwright-core';
+import { afterAll, expect, it, vi } from 'vitest';
+import { measureRoom } from '../support/timelineRoom.ts';
+import { toggleBreakpoint } from '../support/vscode/debugging.ts';
+import { root } from '../support/vscode/server.ts';
+import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
+import { timeoutMs } from '../support/vscode/waitFor.ts';
+import type { Workbench } from '../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+const keepFile = join(workspace, 'keep');
+const functions = ['book', 'charge', 'confirm', 'render', 'send', 'close'];
+let workbench: Workbench;
+let timeline: Frame;
+let viewport: { readonly width: number; readonly height: number };
+useSharedWorkbench(async (shared) => {
+  workbench = shared;
+  viewport = workbench.page.viewportSize()!;
+  await workbench.page.setViewportSize({ width: 1440, height: 900 });
+  copyFileSync(join(root, 'test/fixtures/room/shop.mjs'), join(workspace, 'shop.mjs'));
+  writeFileSync(keepFile, '');
+  await workbench.open('shop.mjs');
+});
+afterAll(() => workbench.page.setViewportSize(viewport));
+
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
+const buttons = (): Promise<unknown> =>
+  timeline.locator('.host-tools button:visible').evaluateAll((all) => all.map((each) => each.ariaLabel));
+
+async function expectRoom(): Promise<void> {
+  await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
+  expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+  expect(await timeline.evaluate(() => innerWidth < 700 && innerHeight < 560)).toBe(true);
+}
+
+/** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */
+function placeOfNow(): Promise<number> {
+  return timeline.locator('.now').evaluate((line: HTMLElement) => (line.hidden ? -1 : Number.parseFloat(line.style.left) / 100));
+}
+
+it('shows the first finding with its line and six functions while the program runs, and offers to stop it', async () => {
+  await workbench.command('Run Current File with Timeline');
+  timeline = await workbench.timeline('.recording');
+  if (await workbench.page.locator('.part.panel').isHidden()) await workbench.command('View: Toggle Panel Visibility');
+  await expectRoom();
+  expect(await buttons()).toEqual(['Stop', 'Maximize or Restore']);
+  await workbench.takeScreenshot('room-running');
+});
+
+it('shows the same when it has ended, and offers to run it again', async () => {
+  rmSync(keepFile);
+  await timeline.locator('.status .counts').waitFor();
+  await expectRoom();
+  expect(await buttons()).toEqual(['Run Again', 'Maximize or Restore']);
+  await workbench.takeScreenshot('room-ended');
+});
+
+it('takes the room of the source when it is maximized, and returns it', async () => {
+  const maximize = timeline.getByRole('button', { name: 'Maximize or Restore' });
+  await maximize.click();
+  await poll(() => timeline.evaluate(() => innerWidth)).toBeGreaterThan(1000);
+  await maximize.click();
+  await poll(() => timeline.evaluate(() => innerWidth)).toBeLessThan(700);
+});
+
+it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
+  await toggleBreakpoint(workbench, 16);
+  await workbench.command('Debug Current File with Timeline');
+  timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
+  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  await workbench.page.waitForTimeout(2000);
+  await timeline.locator('.axis').click();
+  expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
+  await workbench.page.keyboard.press('F5');
+  await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
+  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
+  expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(
+    /charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/,
+  );
+  await workbench.takeScreenshot('room-stop');
+});
+
+it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
+  expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
+  const covered = await timeline.evaluate(() => {
+    const boxes = (selector: string): DOMRect[] => Array.from(document.querySelectorAll(selector), (each) => each.getBoundingClientRect());
+    const overlap = (a: DOMRect, b: DOMRect): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    return boxes('.thread-controls button[aria-label]').map((control) =>
+      boxes('.labels .name, .timeline').some((box) => overlap(control, box)),
+    );
+  });
+  expect(covered).toEqual([false, false, false, false]);
+});
