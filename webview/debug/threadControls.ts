@@ -6,6 +6,7 @@ import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
+import { isSlim } from '../panels/labels/labelItem.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { revealThread } from './revealThread.ts';
@@ -47,7 +48,7 @@ export class ThreadControls {
     );
     return element(
       'div',
-      { role: 'group' },
+      { role: 'group', title: location === null ? '' : shortLocation(location) },
       location && sourceLink(location, this.#context.links.reveal, shortLocation(location)),
       ...buttons,
     );
@@ -60,6 +61,7 @@ export class ThreadControls {
       group.hidden = row < 0;
       if (row < 0) continue;
       group.style.top = `${rows[row].y + rows[row].height / 2 - scrollTop}px`;
+      group.classList.toggle('slim', isSlim(rows[row]));
       group.style.setProperty('--level', String(rows[row].level));
       // Tab can move the focus to a thread that is scrolled out of view.
       group.onkeyup = () => this.#context.navigation.scrollToRow(row);

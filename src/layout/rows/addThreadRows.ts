@@ -19,7 +19,9 @@ const sizes = {
   large: { height: 68, barTop: 15, barHeight: 38 },
   medium: { height: 48, barTop: 12, barHeight: 26 },
   small: { height: 34, barTop: 10, barHeight: 18 },
-  tiny: { height: 28, barTop: 7, barHeight: 16 },
+  tiny: { height: 30, barTop: 8, barHeight: 17 },
+  /** Its label has one line. */
+  slim: { height: 20, barTop: 4, barHeight: 14 },
 } as const satisfies Record<string, RowSize>;
 
 export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
@@ -34,7 +36,7 @@ export function addThreadRows(builder: RowBuilder, index: TraceIndex): void {
 
 function sizeOf(strips: number, viewHeight?: ViewHeight): RowSize {
   if (viewHeight === 'tall') return strips > 8 ? sizes.medium : strips > 4 ? sizes.large : sizes.huge;
-  if (viewHeight === 'low') return sizes.tiny;
+  if (viewHeight === 'low') return strips > 2 ? sizes.slim : sizes.tiny;
   return strips > 8 ? sizes.small : strips > 4 ? sizes.medium : sizes.large;
 }
 
@@ -48,7 +50,7 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
     subtitle: names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', '),
     facts: busyShare(index, threads),
   };
-  const memberSize = size === sizes.tiny ? size : sizes.small;
+  const memberSize = size.height < sizes.small.height ? size : sizes.small;
   const ownSize = builder.isCollapsed(key, true) ? size : memberSize;
   builder.add({ kind: 'thread', lane, key, collapsible: true, collapsed: true, ...texts, ...ownSize }, 'nothing');
   for (const thread of threads) builder.add({ ...threadRow(index, thread), level: 1, ...memberSize }, 'nothing');

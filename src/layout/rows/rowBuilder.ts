@@ -13,7 +13,7 @@ export type NewRow = Pick<Row, 'kind' | 'lane'> & Partial<Omit<Row, 'y'>>;
 
 export const normalSize: RowSize = { height: 26, barTop: 3, barHeight: 19 };
 export const compactSize: RowSize = { height: 20, barTop: 2, barHeight: 15 };
-const headingSizes = { normal: { ...normalSize, height: 24 }, low: { height: 17, barTop: 0, barHeight: 16 } };
+const headingSizes = { normal: { ...normalSize, height: 24 }, low: { height: 16, barTop: 0, barHeight: 16 } };
 const defaults = { ...normalSize, rowInGroup: 0, level: 0, facts: '', collapsible: false, task: -1 };
 
 export class RowBuilder implements RowLayout {

@@ -7,7 +7,7 @@ import { element } from '../../dom/element.ts';
 import { type Scale, visibleRowRange, yOf } from '../../draw/scale.ts';
 import { selectedRowOf, type ViewState } from '../../state/viewState.ts';
 import { findEmptyRows } from './emptyRows.ts';
-import { createItem, type LabelActions, showFacts } from './labelItem.ts';
+import { createItem, isSlim, type LabelActions, showFacts } from './labelItem.ts';
 
 export type { LabelActions };
 
@@ -79,6 +79,7 @@ function place(item: HTMLElement, rows: readonly Row[], at: number, scale: Scale
   item.style.transform = `translateY(${yOf(scale, at)}px)`;
   item.style.height = `${last.y + last.height - rows[at].y}px`;
   item.classList.toggle('stuck', scale.stuck?.has(at) === true);
+  item.classList.toggle('slim', isSlim(rows[at]));
   showFacts(item, rows[at]);
 }
 
