@@ -73,7 +73,9 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await workbench.command('Debug Current File with Timeline');
   timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  const recorded = await timeline.locator('.recording').textContent();
   await workbench.page.waitForTimeout(2000);
+  expect(await timeline.locator('.recording').textContent()).toBe(recorded);
   await timeline.locator('.axis').click();
   expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.page.keyboard.press('F5');

@@ -6,7 +6,7 @@ import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
-import { isSlim } from '../panels/labels/labelItem.ts';
+import { isSlim } from '../draw/scale.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 import { revealThread } from './revealThread.ts';

@@ -30,6 +30,8 @@ interface Scene {
   readonly selectedMessages: ReadonlySet<number>;
   /** A chain of causes needs the gaps between the threads for its own labels. */
   readonly hasChain?: boolean;
+  /** The strips on which a box of concurrent events has its own label. */
+  readonly boxedRows?: ReadonlySet<number>;
 }
 
 export interface Renderer {
@@ -57,7 +59,8 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
       drawThreadTints(sceneContext, tile, scale, theme);
       if (areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
-      drawThreadColumns(sceneContext, tile, scale, theme);
+      const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
+      drawThreadColumns(sceneContext, { ...tile, threads }, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);
       drawCounterScales(sceneContext, background.rows, scale, theme);
       drawCharts(sceneContext, tile, scale, theme);

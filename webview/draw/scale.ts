@@ -70,3 +70,8 @@ export function rowAt({ rows, scrollTop, stuck }: Pick<Scale, 'rows' | 'scrollTo
 export function visibleRowRange({ stuck: _, ...scale }: Scale): { readonly first: number; readonly end: number } {
   return { first: rowAt(scale, 0), end: Math.min(scale.rows.length, rowAt(scale, scale.height) + 1) };
 }
+
+/** Whether the row is a thread without room for a second line in its label, or for text between its strip and the next one. */
+export function isSlim(row: RowBox | undefined): boolean {
+  return row?.kind === 'thread' && row.height < 28;
+}

@@ -36,10 +36,23 @@ async function activateSourceIn(viewColumn: vscode.ViewColumn): Promise<void> {
 
 /** Without other editor groups, only the side bars and the panel have room to give. */
 async function toggleMaximized(panel: vscode.WebviewPanel): Promise<void> {
-  panel.reveal();
+  await activate(panel);
   const commands =
     vscode.window.tabGroups.all.length > 1 ? ['toggleMaximizeEditorGroup'] : ['closeSidebar', 'closeAuxiliaryBar', 'closePanel'];
   for (const command of commands) await vscode.commands.executeCommand(`workbench.action.${command}`);
+}
+
+/** VS Code notices a click in a webview only after a delay. */
+function activate(panel: vscode.WebviewPanel): Promise<void> {
+  if (panel.active) return Promise.resolve();
+  return new Promise((resolve) => {
+    const listener = panel.onDidChangeViewState(() => {
+      if (!panel.active) return;
+      listener.dispose();
+      resolve();
+    });
+    panel.reveal(panel.viewColumn);
+  });
 }
 
 /** The column in which the timeline is open. Prefers the active editor group. */

@@ -7,7 +7,7 @@ import { isUserCall } from '../../model/userCode.ts';
 /** The first frame waits for this search. */
 const maxTasks = 50_000;
 /** Of the run. After the maximum, the work was probably synchronous top-level code, which looks like loading. */
-const [minLoading, maxLoading] = [0.25, 0.97];
+const [minLoading, maxLoading] = [0.15, 0.97];
 
 /** The creation of the first task of user code, if loading takes much of the run so far; otherwise 0. */
 export function workStartOf(trace: Trace): Nanoseconds {

@@ -1,7 +1,7 @@
 // Draws the chain of causes as one thick line with labels, and dashed boxes around the events that have no order with the selection.
 
 import type { Theme } from '../../theme/theme.ts';
-import type { Scale } from '../scale.ts';
+import { isSlim, rowAt, type Scale } from '../scale.ts';
 import { setFont, textWidth } from '../text.ts';
 import type { Box, CauseShapes, Spot } from './causeShapes.ts';
 
@@ -25,6 +25,7 @@ export function drawCauses(ctx: CanvasRenderingContext2D, { boxes, segments, mar
   const taken: Box[] = [];
   for (const { from, to, texts } of visible.toSorted((a, b) => b.to.x - b.from.x - (a.to.x - a.from.x))) {
     const center = { x: (from.x + to.x) / 2, y: from.y === to.y ? from.y + 13 : (from.y + to.y) / 2 };
+    if (from.y === to.y && isSlim(scale.rows[rowAt(scale, center.y)])) continue;
     // A label may be wider than its step, as long as it is clear which step it belongs to.
     drawLabel(ctx, { center, texts, maxWidth: (from.y === to.y ? 4 : 1) * (to.x - from.x) }, taken, scale, theme);
   }

@@ -3,7 +3,7 @@
 import type { Tile } from '../../../src/layout/geometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { spanShape } from '../drawSpans.ts';
-import { barTopOf, isRowVisible, type Scale } from '../scale.ts';
+import { barTopOf, isRowVisible, isSlim, type Scale } from '../scale.ts';
 import { fitText, setFont } from '../text.ts';
 import { drawTag, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from './tags.ts';
 
@@ -30,7 +30,8 @@ export function drawLabels(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
     const text = fitText(ctx, label.text, label.right - label.left - 2 * tagPadding);
     return { ...label, text, right: label.left + tagWidth(ctx, text) };
   }
-  const labels = placeLabels(visibleLabels(tile, scale), shorten);
+  const hasRoom = ({ row }: Label): boolean => !isSlim(scale.rows[row - 1]);
+  const labels = placeLabels(visibleLabels(tile, scale).filter(hasRoom), shorten);
   const tags = labels.map(({ text, row, left, right }) => ({ text, left, width: right - left, top: barTopOf(scale, row) - tagHeight - 3 }));
   for (const tag of tags) drawTag(ctx, tag, theme.dim, theme);
   return tags;

@@ -17,11 +17,6 @@ export interface LabelActions {
   scrollToRow(row: number): void;
 }
 
-/** Whether the label of a thread has no room for its second line. */
-export function isSlim({ kind, height }: Row): boolean {
-  return kind === 'thread' && height < 28;
-}
-
 export function createItem(row: Row, isPinned: boolean, actions: LabelActions): HTMLElement {
   const isHeading = row.kind === 'heading';
   const level = row.level + Math.sign(row.rowInGroup);

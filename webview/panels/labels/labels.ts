@@ -4,10 +4,10 @@ import type { Row, Tile } from '../../../src/layout/geometry.ts';
 import { endOfTracks } from '../../../src/layout/rows/pinnedRows.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
-import { type Scale, visibleRowRange, yOf } from '../../draw/scale.ts';
+import { isSlim, type Scale, visibleRowRange, yOf } from '../../draw/scale.ts';
 import { selectedRowOf, type ViewState } from '../../state/viewState.ts';
 import { findEmptyRows } from './emptyRows.ts';
-import { createItem, isSlim, type LabelActions, showFacts } from './labelItem.ts';
+import { createItem, type LabelActions, showFacts } from './labelItem.ts';
 
 export type { LabelActions };
 

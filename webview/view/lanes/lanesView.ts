@@ -9,6 +9,7 @@ import { createCanvasRenderer } from '../../draw/renderer.ts';
 import { type Scale, totalHeight, visibleRowRange } from '../../draw/scale.ts';
 import { stickRows } from '../../draw/stickyRows.ts';
 import { createLabels, type LabelActions } from '../../panels/labels/labels.ts';
+import { stripOf } from '../../state/causeTrail.ts';
 import type { Viewport } from '../../state/tileStore.ts';
 import { spanOf } from '../../state/timeWindow.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
@@ -80,6 +81,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
           tile,
           selectedMessages: new Set(detail?.messages),
           hasChain: causes !== null,
+          boxedRows: new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread))),
         },
         now,
         theme,
