@@ -34,9 +34,14 @@ export class StallDetector {
     this.#recorder = recorder;
   }
 
-  /** Excludes a time in which a debugger held the thread: the parts of the turn before and after it count separately. */
-  skip(from: number, to: number): void {
-    if (this.#start !== 0) this.startTurn(from, to, 0);
+  /**
+   * Excludes a time in which a debugger held the thread: the parts of the turn before and after it count separately.
+   * @param endsStep - the part before it is then no stall, because stepping slows code down
+   */
+  skip(from: number, to: number, endsStep: boolean): void {
+    if (this.#start === 0) return;
+    if (endsStep) this.restart(to);
+    else this.startTurn(from, to, 0);
   }
 
   /**

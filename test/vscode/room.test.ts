@@ -32,6 +32,23 @@ const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout:
 const buttons = (): Promise<unknown> =>
   timeline.locator('.host-tools button:visible').evaluateAll((all) => all.map((each) => each.ariaLabel));
 
+/** Clicks a button and returns the kind of its message, which the extension then does not get. */
+async function messageOf(name: string): Promise<string> {
+  const caught = await timeline.parentFrame()!.evaluateHandle(() => ({
+    kind: new Promise<string>((resolve) => {
+      const { postMessage } = MessagePort.prototype;
+      MessagePort.prototype.postMessage = function (...values: unknown[]): void {
+        const kind = (values[0] as { data?: { message?: { kind?: string } } }).data?.message?.kind;
+        if (kind !== 'stop' && kind !== 'runAgain') return void Reflect.apply(postMessage, this, values);
+        MessagePort.prototype.postMessage = postMessage;
+        resolve(kind);
+      };
+    }),
+  }));
+  await timeline.getByRole('button', { name, exact: true }).click();
+  return caught.evaluate(({ kind }) => kind);
+}
+
 async function expectRoom(): Promise<void> {
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
   expect((await measureRoom(timeline)).lanes).toBeGreaterThanOrEqual(0.6);
@@ -49,6 +66,7 @@ it('shows the first finding with its line and six functions while the program ru
   if (await workbench.page.locator('.part.panel').isHidden()) await workbench.command('View: Toggle Panel Visibility');
   await expectRoom();
   expect(await buttons()).toEqual(['Stop', 'Maximize or Restore']);
+  expect(await messageOf('Stop')).toBe('stop');
   await workbench.takeScreenshot('room-running');
 });
 
@@ -57,6 +75,7 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
   expect(await buttons()).toEqual(['Run Again', 'Maximize or Restore']);
+  expect(await messageOf('Run Again')).toBe('runAgain');
   await workbench.takeScreenshot('room-ended');
 });
 
@@ -82,9 +101,7 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
   // `sleep(30)` has lasted through the first stop. With that, it would be given in seconds.
-  expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(
-    /charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/,
-  );
+  expect(await timeline.locator('[data-page=selection]').textContent()).toMatch(/charge #2 waited for a timer.*?shop\.mjs:9\s*[\d.]+\sms/);
   await workbench.takeScreenshot('room-stop');
 });
 

@@ -12,7 +12,7 @@ export class Pauses {
   readonly #nodeScripts = new Set<string>();
   #tracerScript: string | undefined;
   /** `creationSite` belongs to the call at which the thread has stopped, not to code that the debugger evaluates. */
-  #pause: { readonly startNs: number; readonly creationSite: number } | undefined;
+  #pause: { readonly startNs: number; readonly creationSite: number; readonly endsStep: boolean } | undefined;
 
   constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
@@ -44,7 +44,7 @@ export class Pauses {
     if (this.#mayInterruptRecord(stop)) return;
     const recorder = this.#recorder;
     const startNs = recorder.now();
-    this.#pause = { startNs, creationSite: recorder.creationSite };
+    this.#pause = { startNs, creationSite: recorder.creationSite, endsStep: stop.reason === 'step' };
     recorder.creationSite = 0;
     recorder.begin().pauseStart(startNs);
     recorder.flush();
@@ -53,12 +53,12 @@ export class Pauses {
   #end(): void {
     if (this.#pause === undefined) return;
     const recorder = this.#recorder;
-    const { startNs, creationSite } = this.#pause;
+    const { startNs, creationSite, endsStep } = this.#pause;
     const endNs = recorder.now();
     this.#pause = undefined;
     recorder.creationSite = creationSite;
     recorder.begin().pauseEnd(endNs);
-    this.#stallDetector.skip(startNs, endNs);
+    this.#stallDetector.skip(startNs, endNs, endsStep);
     recorder.flush();
   }
 

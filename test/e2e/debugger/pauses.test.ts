@@ -3,7 +3,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { indexes } from '../../../src/analysis/orderByTime.ts';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { totalsOfTrace } from '../../../src/analysis/totalsOfTrace.ts';
+import { loadTotals, loadTrace } from '../../../src/host/loadTrace.ts';
 import {
   anotherCallWaitsCondition,
   type DebugPosition,
@@ -43,6 +44,15 @@ process.on('exit', () => {
   console.log('done');
 });`;
 
+const blocking = `debugger;
+const block = () => { for (const end = Date.now() + 120; Date.now() < end; ); };
+setTimeout(async () => {
+  block();
+  await (async () => { await null; block(); })();
+  block();
+  console.log('done');
+});`;
+
 const positionOf = async (debuggee: Debuggee): Promise<DebugPosition> => JSON.parse(await debuggee.evaluate(positionExpression));
 const spansOf = ({ spans }: Trace, kind: SpanKind): (readonly [number, number])[] =>
   [...indexes(0, spans.count)]
@@ -62,7 +72,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     await debuggee.run('start');
     await debuggee.setBreakpoint(line, 1, condition);
     await debuggee.run('resume');
-    return { debuggee, detach: program.detach, read: () => loadTrace(program.folder).trace };
+    return { debuggee, detach: program.detach, folder: program.folder, read: () => loadTrace(program.folder).trace };
   }
 
   it('the trace has the stopped task and its callers while the thread is held', async () => {
@@ -78,15 +88,31 @@ describe.each(nodes)('under Node $version', ({ path }) => {
   });
 
   it('a pause is neither running time nor a stall', async () => {
-    const { detach, read } = await stopAt(3);
+    const { detach, read, folder } = await stopAt(3);
     await setTimeout(100);
     await detach();
     const trace = read();
     const { slices } = trace;
-    const [from, to] = spansOf(trace, 'paused')[1];
+    const { atNs, clockFromNs, clockToNs } = trace.header.standstills![1];
+    expect(spansOf(trace, 'paused')[1]).toEqual([atNs, atNs]);
+    expect(clockToNs - clockFromNs).toBeGreaterThan(90e6);
     const running = Array.from(indexes(0, slices.count), (slice) => [slices.startNs.at(slice), slices.endNs.at(slice)]);
-    const middle = (from + to) / 2;
-    expect([...running, ...spansOf(trace, 'stall')].filter(([start, end]) => start < middle && middle < end)).toEqual([]);
+    expect([...running, ...spansOf(trace, 'stall')].filter(([start, end]) => start < atNs && atNs < end)).toEqual([]);
+    expect(loadTotals(folder, totalsOfTrace).totals.header.durationNs).toBe(trace.header.durationNs);
+  });
+
+  it('a slow step is no stall, unlike the same code on the way to a breakpoint', async () => {
+    const program = launch(path, blocking, true);
+    const debuggee = await program.attach();
+    await debuggee.run('start');
+    for (const line of [4, 7]) await debuggee.setBreakpoint(line, 1, '');
+    for (const action of ['resume', 'stepOver', 'stepOver', 'resume'] as const) await debuggee.run(action);
+    await program.detach();
+    const { trace } = loadTrace(program.folder);
+    const stops = spansOf(trace, 'paused').map(([atNs]) => atNs);
+    const stallsBefore = (stop: number): number =>
+      spansOf(trace, 'stall').filter(([from]) => from >= stops[stop - 1] && from < stops[stop]).length;
+    expect([2, 3, 4].map(stallsBefore)).toEqual([0, 0, 1]);
   });
 
   it('functions that the debugger calls are tasks like any other', async () => {
