@@ -21,7 +21,7 @@ interface TotalsOptions extends ReplayOptions {
 }
 
 interface StreamedTotals extends RunTotals {
-  /** Set if a debugger has stopped the run. The times are then those of the clock, because only a trace tells when it stood still. */
+  /** Set if a debugger has stopped the run. The times are then those of the clock, because only a trace shows when it stood still. */
   readonly includesPauses?: true;
 }
 

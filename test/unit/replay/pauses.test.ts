@@ -83,7 +83,7 @@ describe('a stop of the whole program', () => {
     expect([...selfTimes(trace), pathLength(trace)]).toEqual([30, 40, 0, 70]);
   });
 
-  it('does not lengthen a live trace while the launcher goes on sampling', () => {
+  it('does not lengthen a live trace while the launcher continues to sample', () => {
     const held = segmentOf({}, (records) => records.pauseStart(20));
     const samples = samplerSegment([{ kind: 'running', pid: 0, osThread: 0, values: [1, 2, 3] }]);
     const trace = replay(testManifest, [held, samples], { live: true });
