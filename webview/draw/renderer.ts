@@ -30,6 +30,8 @@ interface Scene {
   readonly selectedMessages: ReadonlySet<number>;
   /** A chain of causes needs the gaps between the threads for its own labels. */
   readonly hasChain?: boolean;
+  /** The strips on which a box of concurrent events has its own label. */
+  readonly boxedRows?: ReadonlySet<number>;
 }
 
 export interface Renderer {
@@ -50,14 +52,15 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
     },
     drawScene(scene, scale, theme) {
       const { background, tile, selectedMessages } = scene;
-      drawRows(sceneContext, background, scale, theme);
+      drawRows(sceneContext, background, scale, theme, scene.hasChain);
       if (tile === null) return;
       const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
       // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
       if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
       drawThreadTints(sceneContext, tile, scale, theme);
       if (areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
-      drawThreadColumns(sceneContext, tile, scale, theme);
+      const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
+      drawThreadColumns(sceneContext, { ...tile, threads }, scale, theme);
       drawCounters(sceneContext, tile, scale, theme);
       drawCounterScales(sceneContext, background.rows, scale, theme);
       drawCharts(sceneContext, tile, scale, theme);

@@ -1,5 +1,6 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
+import { waitLength } from '../../analysis/selfTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -8,6 +9,7 @@ import type { EventIndex, TaskIndex } from '../../model/indexes.ts';
 import { IntegerColumn } from '../../model/integerColumn.ts';
 import { taskEnd } from '../../model/taskHistory.ts';
 import type { Selection } from '../../protocol/timelineSource.ts';
+import { displayName } from '../../text/displayName.ts';
 import { matchLanes, matchNames, matchSources } from './matchNames.ts';
 import { limitsDuration, type Query, type SearchKind } from './parseQuery.ts';
 
@@ -62,7 +64,8 @@ function scanLanes({ index, query, lanes, sources }: Scan, found: IntegerColumn)
   if (limitsDuration(query)) return;
   for (const lane of index.trace.laneOrder) {
     const { name, source } = index.trace.lanes[lane];
-    if (lanes[lane] === 0 || sources[source] === 0 || !query.words.every((word) => name.toLowerCase().includes(word))) continue;
+    if (lanes[lane] === 0 || sources[source] === 0 || !query.words.every((word) => displayName(name).toLowerCase().includes(word)))
+      continue;
     // A lane with one activity would repeat the match of that activity.
     if (!query.kinds.includes('span') || index.activities.lanes.get(lane)?.spans.length !== 1) found.push(lane);
   }
@@ -94,7 +97,7 @@ function scanWaits(scan: Scan, found: IntegerColumn): void {
     if (sources[waits.source[wait]] === 0 || !matchesTask(scan, waits.task[wait])) continue;
     // The waits of a callback have its location, and would repeat its match.
     if (findsCallbacks && waits.source[wait] === tasks.source[waits.task[wait]]) continue;
-    if (matchesDuration(query, durationOf(index.waits, wait))) found.push(wait);
+    if (matchesDuration(query, waitLength(index.trace, wait))) found.push(wait);
   }
 }
 
