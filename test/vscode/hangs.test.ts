@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { root } from '../support/vscode/server.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
-import { timeoutMs } from '../support/vscode/waitFor.ts';
+import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';
 import type { Workbench } from '../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
@@ -27,4 +27,9 @@ it('the timeline, the source and the Problems panel show a deadlock while the pr
   await workbench.command('Problems: Focus on Problems View');
   await page.locator('.markers-panel .monaco-list-row', { hasText: /Deadlock.*Ln 20/ }).waitFor();
   expect(await timeline.locator('.status .recording').isVisible()).toBe(true);
+
+  await timeline.getByRole('button', { name: /^Stop/ }).click();
+  await timeline.getByRole('button', { name: /^Run Again/ }).click();
+  await waitFor(() => timeline.isDetached(), 'the timeline of the next run');
+  await workbench.timeline('.status .recording');
 });

@@ -9,9 +9,8 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { activitiesOf } from '../requests/adjacentWork.ts';
 import { isUnanswered, type LastHandler, lastHandlersOf, openWaitOfRequest, requestOf } from '../requests/unanswered.ts';
-import { seenUntil } from '../traceEnd.ts';
 import { placeOf } from './describeWaits.ts';
-import { isLong, type LongWait, usualFactor } from './longWait.ts';
+import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';
 
 const maxGroups = 20;
 
@@ -34,7 +33,7 @@ export function findLongRequests(trace: Trace): readonly LongWait[] {
 
 function describeHandler(trace: Trace, { 0: oldest, length: count }: readonly LastHandler[]): LongWait {
   const { thread, source, sinceNs, requests } = oldest;
-  const [request, ns] = [requestOf(trace, oldest), seenUntil(trace, thread) - sinceNs];
+  const [request, ns] = [requestOf(trace, oldest), timeSince(trace, thread, sinceNs)];
   return {
     message: translatableText('{0}. The last handler was at {1}.', noResponse(trace, request, count, ns), placeOf(trace, source)),
     location: sourceLocation(trace, source),
@@ -47,7 +46,7 @@ function describeHandler(trace: Trace, { 0: oldest, length: count }: readonly La
 
 /** Without a known handler, it may be a long poll. */
 function describeRoute(trace: Trace, { 0: oldest, length: count }: readonly SpanIndex[]): LongWait {
-  const ns = seenUntil(trace, trace.spans.thread[oldest]) - trace.spans.startNs.at(oldest);
+  const ns = timeSince(trace, trace.spans.thread[oldest], trace.spans.startNs.at(oldest));
   const message = translatableText('{0}.', noResponse(trace, oldest, count, ns));
   return { message, location: null, count, ns, evidence: { kind: 'span', index: oldest }, mayBeIdle: true };
 }

@@ -6,6 +6,7 @@ import type { Trace } from '../../model/trace.ts';
 import type { TranslatableText } from '../../model/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Evidence } from '../finding.ts';
+import { unheldTime } from '../heldTime.ts';
 import { isStillRunning, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from './overdue.ts';
 
@@ -31,4 +32,9 @@ export function isLong(trace: Trace, thread: ThreadIndex, sinceNs: Nanoseconds):
   const stall = trace.header.endlessStalls?.find((each) => each.pid === pid && threadId === 0);
   const ns = (stall?.startNs ?? seenUntil(trace, thread)) - sinceNs;
   return isStillRunning(trace, thread) && ns >= minWaitNs && isOverdue(trace, thread, sinceNs, minWaitNs);
+}
+
+/** Without the stops of the thread in a debugger. */
+export function timeSince(trace: Trace, thread: ThreadIndex, sinceNs: Nanoseconds): Nanoseconds {
+  return unheldTime(trace, thread, sinceNs, seenUntil(trace, thread));
 }

@@ -10,13 +10,12 @@ import type { Evidence } from '../finding.ts';
 import { isListening } from '../handles/listening.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { capitalizedFunctionName, functionName } from '../rule.ts';
-import { seenUntil } from '../traceEnd.ts';
 import { describeAwaited } from './describeUnsettled.ts';
 import { evidenceOf, isLooping, nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findCycles } from './findCycles.ts';
 import { findWithIdle, type Unsettled } from './findUnsettled.ts';
 import { findLongRequests } from './longRequests.ts';
-import { isLong, type LongWait, usualFactor } from './longWait.ts';
+import { isLong, type LongWait, timeSince, usualFactor } from './longWait.ts';
 import { hungActivityOf } from './overdue.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
@@ -102,7 +101,7 @@ function describeCalls(
   const long = waiters.filter(({ node, sinceNs }) => isLong(trace, graph.threadOf(node), sinceNs)).sort((a, b) => a.sinceNs - b.sinceNs);
   if (long.length === 0 || source === 0) return [];
   const [{ node, task, sinceNs }, count] = [long[0], long.length];
-  const ns = seenUntil(trace, graph.threadOf(node)) - sinceNs;
+  const ns = timeSince(trace, graph.threadOf(node), sinceNs);
   const [name, place] = [nameOfTask(trace, task), placeOf(trace, source)];
   const who =
     count === 1

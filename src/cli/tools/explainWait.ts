@@ -1,7 +1,7 @@
 // The tool `explain_wait`: what ended a wait, or what it was still waiting for.
 
+import { waitLength } from '../../analysis/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/tracks/track.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { aggregateOfWait, openWaitOf } from '../../model/taskHistory.ts';
 import type { Trace } from '../../model/trace.ts';
@@ -17,9 +17,9 @@ const maxListTokens = 800;
 
 /** @throws UsageError if no wait matches */
 export function explainWait(index: TraceIndex, target: string): string {
-  const waits = findWaits(index.trace, target).toSorted((a, b) => durationOf(index.waits, b) - durationOf(index.waits, a));
+  const waits = findWaits(index.trace, target).toSorted((a, b) => waitLength(index.trace, b) - waitLength(index.trace, a));
   const longest = waits[0]!;
-  const totalNs = waits.reduce((sum: number, wait) => sum + durationOf(index.waits, wait), 0);
+  const totalNs = waits.reduce((sum: number, wait) => sum + waitLength(index.trace, wait), 0);
   const title = waits.length === 1 ? 'The wait' : `The longest of ${formatCount(waits.length)} waits, ${formatDuration(totalNs)} in total`;
   return joinBlocks(
     section(title, waitItem(index, longest)),

@@ -39,7 +39,7 @@ function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
   const runTooltip = vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline');
   const run = lensAt(entry, 'runCurrentFile', `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`, runTooltip, uri);
   if (tests.length > 0) return [run, ...testLenses];
-  return [run, lensAt(entry, 'makeFileFail', `$(arrow-swap) ${vscode.l10n.t('Make This Program Fail')}`, tooltip, uri)];
+  return [run, lensAt(entry, 'makeFileFail', `$(arrow-swap) ${vscode.l10n.t('Make This File Fail')}`, tooltip, uri)];
 }
 
 function lensAt(line: number, id: string, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {

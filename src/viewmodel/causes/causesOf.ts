@@ -3,13 +3,14 @@
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
 import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
+import { waitLength } from '../../analysis/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { durationOf } from '../../layout/tracks/track.ts';
 import type { SpanIndex } from '../../model/indexes.ts';
 import { sourceLocation } from '../../model/sourceLocation.ts';
 import type { Trace } from '../../model/trace.ts';
 import type { Causes } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
+import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { unmatchedText } from '../detail/describeMessage.ts';
@@ -90,7 +91,7 @@ function titleOf(index: TraceIndex, selection: Selection, { step }: Anchor): str
   if (selection.kind !== 'wait') return t('Why did it happen then?');
   return step.kind === 'waited'
     ? t('What led to this wait?')
-    : t('Why did it wait {0}?', formatDuration(durationOf(index.waits, selection.index)));
+    : t('Why did it wait {0}?', formatDuration(waitLength(index.trace, selection.index)));
 }
 
 function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseChain, omitted: number): string {
@@ -98,7 +99,8 @@ function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseCh
   const message = last?.kind === 'arrived' ? messages.receivedBy(last.event)[0] : undefined;
   const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier step', 'earlier steps')}. ` : '';
   const level = trace.header.level !== 'full' ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
-  const detail = end === 'sender' ? unmatchedText(trace, message ?? -1) : trace.strings[trace.tasks.name[trace.slices.task[block]]];
+  const detail =
+    end === 'sender' ? unmatchedText(trace, message ?? -1) : displayName(trace.strings[trace.tasks.name[trace.slices.task[block]]] ?? '');
   return more + t(endTexts[end], detail || t('unknown')) + level;
 }
 
@@ -108,7 +110,7 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
   if (steps.length > 0)
     return { steps, end: effects.length > maxEffects ? t('… at least {0} more', formatCount(effects.length - maxEffects)) : '' };
   if (anchor.step.kind === 'waited') return { steps, end: t('The task has not resumed.') };
-  if (selection.kind === 'span') return { steps, end: t('Select one of its slices or messages to see their effects.') };
+  if (selection.kind === 'span') return { steps, end: t('Select one of its parts or messages to see their effects.') };
   const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
   return {
     steps,
