@@ -1,6 +1,7 @@
 // The text output of `check`: all findings, the outcome, and the critical path.
 
 import type { Prediction } from '../analysis/path/predictions.ts';
+import { shortLocation } from '../model/sourceLocation.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
 import { findingLines } from './findingLines.ts';
@@ -42,7 +43,10 @@ export function failedRequestLines({ failedRequests }: CheckReport, max: number,
 }
 
 function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors, width }: TextStyle): readonly string[] {
-  const lines = waiting.flatMap(({ message, mayBeIdle }) => (mayBeIdle === isIdle ? wrap(printable(message), width - indent.length) : []));
+  const lines = waiting.flatMap(({ message, place, mayBeIdle }) => {
+    const at = place === null || message.includes(shortLocation(place)) ? '' : ` See ${shortLocation(place)}.`;
+    return mayBeIdle === isIdle ? wrap(printable(message + at), width - indent.length) : [];
+  });
   return lines.length === 0
     ? []
     : ['', colors.heading(`${indent}${isIdle ? 'May be idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];

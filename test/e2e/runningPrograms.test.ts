@@ -85,6 +85,15 @@ it('calls that wait for a library are listed by line', async () => {
   await vi.waitFor(() => expect(waits(report(), false)).toEqual([expect.stringMatching(expected)]), patiently);
 });
 
+it('a wait whose reason is known is listed with it', async () => {
+  const { report } = startRunning('reasons.mjs');
+  const expected = [
+    /^copy has waited .* transform did not call its callback/,
+    /^listen has waited .* emitted before the listener was added/,
+  ];
+  await vi.waitFor(() => expect(waits(report(), false)).toEqual(expected.map((text) => expect.stringMatching(text))), patiently);
+});
+
 it.runIf(existsSync(join(root, 'dist/native')))('an endless loop is reported at its line', async () => {
   const { report } = startRunning('endless.mjs');
   const expected = { message: expect.stringMatching(/^search has been blocking the event loop for [\d.]+ m?s\.$/), place: { line: 3 } };

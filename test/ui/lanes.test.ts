@@ -60,7 +60,7 @@ describe('lanes', () => {
 
   it('P pins a row, which stays visible and clickable when it is scrolled away', async () => {
     await item('main').press('p');
-    await page.setViewportSize({ width: 1400, height: 320 });
+    await page.setViewportSize({ width: 1400, height: 280 });
     await poll(async () => (await item('reader 1').boundingBox())?.height).toBeLessThan(50);
     await poll(() => item('main').getAttribute('class')).toContain('stuck');
     await page.locator('.lanes').evaluate((lanes) => lanes.scrollTo(0, lanes.scrollHeight));

@@ -13,7 +13,7 @@ let pageErrors: readonly string[];
 beforeAll(async () => {
   fixture = await createUiFixture();
   ({ page, pageErrors } = await fixture.openSample());
-  await page.getByRole('heading', { name: /went into startup/ }).waitFor();
+  await page.getByRole('heading', { name: /went into/ }).waitFor();
 });
 afterEach(async () => {
   await page.locator('.timeline').press('Escape');

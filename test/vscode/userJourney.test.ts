@@ -219,13 +219,13 @@ describe('packaged extension', () => {
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
   });
 
-  it('the Runs view shows which runs have failed', async () => {
+  it('the Runs view shows which runs were stopped', async () => {
     await workbench.page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').click();
     const rows = workbench.page.locator('.sidebar .monaco-list-row');
     await rows.nth(1).waitFor();
     expect(await rows.allInnerTexts()).toEqual(tracesIn(workspace).map(() => expect.stringContaining('slow.ts')));
-    expect(await rows.first().getAttribute('aria-label')).toContain('failed');
-    expect(await rows.last().getAttribute('aria-label')).not.toContain('failed');
+    expect(await rows.first().getAttribute('aria-label')).toContain('stopped');
+    expect(await rows.last().getAttribute('aria-label')).not.toMatch(/failed|stopped/);
     await workbench.takeScreenshot('runs');
   });
 

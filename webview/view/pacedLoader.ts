@@ -1,6 +1,6 @@
 // Loads an analysis of a trace again after its changes, but not too often while it is live.
 
-import { pauseAfterAnalysis } from '../../src/protocol/analysisPause.ts';
+import { createCostEstimate, pauseAfterAnalysis } from '../../src/protocol/analysisPause.ts';
 
 /** Returns a function to call after each change of the trace. `live`: more changes may follow. */
 export function createPacedLoader<Data>(
@@ -8,6 +8,7 @@ export function createPacedLoader<Data>(
   onLoad: (data: Data) => void,
   onError: (error: unknown) => void,
 ): (live: boolean) => void {
+  const costOf = createCostEstimate();
   let isLive = false;
   let isOutdated = false;
   let isLoading = false;
@@ -24,7 +25,7 @@ export function createPacedLoader<Data>(
     const startMs = performance.now();
     await load().then(onLoad, onError);
     const endMs = performance.now();
-    nextMs = endMs + pauseAfterAnalysis(endMs - startMs);
+    nextMs = endMs + pauseAfterAnalysis(costOf(endMs - startMs));
     isLoading = false;
     schedule();
   }

@@ -28,7 +28,8 @@ export function showStory(context: ViewContext, { side: { pages }, commands }: V
     const { story, detail } = now;
     if (story !== before.story && !isPressed()) updatePage(pages.run, ...runPage(story, actions, hint()));
     if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
-    if (story === null || detail !== null || story.findingCount === before.story?.findingCount) return;
+    if (story === null || detail !== null || (story.findingCount === before.story?.findingCount && story.isFinal === before.story.isFinal))
+      return;
     announcer.announce(
       `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
     );

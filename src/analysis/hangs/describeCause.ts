@@ -75,17 +75,22 @@ const failedChildren = oncePerTrace((trace) => {
 
 /** Returns `found` unchanged if the cause is unknown. */
 export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Found {
-  const cause = describeMissedEvent(trace, unsettled, found) ?? describeFailedChild(trace, unsettled, found);
+  const cause = causeOf(trace, unsettled, found);
   if (cause !== null) return { ...found, ...cause };
   return unsettled.event === 'drain'
     ? { ...found, suggestion: translatableText('Read the stream while it is written: pipe it to a destination, or call resume().') }
     : found;
 }
 
+/** Null if unknown. */
+export function causeOf(trace: Trace, unsettled: Unsettled, found: Pick<Found, 'name' | 'related'>): Partial<Found> | null {
+  return describeMissedEvent(trace, unsettled, found) ?? describeFailedChild(trace, unsettled, found);
+}
+
 function describeMissedEvent(
   trace: Trace,
   { event, promise, ending, waiting }: Unsettled,
-  { name, related }: Found,
+  { name, related }: Pick<Found, 'name' | 'related'>,
 ): Partial<Found> | null {
   // A consumer that waits for its next job has not listened during the last one.
   if (event === '' || promise === null || ((ending === 'stopped' || ending === 'running') && isLooping(waitGraphOf(trace), waiting[0])))
@@ -104,7 +109,7 @@ function describeMissedEvent(
   };
 }
 
-function describeFailedChild(trace: Trace, { event, promise }: Unsettled, { name }: Found): Partial<Found> | null {
+function describeFailedChild(trace: Trace, { event, promise }: Unsettled, { name }: Pick<Found, 'name'>): Partial<Found> | null {
   if (promise === null || (event === '' ? promise.source === 0 : event !== 'message')) return null;
   const failed = failedChildren(trace).get(promise.thread);
   if (failed === undefined || failed.sentNs < promise.createdNs) return null;

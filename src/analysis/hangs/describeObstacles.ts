@@ -120,3 +120,14 @@ function describe(
     related: describeWaiters(graph, victims),
   };
 }
+
+/** For each call that waits because of an obstacle, also one that may still pass: what that obstacle is. */
+export function obstaclesByVictim(trace: Trace): ReadonlyMap<WaitNode, Pick<Found, 'message' | 'location'>> {
+  return new Map(
+    lastingObstacles(trace).flatMap((obstacle) => {
+      const victims = traits[obstacle.kind].victims(trace, obstacle) ?? [];
+      const found = describe(trace, obstacle, victims);
+      return victims.map((node) => [node, found] as const);
+    }),
+  );
+}

@@ -10,6 +10,8 @@ import type { Evidence } from '../finding.ts';
 import { isListening } from '../handles/listening.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { capitalizedFunctionName, functionName } from '../rule.ts';
+import { causeOf } from './describeCause.ts';
+import { obstaclesByVictim } from './describeObstacles.ts';
 import { describeAwaited } from './describeUnsettled.ts';
 import { evidenceOf, isLooping, nameOfSource, nameOfTask, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findCycles } from './findCycles.ts';
@@ -38,7 +40,8 @@ export const findLongWaits: (trace: Trace) => readonly LongWait[] = oncePerTrace
 function describeBlocked(graph: WaitGraph): readonly LongWait[] {
   const { trace, requests, holds, needs } = graph;
   const forLocks = [...Map.groupBy(requests, ([, { source }]) => source)].flatMap(([source, alike]) => {
-    const holder = functionName(nameOfTask(trace, holds.get(needs.at(alike[0][0], 0))![0].holder));
+    const [hold] = holds.get(needs.at(alike[0][0], 0))!;
+    const holder = functionName(nameOfTask(trace, hold.holder >= 0 ? hold.holder : hold.requester));
     const what = translatableText('{0}, which {1} has not released', nameOfSource(trace, source), holder);
     const waiters = alike.map(([node, use]): Waiter => ({ node, task: use.requester, sinceNs: use.requestedNs }));
     return describeCalls(graph, waiters, source, what, false);
@@ -57,7 +60,28 @@ function describeOutside(graph: WaitGraph, unsettled: Unsettled): readonly LongW
   const source = sourceOfWait(graph, waiting[0]);
   const created = promise?.source ? translatableText('the promise created there') : translatableText('Node.js or a library');
   const what = describeAwaited(trace, unsettled) ?? (promise === null ? null : created);
-  return describeCalls(graph, waitersAmong(graph, waiting), source, what, mayBeIdle(graph, unsettled), longestEndedWaits(trace)[source]);
+  const own = waitersAmong(graph, waiting).filter(({ task }) => !requestersOf(trace).has(task));
+  const found = describeCalls(graph, own, source, what, mayBeIdle(graph, unsettled), longestEndedWaits(trace)[source]);
+  return found.map((wait) => withReason(graph, unsettled, wait));
+}
+
+/** They are listed with their lock. */
+const requestersOf = oncePerTrace((trace) => new Set(Array.from(waitGraphOf(trace).requests.values(), ({ requester }) => requester)));
+const obstaclesOf = oncePerTrace(obstaclesByVictim);
+
+/** A wait with a known reason not to end is not idle. */
+function withReason(graph: WaitGraph, unsettled: Unsettled, wait: LongWait): LongWait {
+  const [first] = unsettled.waiting;
+  const reason =
+    obstaclesOf(graph.trace).get(first) ??
+    causeOf(graph.trace, unsettled, { name: nameOfTask(graph.trace, graph.taskOf(first)), related: [] });
+  if (reason?.message === undefined) return wait;
+  return {
+    ...wait,
+    message: translatableText('{0} {1}', wait.message, reason.message),
+    location: reason.location ?? wait.location,
+    mayBeIdle: false,
+  };
 }
 
 function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event, ending }: Unsettled): boolean {

@@ -19,7 +19,7 @@ export const neverSettled: Rule = {
   question: 'Which async calls never finished?',
   help: [
     'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
-    'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler with the parameters `req` and `res` that does not respond.',
+    'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler that does not respond. A handler is a function with the parameters `req` and `res`, or one that is passed to a router or to `createServer`.',
     'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
     'In a trace that was saved while the program ran, the rule reports the requests that had been without a response for at least a second. A long poll may be meant to stay open.',
   ].join('\n\n'),

@@ -78,11 +78,11 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
   let count = 0;
   let isComplete = true;
   const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
-    const [findings, { gaps, excerpt }] = await Promise.all([source.findings(), source.overview()]);
+    const [findings, { gaps, excerpt, durationNs }] = await Promise.all([source.findings(), source.overview()]);
     count = findings.length;
     isComplete = gaps.length === 0 && excerpt === null;
     problems.show(run, findings);
-    runFindings.set(trace.fsPath, findings);
+    runFindings.set(trace.fsPath, findings, durationNs);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
   const name = nameOfTrace(trace);

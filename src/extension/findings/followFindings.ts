@@ -1,7 +1,7 @@
 // Reads from a trace without a view: repeatedly while its program runs, and finally for the whole trace.
 
 import type { Finding } from '../../analysis/finding.ts';
-import { pauseAfterAnalysis } from '../../protocol/analysisPause.ts';
+import { createCostEstimate, pauseAfterAnalysis } from '../../protocol/analysisPause.ts';
 import { connect, type TimelineClient } from '../../protocol/channel.ts';
 import { unpackNumbers } from '../../protocol/jsonNumbers.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
@@ -20,8 +20,11 @@ export interface FollowedFindings {
 }
 
 /** Takes over the caller's reference to `trace`, and releases it at the end. */
-export function followFindings(trace: OpenedTrace, onFindings: (findings: readonly Finding[]) => void): FollowedFindings {
-  return readRepeatedly(trace, async (source) => onFindings(await source.findings()));
+export function followFindings(
+  trace: OpenedTrace,
+  onFindings: (findings: readonly Finding[], durationNs: number) => void,
+): FollowedFindings {
+  return readRepeatedly(trace, async (source) => onFindings(await source.findings(), (await source.overview()).durationNs));
 }
 
 type Read = (source: TimelineSource) => Promise<void>;
@@ -91,6 +94,7 @@ class Reading {
       await read(client);
       return;
     }
+    const costOf = createCostEstimate();
     const changes = { isPending: true, isLast: false, wake: (): void => undefined };
     client.onChange((change) => {
       changes.isPending = true;
@@ -105,7 +109,7 @@ class Reading {
       await client.advance();
       await read(client);
       if (isLast) return;
-      const dueMs = Date.now() + pauseAfterAnalysis(Date.now() - startMs);
+      const dueMs = Date.now() + pauseAfterAnalysis(costOf(Date.now() - startMs));
       while (!this.#closed && !changes.isLast && (!changes.isPending || Date.now() < dueMs))
         await new Promise<void>((resume) => {
           changes.wake = resume;

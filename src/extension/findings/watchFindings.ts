@@ -34,10 +34,10 @@ export async function watchFindings(
   if (!traceExists(activeRun.file)) return [];
   let shown = '';
   let last: readonly Finding[] = [];
-  const { done } = followFindings(traces.acquire(run.trace), (findings) => {
+  const { done } = followFindings(traces.acquire(run.trace), (findings, durationNs) => {
     const now = JSON.stringify(findings.map((finding) => ({ ...finding, evidence: null })));
     if (now !== shown) problems.show(run, findings);
-    runFindings.set(activeRun.file, findings);
+    runFindings.set(activeRun.file, findings, durationNs);
     shown = now;
     last = findings;
   });

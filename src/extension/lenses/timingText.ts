@@ -9,6 +9,8 @@ import { t, translateCount } from '../../text/translate.ts';
 export function timingText({ kind, ended, pending, running, waiting }: SiteTiming): string {
   const time = ({ medianNs, p99Ns, maxNs }: Percentiles): string => {
     const slow = ended < minCountForP99 ? `max ${formatDuration(maxNs)}` : `p99 ${formatDuration(p99Ns)}`;
+    // The median of two would be the shorter one.
+    if (ended === 2) return t('{0} and {1}', formatDuration(medianNs), formatDuration(maxNs));
     return ended === 1 ? formatDuration(medianNs) : `${formatDuration(medianNs)} (${slow})`;
   };
   const times = kind === 'await' && ended > 1 ? `${formatCount(ended)}× ` : '';

@@ -8,7 +8,7 @@ import { readSettings } from '../settings.ts';
 import { type ListedRun, readRunAt } from './readRun.ts';
 
 export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
-type Entry = readonly [key: string, findings: readonly FindingKind[]];
+type Entry = readonly [key: string, findings: readonly FindingKind[], durationNs?: number];
 
 const stateKey = 'runFindings';
 const maxEntries = 500;
@@ -19,7 +19,7 @@ export class RunFindings implements vscode.Disposable {
   readonly #state: vscode.Memento;
   readonly #traces: OpenedTraces;
   /** The oldest first. */
-  readonly #known: Map<string, readonly FindingKind[]>;
+  readonly #known: Map<string, Entry>;
   readonly #requested = new Set<string>();
   #queue: Promise<void> = Promise.resolve();
   readonly #changed = new vscode.EventEmitter<void>();
@@ -28,25 +28,31 @@ export class RunFindings implements vscode.Disposable {
   constructor(state: vscode.Memento, traces: OpenedTraces) {
     this.#state = state;
     this.#traces = traces;
-    this.#known = new Map(state.get<readonly Entry[]>(stateKey, []));
+    this.#known = new Map(state.get<readonly Entry[]>(stateKey, []).map((entry) => [entry[0], entry]));
   }
 
   /** Without the ignored rules. Empty if the trace was not analyzed. */
   of(run: ListedRun): readonly FindingKind[] {
     const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
-    return (this.#known.get(keyOf(run)) ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+    return (this.#known.get(keyOf(run))?.[1] ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+  }
+
+  /** As on the timeline, without the stops in a debugger. Undefined if the trace was not analyzed. */
+  durationOf(run: ListedRun): number | undefined {
+    return this.#known.get(keyOf(run))?.[2];
   }
 
   /** @param file - path of the trace */
-  set(file: string, findings: readonly Finding[]): void {
+  set(file: string, findings: readonly Finding[], durationNs: number): void {
     const run = readRunAt(file);
     if (run === null) return;
     const kinds = findings.map(({ rule, severity }) => ({ rule, severity }));
-    const before = this.#known.get(keyOf(run));
-    if (JSON.stringify(before) === JSON.stringify(kinds)) return;
-    this.#known.set(keyOf(run), kinds);
-    void this.#state.update(stateKey, [...this.#known].slice(-maxEntries));
-    if (kinds.length + (before?.length ?? 0) > 0) this.#changed.fire();
+    const isWhole = run.manifest?.ended !== undefined && run.manifest.excerpt === undefined;
+    const entry: Entry = isWhole ? [keyOf(run), kinds, durationNs] : [keyOf(run), kinds];
+    if (JSON.stringify(this.#known.get(keyOf(run))) === JSON.stringify(entry)) return;
+    this.#known.set(keyOf(run), entry);
+    void this.#state.update(stateKey, [...this.#known.values()].slice(-maxEntries));
+    this.#changed.fire();
   }
 
   /** Analyzes one trace at a time, and each at most once. */
@@ -58,7 +64,7 @@ export class RunFindings implements vscode.Disposable {
     this.#requested.add(key);
     this.#queue = this.#queue
       .then(async () => {
-        if (!this.#known.has(key)) await followFindings(this.#traces.acquire(trace), (findings) => this.set(run.file, findings)).done;
+        if (!this.#known.has(key)) await followFindings(this.#traces.acquire(trace), (...found) => this.set(run.file, ...found)).done;
       })
       // The timeline explains why a trace can't be read.
       .catch(() => undefined);

@@ -77,7 +77,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
       return item;
     }
     if (this.#activeRuns.find(node.run.file) === undefined) this.#findings.request(node.run);
-    return runItem(node, this.#stateOf(node.run), this.#findings.of(node.run));
+    return runItem(node, this.#stateOf(node.run), this.#findings.of(node.run), this.#findings.durationOf(node.run));
   }
 
   /** The runs of the workspace, active or not, newest first. */
@@ -115,7 +115,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
     if (ended === undefined) return run.manifest?.trigger === undefined ? 'unfinished' : 'stopped';
     // In a terminal, the unknown signal is usually that of Ctrl+C.
-    if (isDetached(ended) || ended.signal === unknownSignal) return 'stopped';
+    if (isDetached(ended) || [unknownSignal, 'SIGINT', 'SIGTERM'].includes(ended.signal ?? '')) return 'stopped';
     return ended.signal === null && ended.code === 0 ? 'ended' : 'failed';
   }
 
@@ -155,13 +155,18 @@ export function nameOf({ file, manifest }: ListedRun): string {
   return [basename(command), ...rest].join(' ');
 }
 
-function runItem(node: RunNode & { kind: 'run' }, state: RunState, findings: readonly FindingKind[]): vscode.TreeItem {
+function runItem(
+  node: RunNode & { kind: 'run' },
+  state: RunState,
+  findings: readonly FindingKind[],
+  durationNs: number | undefined,
+): vscode.TreeItem {
   const { run } = node;
   const item = new vscode.TreeItem(nameOf(run), vscode.TreeItemCollapsibleState.None);
   item.id = run.file;
   item.contextValue = `run ${state}`;
   item.iconPath = (state === 'ended' || state === 'stopped' ? iconOfFindings(findings) : null) ?? iconOf(state);
-  item.description = [...countText(findings.length), describe(run, state)].join(' · ');
+  item.description = [...countText(findings.length), describe(run, state, durationNs)].join(' · ');
   item.tooltip = tooltipOf(run, state);
   item.accessibilityInformation = { label: `${nameOf(run)}, ${stateText(state)}, ${item.description}` };
   item.command = { command: 'traceConcurrency.openRun', title: vscode.l10n.t('Open Timeline'), arguments: [node] };
@@ -218,13 +223,13 @@ function stateText(state: RunState): string {
   }
 }
 
-function describe({ manifest }: ListedRun, state: RunState): string {
+function describe({ manifest }: ListedRun, state: RunState, durationNs: number | undefined): string {
   if (manifest === null) return vscode.l10n.t('cannot be read');
   const at = new Date(manifest.startedAt);
   const today = at.toDateString() === new Date().toDateString();
   const when = today ? at.toLocaleTimeString(vscode.env.language) : at.toLocaleString(vscode.env.language);
   const unended = manifest.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
-  const howLong = manifest.ended === undefined ? unended : formatDuration(manifest.ended.atNs);
+  const howLong = manifest.ended === undefined ? unended : formatDuration(durationNs ?? manifest.ended.atNs);
   return [howLong, when].join(' · ');
 }
 

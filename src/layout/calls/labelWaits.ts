@@ -1,5 +1,6 @@
 // Names the waits of a tile that have room for a label: what was awaited, and for how long.
 
+import { waitLength } from '../../analysis/selfTime.ts';
 import type { WaitIndex } from '../../model/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/taskHistory.ts';
@@ -34,7 +35,8 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   if (source === null || ns < minNs || waitReasons[waits.reason[wait]] !== 'await') return [];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
   const target = awaitedCall(trace, wait) ?? shortLocation(source);
-  return [`await ${target}  ${formatDuration(ns)}`, `await ${target}`, formatDuration(ns)];
+  const duration = formatDuration(waitLength(trace, wait));
+  return [`await ${target}  ${duration}`, `await ${target}`, duration];
 }
 
 /** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */

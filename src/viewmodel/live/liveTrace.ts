@@ -3,6 +3,7 @@
 import type { Present, RunManifest } from '../../model/launch.ts';
 import type { RecordedRun } from '../../model/recordedRun.ts';
 import type { Frame } from '../../model/segment.ts';
+import { createCostEstimate } from '../../protocol/analysisPause.ts';
 import { forwardSource } from '../../protocol/forward.ts';
 import type { LiveSource, TraceChange } from '../../protocol/liveSource.ts';
 import { latestTime } from '../../replay/assembleMetadata.ts';
@@ -30,6 +31,7 @@ export class LiveTrace {
   /** Indexes depend on the order in which frames arrive, so no other reader of the run has the same. */
   #origin: TraceOrigin = { numbering: `live ${Math.random()}`, isPartial: false, damage: null };
   #manifest: RunManifest;
+  readonly #costOf = createCostEstimate();
   #live = true;
   #generation = 0;
   #replayedGeneration = -1;
@@ -140,7 +142,7 @@ export class LiveTrace {
     const trace = new OpenTrace(this.#builder.snapshot('growing', manifest, mayReuse), this.#origin, this.#snapshot?.trace);
     // Views need the new tables even if no further records arrive.
     if (mayReuse) this.#notifier.notifyAfter(this.#reuseUntilMs - startMs, () => this.#registerChange());
-    else this.#reuseUntilMs = startMs + (this.#timing.nowMs() - startMs) / maxShare;
+    else this.#reuseUntilMs = startMs + this.#costOf(this.#timing.nowMs() - startMs) / maxShare;
     return trace;
   }
 

@@ -83,6 +83,8 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
 function describeProgress(trace: Trace): string {
   const tests = countActivities(trace, 'test', ['succeeded', 'failed']);
   const work = tests > 0 ? translateCount(tests, 'test', 'tests') : countRequests(trace);
+  const failed = describeFailedRequests(trace, minFailedShare);
+  if (tests === 0 && failed !== null) return failed;
   if (work === null) return t('The run so far');
   return describeCountedTime(trace, tests > 0 ? 'test' : 'request') === null ? t('{0} so far', work) : t('At least {0} so far', work);
 }

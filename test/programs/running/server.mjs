@@ -9,7 +9,7 @@ async function consume() {
   for (;;) await sleep(await take());
 }
 const keep = (req, res) => kept.push(res);
-const forget = (req, res) => res.setHeader('Allow', 'GET');
+const forget = { get: (handler) => handler }.get((q, s) => s.setHeader('Allow', 'GET'));
 async function route(request, answer) {
   if (request.url === '/event') await once(news, 'item');
   else if (request.url === '/promise') await new Promise((resolve) => kept.push(resolve));

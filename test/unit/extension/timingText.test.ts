@@ -11,8 +11,8 @@ A: spawn(B) spawn(C) enter(f)  await(f)  resume(f) exit(f)
 B:                   enter(f)  await(f)                      resume(f)           exit(f)
 C:                   enter(f)  await(f)`);
   expect(siteTimings(trace).map(timingText)).toEqual([
-    '2× waited 10.0 µs (max 30.0 µs) · 1 still waiting',
-    '3 calls · ran 20.0 µs (max 30.0 µs) · waited 10.0 µs (max 30.0 µs) · 1 still waiting',
+    '2× waited 10.0 µs and 30.0 µs · 1 still waiting',
+    '3 calls · ran 20.0 µs and 30.0 µs · waited 10.0 µs and 30.0 µs · 1 still waiting',
   ]);
 });
 

@@ -20,6 +20,10 @@ export function waitingSection(waits: readonly LongWait[], actions: StoryActions
 
 function waitItem({ message, location, evidence }: LongWait, { select, reveal }: StoryActions): HTMLElement {
   const attributes = { class: 'link', 'data-key': `waiting ${evidence.kind} ${evidence.index}` };
-  const text = button(attributes, () => select(evidence), ...withDurations(translateText(message), 'b'));
-  return element('p', { class: 'waiting' }, text, ' ', location && sourceLink(location, reveal, shortLocation(location)));
+  const [text, place] = [translateText(message), location && shortLocation(location)];
+  const link = location && sourceLink(location, reveal, place!);
+  const selecting = (part: string): Child => button(attributes, () => select(evidence), ...withDurations(part, 'b'));
+  const at = place === null ? -1 : text.indexOf(place);
+  const parts = at < 0 ? [selecting(text), ' ', link] : [selecting(text.slice(0, at).trimEnd()), ' ', link, text.slice(at + place!.length)];
+  return element('p', { class: 'waiting' }, ...parts);
 }

@@ -134,8 +134,9 @@ describe('LiveTrace', () => {
     source.onChange(({ generation }) => generations.push(generation));
     const frames = framesOf({ pid: 1 }, [{ kind: 23, passed: 5, a: 0, b: 0 }], [1]);
     let taken = 0;
-    for (const frame of frames) {
-      live.push('one', [frame]);
+    // The cost of an update is known after two of them.
+    for (const frame of [[], ...frames.map((each) => [each])]) {
+      live.push('one', frame);
       taken = await source.advance();
       await source.overview();
     }

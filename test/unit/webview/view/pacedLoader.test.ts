@@ -36,7 +36,7 @@ it('loads it again after the pause if the trace changed while it was loading', a
   changed(true);
   await vi.advanceTimersByTimeAsync(50);
   changed(true);
-  await vi.advanceTimersByTimeAsync(1000);
+  await vi.advanceTimersByTimeAsync(400);
   expect(load).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(100);
   expect(load).toHaveBeenCalledTimes(2);
