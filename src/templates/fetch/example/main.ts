@@ -8,10 +8,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCounts } from '../src/cli/progress.ts';
 import { fetchAll } from '../src/fetchAll.ts';
+import { fromPattern } from '../src/input/pattern.ts';
 import { outcomes } from '../src/outcomes.ts';
 import { readMachine, sizePools } from '../src/sizing.ts';
 import { Store } from '../src/storage/store.ts';
-import { fromIterable, fromPattern } from '../src/urls.ts';
+import { fromIterable } from '../src/urls.ts';
 import { faults } from '../test/support/origin.ts';
 import type { Origins } from './origins.ts';
 

@@ -5,11 +5,12 @@
 // Each step waits if the next one is full, so memory does not grow with the number of URLs.
 
 import { Engine } from './engine/engine.ts';
+import { feed } from './feed.ts';
 import type { Fetcher, FetcherStatus } from './fetcher.ts';
 import type { Counts } from './outcomes.ts';
 import { type Settings, withDefaults } from './settings.ts';
 import { Batcher } from './storage/batcher.ts';
-import type { DoneBits } from './storage/doneBits.ts';
+import { skipDone } from './storage/resume.ts';
 import { Writer } from './storage/writer.ts';
 import type { Input } from './urls.ts';
 
@@ -23,6 +24,8 @@ export interface Options extends Partial<Settings> {
   readonly out: string;
   /** Whether to fetch URLs again that have failed in earlier runs. */
   readonly retryFailed?: boolean;
+  /** Whether to continue after a crash, although a POST or PATCH can then be executed twice. */
+  readonly resend?: boolean;
   /** Ends the run early. Requests in flight are completed and stored. */
   readonly signal?: AbortSignal;
   /** Receives a function that returns the current status. */
@@ -31,13 +34,22 @@ export interface Options extends Partial<Settings> {
 }
 
 /**
- * Stores exactly one result for each URL of the input, and returns the final status.
- * Rejects if the input can't be read or results can't be stored. What was committed until then stays valid.
+ * Stores exactly one result for each URL of the input, or for each of its pages, and returns the final status.
+ * Rejects if the input can't be read, results can't be stored, or credentials have expired. What was committed stays valid.
  */
 export async function fetchAll(input: Input, options: Options): Promise<Status> {
-  const { out, retryFailed = false, signal, onStart, createFetcher = (...args) => new Engine(...args), ...chosen } = options;
-  const settings = withDefaults(chosen);
-  const { writer, done } = await Writer.open(out, retryFailed);
+  const {
+    out,
+    retryFailed = false,
+    resend = false,
+    signal,
+    onStart,
+    createFetcher = (...args) => new Engine(...args),
+    ...chosen
+  } = options;
+  const checked = withDefaults(chosen);
+  const writer = await Writer.open(out, retryFailed);
+  const settings = { ...checked, runId: writer.saved.runId };
   const ended = Promise.withResolvers<void>();
   const stop = () => ended.resolve();
   try {
@@ -47,28 +59,16 @@ export async function fetchAll(input: Input, options: Options): Promise<Status> 
     try {
       onStart?.(status);
       signal?.addEventListener('abort', stop);
-      if (!signal?.aborted) await Promise.race([feed(input, done, fetcher, results, ended.reject), ended.promise]);
+      const ranges = skipDone(input.ranges, writer, settings, resend);
+      if (!signal?.aborted) await Promise.race([feed(ranges, fetcher, results, settings.maxSetAside, ended.reject), ended.promise]);
     } finally {
       await fetcher.close();
       await results.flush();
+      if (writer.isUnconfirmed) await writer.setUnconfirmed(undefined);
     }
     return status();
   } finally {
     signal?.removeEventListener('abort', stop);
     await writer.close();
   }
-}
-
-/** There is one promise for each range, and none for a URL: a million pending promises would need most of a gigabyte. */
-async function feed(input: Input, done: DoneBits, fetcher: Fetcher, results: Batcher, fail: (error: unknown) => void): Promise<void> {
-  const running = new Set<Promise<unknown>>();
-  for await (const range of input.ranges) {
-    const remaining = range.filter((entry) => !done.has(entry));
-    while (fetcher.isFull) await results.nextCommit();
-    if (fetcher.isClosed) return;
-    if (remaining.length === 0) continue;
-    const fetching: Promise<unknown> = fetcher.fetchRange(remaining).then(() => running.delete(fetching), fail);
-    running.add(fetching);
-  }
-  await Promise.all(running);
 }

@@ -2,12 +2,22 @@
 
 import type { Range } from './urls.ts';
 
+/** The number of waiting URLs of each origin that has a long pause. */
+export type Paused = Readonly<Record<string, number>>;
+
+/** The URLs of paused origins don't count, up to a limit, so that they don't stop the others. */
+export function hasEnough(unanswered: number, readAhead: number, paused: Paused): boolean {
+  const waiting = Object.values(paused).reduce((total, count) => total + count, 0);
+  return unanswered - Math.min(waiting, 9 * readAhead) >= readAhead;
+}
+
 export interface Fetcher {
   /** Whether enough URLs are waiting. */
   readonly isFull: boolean;
   readonly isClosed: boolean;
   /** Resolves when each URL has a result, or when the fetcher has been closed. */
   fetchRange(range: Range): Promise<void>;
+  paused(): Paused;
   status(): FetcherStatus;
   /** Starts no more requests, and waits for those in flight. */
   close(): Promise<void>;

@@ -11,8 +11,7 @@ async function main(): Promise<number> {
   const { values: flags, positionals } = parseCommandLine();
   const [command, ...words] = positionals;
   if (flags.help) console.log(help);
-  else if (command === 'fetch' && words.length === 1) return fetchCommand(words[0], flags, stopOnSignals(flags));
-  else if (command === 'fetch') throw new Error(`fetch: expected one source, found ${words.length}. A pattern needs quotes. See --help.`);
+  else if (command === 'fetch' && words.length > 0) return fetchCommand(words, flags, stopOnSignals(flags));
   else if (command === 'export' && (words.length === 1 || words.length === 2)) await exportCommand(words[0], words[1], flags);
   else if (command === 'worker' && words.length === 0) await workerCommand(flags, stopOnSignals(flags));
   else throw new Error(help);
@@ -25,7 +24,7 @@ async function exportCommand(database: string, path: string | undefined, { faile
   function* select() {
     for (const batch of Store.readBatches(database)) yield batch.filter(({ outcome }) => !failed || isFailure(outcome));
   }
-  if (path !== undefined) return exportFile(select(), path);
+  if (path !== undefined) return exportFile({ [Symbol.iterator]: select }, path);
   await pipeline(toNdjson(select()), process.stdout).catch((error) => {
     // A reader such as `head` has seen enough.
     if (error.code !== 'EPIPE') throw error;
@@ -35,7 +34,7 @@ async function exportCommand(database: string, path: string | undefined, { faile
 async function workerCommand(flags: Flags, signal: AbortSignal): Promise<void> {
   const { connectRedis } = await import('./scaleout/redis.ts');
   const { work } = await import('./scaleout/worker.ts');
-  const { connections, cache } = withDefaults(readSettings(flags));
+  const { connections, cache, hooks } = withDefaults(await readSettings(flags));
   const redis = await connectRedis(readRedisUrl(flags));
   // A worker that `fetch` has started ends with it.
   if (process.connected === false) return;
@@ -43,7 +42,7 @@ async function workerCommand(flags: Flags, signal: AbortSignal): Promise<void> {
   // Without Redis, there is no place for the results that are in flight.
   signal.addEventListener('abort', () => redis.status !== 'ready' && process.exit());
   if (!flags.quiet) console.error(`Waiting for work from Redis at ${redis.options.host}:${redis.options.port}. Press Ctrl+C to stop.`);
-  await work(redis, { connections, cache }, signal);
+  await work(redis, { connections, cache, hooks }, signal);
 }
 
 /** The first signal drains. The second ends the process at once, which loses no stored result. */

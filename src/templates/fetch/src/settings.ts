@@ -1,6 +1,6 @@
 // The limits of a run, and their defaults.
 
-import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { type IncomingHttpHeaders, validateHeaderName, validateHeaderValue } from 'node:http';
 import { readMachine, sizePools } from './sizing.ts';
 
 export const limits = {
@@ -10,37 +10,70 @@ export const limits = {
   deadlineMs: { initial: 30_000, min: 1, text: 'time for an attempt, from connecting to the last byte' },
   attempts: { initial: 4, min: 1, text: 'attempts for a URL, within a budget of one retry for five URLs' },
   backoffMs: { initial: 500, min: 0, text: 'longest wait before the first retry; doubles each time' },
-  maxPauseMs: { initial: 3_600_000, min: 1, text: 'longest pause that an origin can request with Retry-After' },
+  maxPauseMs: { initial: 3_600_000, min: 1, text: 'longest pause that an origin can request' },
   giveUpMs: { initial: 120_000, min: 0, text: 'time for which an origin may fail before its URLs are skipped' },
   maxRedirects: { initial: 5, min: 0, text: 'redirects for a URL' },
   maxBytes: { initial: 10_000_000, min: 1, text: 'size of a body as it is sent' },
   maxDecodedBytes: { initial: 30_000_000, min: 1, text: 'size of a compressed body after decompression' },
-  readAhead: { initial: 15_000, min: 1, text: 'URLs that wait in memory' },
+  maxUnauthorized: { initial: 10, min: 0, text: 'answers with status 401 in a row that stop the run; 0 means never' },
+  readAhead: { initial: 15_000, min: 1, text: 'URLs that wait in memory, not counting those of paused origins' },
+  maxSetAside: { initial: 10_000_000, min: 0, text: 'URLs of paused origins that wait in a temporary file' },
 };
 
 export type Limit = keyof typeof limits;
 
+export interface Hooks {
+  /** Called after a run of 401s. Returns headers for all further requests to the origin. */
+  refresh?(origin: string): Record<string, string> | Promise<Record<string, string>>;
+  /** Called for each successful response. Returns the URL of the next page, or its URL and body. */
+  nextPage?(page: {
+    url: string;
+    number: number;
+    headers: IncomingHttpHeaders;
+    text: string;
+  }): string | URL | { url?: string; body?: unknown } | null | undefined;
+}
+
 export interface Settings extends Readonly<Record<Limit, number>> {
   /** Not sent after a redirect to another origin. */
   readonly headers: Readonly<Record<string, string>>;
+  /** The names of the response headers to store. */
+  readonly keepHeaders: readonly string[];
   /** Certificates in PEM format to trust, in addition to those of Node.js. */
   readonly ca?: string | undefined;
-  /** An SQLite file that keeps responses with an ETag from run to run. */
+  /** An SQLite file that keeps responses with ETag or Last-Modified from run to run. */
   readonly cache?: string | undefined;
+  /** Whether to follow `Link: <…>; rel="next"`. */
+  readonly followNext?: boolean | undefined;
+  /** Allows to repeat POST and PATCH, and sends a key in this header by which the server recognizes a repetition. */
+  readonly idempotencyHeader?: string | undefined;
+  /** Part of the idempotency keys. `fetchAll` takes it from the file of the results. */
+  readonly runId?: string | undefined;
+  readonly hooks?: Hooks | undefined;
 }
 
-/** Throws if a header is invalid, because it would make every URL fail. */
-export function withDefaults(chosen: Partial<Settings>): Settings {
-  const headers = Object.entries(chosen.headers ?? {}).map(([name, value]) => {
+export const isPaginated = ({ followNext, hooks }: Partial<Settings>): boolean => Boolean(followNext || hooks?.nextPage);
+
+/** Returns them with names in lower case. Throws if one is invalid. */
+export function checkHeaders(headers: Readonly<Record<string, string>>): Record<string, string> {
+  if (typeof headers !== 'object' || headers === null) throw new Error('expected an object with headers');
+  const checked = (headers instanceof Headers ? [...headers] : Object.entries(headers)).map(([name, value]) => {
     validateHeaderName(name);
     validateHeaderValue(name, value);
     if (/^(connection|content-length|expect|keep-alive|transfer-encoding|upgrade)$/i.test(name)) {
       throw new Error(`The header ${name} can't be set. Remove it.`);
     }
-    return [name.toLowerCase(), value];
+    return [name.toLowerCase(), String(value)];
   });
+  return Object.fromEntries(checked);
+}
+
+/** Throws if a header is invalid, because it would make every URL fail. */
+export function withDefaults(chosen: Partial<Settings>): Settings {
+  if (chosen.idempotencyHeader !== undefined) checkHeaders({ [chosen.idempotencyHeader]: '' });
   const numbers = Object.fromEntries(
     Object.entries(limits).map(([name, { initial }]) => [name, chosen[name as Limit] ?? initial]),
   ) as Record<Limit, number>;
-  return { ...chosen, ...numbers, headers: Object.fromEntries(headers) };
+  const keepHeaders = (chosen.keepHeaders ?? []).map((name) => name.toLowerCase());
+  return { ...chosen, ...numbers, headers: checkHeaders(chosen.headers ?? {}), keepHeaders };
 }

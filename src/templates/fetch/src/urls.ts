@@ -1,106 +1,100 @@
-// Reads URLs from a file, a stream or a generator, numbers them, and groups them into ranges.
+// What a run fetches: numbered requests, grouped into ranges.
 
-import { open } from 'node:fs/promises';
+import { hash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
+import { checkHeaders } from './settings.ts';
 
-export interface Entry {
+/** What a generator can yield instead of a URL. A body that is not a string is sent as JSON. */
+export interface Request {
+  readonly url: string;
+  readonly method?: string | undefined;
+  readonly body?: unknown;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  /** Stored with the result, and exported. */
+  readonly columns?: Readonly<Record<string, string>> | undefined;
+}
+
+/** A page after the first. */
+export interface Page {
+  readonly number: number;
+  readonly url: string;
+  /** Replaces the body of the first page. */
+  readonly body?: string | undefined;
+}
+
+/** What a request and its result have in common. */
+export interface Identity {
   /** The position in the input, from 1. */
   readonly line: number;
   readonly url: string;
+  /** Undefined for GET. */
+  readonly method?: string | undefined;
+  /** Of the body of the request. */
+  readonly bodyHash?: string | undefined;
+  readonly page?: Page | undefined;
+  readonly columns?: Request['columns'];
+}
+
+export interface Entry extends Identity {
+  readonly body?: string | undefined;
+  readonly headers?: Request['headers'];
 }
 
 export type Range = readonly Entry[];
 
 export interface Input {
   readonly ranges: AsyncIterable<Range>;
-  /** The number of URLs. Until all have been read, an estimate or undefined. */
-  total(): number | undefined;
+  /** The number of URLs, if it is known. */
+  readonly total?: number | undefined;
 }
 
-const rangeSize = 1000;
-const maxLineLength = 1_000_000;
+export const rangeSize = 1000;
 
-/** Opens `-` (standard input), a URL with `{1..1000}` in it, a module whose default export generates URLs, or a text file. */
-export async function openInput(source: string): Promise<Input> {
-  if (source === '-') return fromStream(process.stdin);
-  if (/^https?:\/\//.test(source)) return fromPattern(source);
-  if (/\.m?[jt]s$/.test(source)) {
-    const { default: generate } = await import(pathToFileURL(source).href);
-    if (typeof generate !== 'function') throw new Error(`${source}: expected a generator function as the default export.`);
-    return fromIterable(await generate());
+export const isUrl = (text: string): boolean => /^https?:\/\//i.test(text);
+
+/** Whether sending the request twice has the same effect as sending it once. */
+export const isIdempotent = ({ method }: Identity): boolean => method === undefined || /^(HEAD|PUT|DELETE|OPTIONS|QUERY)$/.test(method);
+
+/** Throws if no server could accept the request. */
+export function toEntry(line: number, request: string | Request): Entry {
+  if (typeof request === 'string') return { line, url: request.trim() };
+  if (request instanceof URL) return { line, url: request.href };
+  if (typeof request?.url !== 'string') throw new Error('expected a URL, or an object with a url.');
+  const { url, columns, body: content, method: name = 'GET', headers: given } = request;
+  const method = name.toUpperCase();
+  if (!/^[A-Z-]+$/.test(method) || method === 'CONNECT') throw new Error(`expected a method such as POST, found "${name}".`);
+  if (content instanceof ArrayBuffer || ArrayBuffer.isView(content)) throw new Error('expected text or JSON as the body, found bytes.');
+  const isText = typeof content === 'string' || content instanceof URLSearchParams;
+  const body = isText ? String(content) : content == null ? undefined : JSON.stringify(content);
+  if (body !== undefined && (method === 'GET' || method === 'HEAD')) throw new Error('a body needs a method such as POST.');
+  const [bodyHash, headers] = [body && hash('sha256', body, 'base64url').slice(0, 22), given && checkHeaders(given)];
+  return { line, url: url.trim(), method: method === 'GET' ? undefined : method, bodyHash, body, headers, columns };
+}
+
+/** Skips empty strings and comments. */
+export function fromIterable(requests: Iterable<string | Request> | AsyncIterable<string | Request>, total?: number): Input {
+  let line = 0;
+  function toRange(group: readonly (string | Request)[]): Range {
+    try {
+      return group.map((request) => toEntry(++line, request)).filter(({ url }) => url !== '' && url[0] !== '#');
+    } catch (error) {
+      throw new Error(`Item ${line} of the input: ${(error as Error).message}`);
+    }
   }
-  const file = await open(source).catch(({ code }) => {
-    throw new Error(`Can't read ${source} (${code}). Expected a file with one URL on each line.`);
-  });
-  const stats = await file.stat();
-  if (!stats.isDirectory()) return fromStream(file.createReadStream(), stats.size);
-  await file.close();
-  throw new Error(`${source}: expected a file with one URL on each line, found a folder.`);
-}
-
-export function fromPattern(pattern: string): Input {
-  const [, before, first, last, after] = /^(.*?)\{(\d+)\.\.(\d+)\}(.*)$/.exec(pattern) ?? [];
-  if (first === undefined) return fromIterable([pattern]);
-  const count = Number(last) - Number(first) + 1;
-  if (count < 1 || /\{\d+\.\./.test(after)) throw new Error(`${pattern}: expected one ascending range, such as {1..100}.`);
-  function* generate() {
-    for (let index = 0; index < count; index++) yield before + String(Number(first) + index).padStart(first.length, '0') + after;
-  }
-  return fromIterable(generate(), count);
-}
-
-export function fromIterable(urls: Iterable<string> | AsyncIterable<string>, total?: number): Input {
-  async function* readGroups() {
-    const group: string[] = [];
-    if (Symbol.iterator in urls) {
-      for (const url of urls) if (group.push(String(url)) === rangeSize) yield group.splice(0);
+  async function* readRanges() {
+    const group: (string | Request)[] = [];
+    if (Symbol.iterator in requests) {
+      for (const request of requests) if (group.push(request) === rangeSize) yield toRange(group.splice(0));
     } else {
-      const buffered = Readable.from(urls, { highWaterMark: rangeSize });
+      const buffered = Readable.from(requests, { highWaterMark: rangeSize });
       for await (const first of buffered) {
         // A slow generator does not have to fill a range first.
         await sleep(10);
-        yield [first, ...Array.from({ length: buffered.readableLength }, () => buffered.read())].map(String);
+        yield toRange([first, ...Array.from({ length: Math.min(rangeSize - 1, buffered.readableLength) }, () => buffered.read())]);
       }
     }
-    yield group;
+    yield toRange(group);
   }
-  return numberLines(readGroups(), () => total);
-}
-
-export function fromStream(stream: AsyncIterable<Buffer>, sizeBytes = 0): Input {
-  let readBytes = 0;
-  async function* readLines() {
-    let decoder: InstanceType<typeof TextDecoder> | undefined;
-    let rest = '';
-    for await (const chunk of stream) {
-      // Windows PowerShell writes UTF-16.
-      decoder ??= new TextDecoder(chunk[0] === 0xff && chunk[1] === 0xfe ? 'utf-16le' : 'utf-8');
-      const text = rest + decoder.decode(chunk, { stream: true });
-      if (text.includes('\0') || rest.length > maxLineLength) throw new Error('The input is not text with one URL on each line.');
-      const lines = text.split(/\n|\r(?=[^\r\n])/);
-      rest = lines.pop()!;
-      readBytes += chunk.length;
-      yield lines;
-    }
-    yield [rest];
-  }
-  return numberLines(readLines(), (count) => Math.round((count * sizeBytes) / readBytes) || undefined);
-}
-
-/** Skips empty lines and comments. */
-function numberLines(groups: AsyncIterable<string[]>, estimate: (count: number) => number | undefined): Input {
-  let line = 0;
-  let count = 0;
-  let isComplete = false;
-  async function* readRanges() {
-    for await (const group of groups) {
-      const entries = group.map((text) => ({ line: ++line, url: text.trim() })).filter(({ url }) => url !== '' && url[0] !== '#');
-      count += entries.length;
-      for (let start = 0; start < entries.length; start += rangeSize) yield entries.slice(start, start + rangeSize);
-    }
-    isComplete = true;
-  }
-  return { ranges: readRanges(), total: () => (isComplete ? count : estimate(count)) };
+  return { ranges: readRanges(), total };
 }

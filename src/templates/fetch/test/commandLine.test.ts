@@ -5,8 +5,9 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { serveMetrics } from '../src/cli/metrics.ts';
 import { formatProgress } from '../src/cli/progress.ts';
+import { openInput } from '../src/input/open.ts';
 import { readMachine, sizePools } from '../src/sizing.ts';
-import { fromIterable, openInput } from '../src/urls.ts';
+import { fromIterable } from '../src/urls.ts';
 import { serve, startCommand, temporaryFile } from './support/runs.ts';
 
 const status = { counts: { ok: 4990, timeout: 7, dns: 3 }, requests: 5100, inFlight: 64, notice: undefined };
@@ -18,7 +19,7 @@ async function read(source: string): Promise<string[]> {
 }
 
 test('URLs come from a file, a pattern or a generator, and keep their line numbers', async () => {
-  assert.deepEqual(await read(temporaryFile('.txt', '\ufeffa\r\n\r\n# comment\r\nb')), ['1 a', '4 b']);
+  assert.deepEqual(await read(temporaryFile('.txt', '\ufeffhttp://a\r\n\r\n# comment\r\nb')), ['1 http://a', '4 b']);
   assert.deepEqual(await read('https://a/{09..10}'), ['1 https://a/09', '2 https://a/10']);
   assert.deepEqual(await read(temporaryFile('.mjs', 'export default async function* () { yield "a"; yield "b"; }')), ['1 a', '2 b']);
 });

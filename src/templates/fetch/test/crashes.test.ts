@@ -1,25 +1,73 @@
-// However a run ends, the next one completes it. KILLS=100 makes the first test longer.
+// However a run ends, the next one completes it. KILLS=100 makes the first two tests longer.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { delayed } from './support/origin.ts';
-import { assertEachOnce, commandLine, readResults, serve, startCommand, startProcess, temporaryFile, until } from './support/runs.ts';
+import { delayed, echo, paged } from './support/origin.ts';
+import {
+  assertEachOnce,
+  assertEachPageOnce,
+  commandLine,
+  readResults,
+  serve,
+  startCommand,
+  startProcess,
+  temporaryFile,
+  until,
+} from './support/runs.ts';
 
 const needsUnix = { skip: process.platform === 'win32' };
 
-test('a run that is killed at random loses no URL and stores none twice', async (context) => {
-  const kills = Number(process.env.KILLS ?? 4);
-  const [origin, out, count] = [await serve(), temporaryFile('.db'), kills * 1000];
-  const args = ['fetch', `${origin.url}/{1..${count}}`, '--out', out];
-  for (let round = 0; round < kills; round++) {
-    const killAt = origin.requests + 1 + Math.random() * 800;
-    const run = startCommand(...args, '--rate', '1500');
-    await until(() => origin.requests >= killAt || run.child.exitCode !== null);
-    assert.equal((await run.stop('SIGKILL')).code, null);
+for (const pages of [1, 25]) {
+  test(`a run that is killed at random loses no ${pages === 1 ? 'URL' : 'page'} and stores none twice`, async (context) => {
+    const kills = Number(process.env.KILLS ?? 4);
+    const [origin, out, count] = [await serve(paged(pages)), temporaryFile('.db'), (kills * 1000) / pages];
+    const args = ['fetch', `${origin.url}/{1..${count}}`, '--out', out, ...(pages > 1 ? ['--follow-next'] : [])];
+    for (let round = 0; round < kills; round++) {
+      const killAt = origin.requests + 1 + Math.random() * 800;
+      const run = startCommand(...args, '--rate', '1500');
+      await until(() => origin.requests >= killAt || run.child.exitCode !== null);
+      assert.equal((await run.stop('SIGKILL')).code, null);
+    }
+    const [stored, requests] = [readResults(out).length, origin.requests];
+    context.diagnostic(`${stored} results were stored by runs that were killed`);
+    assert.equal((await startCommand(...args).exited).code, 0);
+    assertEachPageOnce(out, count, pages);
+    assert.equal(origin.requests - requests, count * pages - stored, 'nothing that was stored is requested again');
+  });
+}
+
+test('after a crash, a POST is sent again only with its key or with permission', async () => {
+  let isAnswering = false;
+  const origin = await serve((request, response) => isAnswering && echo(request, response));
+  async function crash(...options: string[]): Promise<string[]> {
+    const [args, before] = [['fetch', `${origin.url}/1`, '--method=POST', '--out', temporaryFile('.db')], origin.requests];
+    const run = startCommand(...args, ...options);
+    await until(() => origin.requests > before);
+    await run.stop('SIGKILL');
+    return args;
   }
-  context.diagnostic(`${readResults(out).length} results were stored by runs that were killed`);
-  assert.equal((await startCommand(...args).exited).code, 0);
-  assertEachOnce(out, count);
+  const key = '--idempotency-header=Idempotency-Key';
+  const [bare, keyed] = [await crash(), await crash(key)];
+  isAnswering = true;
+  for (const args of [bare, [...bare, key], keyed])
+    assert.match((await startCommand(...args).exited).stderr, /may have been executed .* --resend/);
+  assert.equal(origin.requests, 2);
+  for (const args of [
+    [...bare, '--resend'],
+    [...keyed, key],
+  ])
+    assert.match((await startCommand(...args).exited).stderr, /has 1 results/);
+});
+
+test('after a stop, a run with POST continues without permission', needsUnix, async () => {
+  const [origin, out] = [await serve(delayed(20)), temporaryFile('.db')];
+  const args = ['fetch', `${origin.url}/{1..200}`, '--method=POST', '--out', out];
+  const run = startCommand(...args, '--rate=10');
+  await until(() => origin.requests > 2);
+  await run.stop('SIGTERM');
+  await startCommand(...args).exited;
+  assertEachOnce(out, 200);
+  assert.equal(origin.requests, 200);
 });
 
 test('SIGTERM stores the answer to every request that was sent', needsUnix, async () => {

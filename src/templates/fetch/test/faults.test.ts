@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
-import { Get } from '../src/engine/get.ts';
+import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
+import { Exchange } from '../src/engine/exchange.ts';
 import type { Outcome } from '../src/outcomes.ts';
 import { withDefaults } from '../src/settings.ts';
 import { createCertificate } from './support/certificate.ts';
@@ -81,9 +81,26 @@ test('compressed bodies are stored as the content that they stand for', async ()
   );
 });
 
+test('deflate with and without its header, and two encodings in a row, are read', async () => {
+  const sent = [
+    ['deflate', deflateSync('text')],
+    ['deflate', deflateRawSync('text')],
+    ['gzip, br', brotliCompressSync(gzipSync('text'))],
+  ] as const;
+  const { url } = await serve((request, response) => {
+    const [encoding, body] = sent[Number(request.url!.slice(1))];
+    response.writeHead(200, { 'content-encoding': encoding }).end(body);
+  });
+  const { results } = await fetchUrls(sent.map((_, index) => `${url}/${index}`));
+  assert.deepEqual(
+    results.map(({ body }) => String(body)),
+    ['text', 'text', 'text'],
+  );
+});
+
 test('a body in many pieces is complete, and holds on to none of their buffers', () => {
   let body = '';
-  const request = new Get(undefined as never, withDefaults({}), (answer) => (body = String(answer.body)));
+  const request = new Exchange(undefined as never, withDefaults({}), (answer) => (body = String(answer.body)));
   request.onResponseStart(undefined, 200, {});
   request.onResponseData(undefined, Buffer.from('a'));
   const reused = Buffer.alloc(1);

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Ceiling } from '../src/engine/ceiling.ts';
 import { Concurrency } from '../src/engine/concurrency.ts';
 import { Connections, handshakesPerTick } from '../src/engine/connections.ts';
 import { Pace } from '../src/engine/pace.ts';
@@ -70,6 +71,50 @@ test('concurrency climbs while requests succeed, tolerates single failures, and 
   }
   assert.deepEqual([limitAfter(Infinity), limitAfter(50), limitAfter(1)], [64, 64, 1]);
   assert.ok(limitAfter(5) > 20, 'failures that continue with one connection are not overload');
+});
+
+for (const status of [429, 503]) {
+  test(`an origin that answers ${status} above 10 requests at a time is kept busy`, async () => {
+    let [active, busyMs] = [0, 0];
+    const origin = await serve((request, response) => {
+      if (active === 10) return response.writeHead(status).end();
+      const startMs = performance.now();
+      active++;
+      return setTimeout(() => {
+        [active, busyMs] = [active - 1, busyMs + performance.now() - startMs];
+        echo(request, response);
+      }, 200);
+    });
+    const startMs = performance.now();
+    const { out } = await fetchUrls(urlsOf(origin, 400), { backoffMs: 500 });
+    const share = busyMs / 10 / (performance.now() - startMs);
+    assertEachOnce(out, 400);
+    assert.ok(share > 0.65 && origin.requests < 450, `${share} of its capacity, ${origin.requests} requests`);
+  });
+}
+
+test('refusals that continue with fewer requests in flight are not blamed on their number', () => {
+  const ceiling = new Ceiling();
+  assert.deepEqual(
+    [20, 19, 18].map((inFlight, index) => ceiling.explains(inFlight, 10 * index, 10 * index + 5, 0)),
+    [true, true, false],
+  );
+  assert.equal(ceiling.limitAt(30), Infinity);
+});
+
+test('a paused origin with more URLs than fit into memory does not stop the others, and loses none', async () => {
+  const healthy = await serve();
+  let isFirst = true;
+  const paused = await serve((request, response) => {
+    const [status, seconds] = isFirst ? [429, 5] : [200, 0];
+    isFirst = false;
+    response.writeHead(status, { 'retry-after': seconds }).end(request.url);
+  });
+  const urls = [...urlsOf(paused, 5000), `${healthy.url}/5001`];
+  const running = fetchUrls(urls, { readAhead: 1000 });
+  await until(() => healthy.requests === 1);
+  assert.ok(paused.requests < 100, `${paused.requests} requests`);
+  assertEachOnce((await running).out, 5001);
 });
 
 test('connections are reused, and limited for each origin', async () => {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { asyncBufferFromFile, parquetReadObjects } from 'hyparquet';
+import { bodyText } from '../src/charsets.ts';
 import { encodeBatch } from '../src/storage/batch.ts';
 import { exportFile } from '../src/storage/export.ts';
 import { Store } from '../src/storage/store.ts';
@@ -39,6 +40,38 @@ test('retryFailed replaces the failures, and keeps the rest', async () => {
   assertEachOnce(out, 10);
 });
 
+test('retryFailed with a wrong input keeps the failures', async () => {
+  const { out, results } = await fetchUrls(['a', 'b']);
+  await assert.rejects(fetchUrls(['c', 'b'], { out, retryFailed: true }), /Line 1 of the input was another URL/);
+  assert.deepEqual((await fetchUrls([], { out, retryFailed: true })).results, results);
+});
+
+test('a run refuses to resume with another body', async () => {
+  const { out } = await fetchUrls([{ url: 'a', method: 'PUT', body: '1' }]);
+  await assert.rejects(fetchUrls([{ url: 'a', method: 'PUT', body: '2' }], { out }), /Line 1 of the input/);
+});
+
+test('text is decoded by its charset', () => {
+  const bodies = [
+    ['text/plain; charset=ISO-8859-1', Buffer.from('caf\xe9\x80', 'latin1')],
+    ['text/plain;charset="utf-16le"', Buffer.from('café€', 'utf16le')],
+    ['application/json', Buffer.from('\ufeffcafé€')],
+    ['text/html', Buffer.from('<meta charset=iso-8859-15>caf\xe9\xa4', 'latin1')],
+    ['text/plain; charset=unknown', Buffer.from('café€')],
+  ] as const;
+  for (const [contentType, body] of bodies) assert.match(bodyText({ contentType, body })!, /(^|>)café€$/);
+});
+
+test('CSV has the kept columns and headers, and no formula', async () => {
+  const { url } = await serve((_, response) => response.writeHead(200, { etag: '@x' }).end('=1+1\n"2"'));
+  const { results } = await fetchUrls([{ url, columns: { id: '-5', name: '+cmd' } }], { keepHeaders: ['etag'] });
+  const path = temporaryFile('.CSV');
+  await exportFile([results], path);
+  const [names, row] = readFileSync(path, 'utf8').split('\r\n');
+  assert.match(names, /^\ufeff"line","url",.*,"columns.id","columns.name","headers.etag","body","bodyBase64"$/);
+  assert.ok(row.endsWith(`,"-5","'+cmd","'@x","'=1+1\n""2""",`), row);
+});
+
 test('a file with other content is refused, and stays unchanged', async () => {
   const out = temporaryFile('.txt', 'my notes');
   await assert.rejects(fetchUrls([], { out }), /Can't open/);
@@ -67,7 +100,8 @@ test('the cache revalidates with the ETag, and notices a change', async () => {
   const fetchAgain = async () => (await fetchUrls([url], { cache })).results.map(({ outcome, body }) => `${outcome} ${body}`).join();
   assert.equal(await fetchAgain(), 'ok "first"');
   assert.equal(await fetchAgain(), 'unchanged "first"');
-  assert.deepEqual((await fetchUrls([url], { cache, headers: { authorization: 'another user' } })).counts, { ok: 1 });
+  assert.deepEqual((await fetchUrls([url], { cache, headers: { 'accept-language': 'pt' } })).counts, { ok: 1 });
+  assert.deepEqual((await fetchUrls([url], { cache, headers: { authorization: 'a new token' } })).counts, { unchanged: 1 });
   etag = '"second"';
   assert.equal(await fetchAgain(), 'ok "second"');
 });
@@ -75,7 +109,7 @@ test('the cache revalidates with the ETag, and notices a change', async () => {
 test('exports contain text, binary bodies and failures', async () => {
   const { url } = await serve((request, response) => response.end(request.url === '/text' ? 'é' : Buffer.from([255, 0])));
   const { results } = await fetchUrls([`${url}/text`, `${url}/binary`, 'nonsense']);
-  const [ndjson, parquet] = [temporaryFile('.ndjson'), temporaryFile('.parquet')];
+  const [ndjson, parquet] = [temporaryFile('.jsonl'), temporaryFile('.parquet')];
   await Promise.all([exportFile([results], ndjson), exportFile([results], parquet)]);
   const lines = readFileSync(ndjson, 'utf8').trimEnd().split('\n');
   assert.partialDeepStrictEqual(

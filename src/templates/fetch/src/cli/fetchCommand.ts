@@ -1,17 +1,20 @@
 // The command `fetch`: a run with its progress, its metrics and its summary.
 
 import { fetchAll, type Options, type Status } from '../fetchAll.ts';
+import { openInput } from '../input/open.ts';
 import { isFailure, ranked, sum } from '../outcomes.ts';
+import { isPaginated } from '../settings.ts';
 import { readMachine, sizePools } from '../sizing.ts';
-import { type Input, openInput } from '../urls.ts';
+import type { Input } from '../urls.ts';
 import { serveMetrics } from './metrics.ts';
-import { type Flags, readNumber, readRedisUrl, readSettings } from './options.ts';
+import { type Flags, readInputOptions, readNumber, readRedisUrl, readSettings } from './options.ts';
 import { formatCount, formatCounts, formatDuration, showProgress } from './progress.ts';
 
 /** Returns the exit code. */
-export async function fetchCommand(source: string, flags: Flags, signal: AbortSignal): Promise<number> {
-  const settings = readSettings(flags);
-  const input = await openInput(source);
+export async function fetchCommand(sources: readonly string[], flags: Flags, signal: AbortSignal): Promise<number> {
+  const settings = await readSettings(flags);
+  const input = await openInput(sources, readInputOptions(flags));
+  if (!flags.quiet) console.error(input.description);
   let status: (() => Status) | undefined;
   let hideProgress: (() => void) | undefined;
   if (flags.metrics !== undefined) await serveMetrics(flags.metrics, () => status?.());
@@ -22,13 +25,17 @@ export async function fetchCommand(source: string, flags: Flags, signal: AbortSi
     const stored = sum(current().counts);
     console.error(sizePools(readMachine()).reasoning);
     if (stored > 0) console.error(`Resuming: ${flags.out} has ${formatCount(stored)} results.`);
-    hideProgress = showProgress(current, input.total);
+    hideProgress = showProgress(current, isPaginated(settings) ? undefined : input.total);
   }
 
-  const options = { ...settings, out: flags.out, retryFailed: flags['retry-failed'], signal, onStart };
+  const options = { ...settings, out: flags.out, retryFailed: flags['retry-failed'], resend: flags.resend, signal, onStart };
   const usesWorkers = flags.redis !== undefined || flags.workers !== undefined;
   const last = await (usesWorkers ? fetchWithWorkers(input, options, flags) : fetchAll(input, options)).finally(() => hideProgress?.());
+  if (!signal.aborted && sum(last.counts) === (last.counts.badUrl ?? 0))
+    throw new Error('The input has no valid URL with https:// or http://.');
   if (!flags.quiet) console.error(summarize(last, flags.out, signal.aborted));
+  if (!flags.quiet && input.duplicates() > 0)
+    console.error(`Duplicates ${flags.unique ? 'dropped' : 'kept'}: ${formatCount(input.duplicates())}.`);
   return signal.aborted ? 3 : 0;
 }
 
@@ -41,6 +48,7 @@ async function fetchWithWorkers(input: Input, options: Options & { signal: Abort
   const redis = await connectRedis(readRedisUrl(flags));
   const failed = new AbortController();
   const args = (['connections', 'cache'] as const).flatMap((name) => (options[name] === undefined ? [] : `--${name}=${options[name]}`));
+  if (flags.hooks !== undefined) args.push(`--hooks=${flags.hooks}`);
   const stopWorkers = startWorkers(count, readRedisUrl(flags), args, () => failed.abort(new Error('A worker has failed.')));
   try {
     const signal = AbortSignal.any([options.signal, failed.signal]);

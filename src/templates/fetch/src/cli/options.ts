@@ -2,8 +2,10 @@
 
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { type Limit, limits, type Settings } from '../settings.ts';
+import type { InputOptions } from '../input/open.ts';
+import { type Hooks, type Limit, limits, type Settings } from '../settings.ts';
 
 const flagOf = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 /** The longest delay that a timer accepts. */
@@ -11,18 +13,38 @@ const maxNumber = 2 ** 31 - 1;
 
 export const help = `Usage:
   node src/main.ts fetch SOURCE [options]        fetch URLs; the same command resumes after a stop or crash
-  node src/main.ts export DB [FILE] [--failed]   write FILE.ndjson or FILE.parquet, or print NDJSON
-  node src/main.ts worker [--redis URL]          fetch for runs with --redis; accepts --connections and --cache
+  node src/main.ts export DB [FILE] [--failed]   write FILE as .csv, .jsonl, .ndjson or .parquet, or print JSON Lines
+  node src/main.ts worker [--redis URL]          fetch for runs with --redis; accepts --connections, --cache and --hooks
 
-SOURCE is a file with one URL on each line, - for standard input, a pattern such as
-'https://example.com/items/{1..1000000}', or a .ts or .js file whose default export generates URLs.
+SOURCE is one of:
+  a list                   text, CSV, TSV, JSON or JSON Lines, also with gzip; - is standard input
+  a pattern                'https://example.com/items/{1..1000000}', with steps {0..900..100} or lists {a,b}
+  a pattern and a list     'https://example.com/users/{id}' users.csv
+  a .ts or .js file        its default export generates URLs, or objects { url, method, body, headers, columns }
+
+Lists:
+  --column NAME            the column with the URLs, by name or number, if there are several
+  --separator CHARACTER    or tab, space or none, if the content does not show it
+  --encoding NAME          if it is not UTF-8, UTF-16 or Windows-1252
+  --unique                 drop duplicates
+  --keep-columns           store the other columns with the results
+
+Requests:
+  --header 'Name: value'   send this header to every URL of the input; can be repeated
+  --method NAME            instead of GET
+  --body TEXT              JSON or form data; can contain columns such as {id}
+  --requests               take each request from the columns method, body and headers
+  --idempotency-header H   allow to repeat POST and PATCH, with a key in the header H, such as Idempotency-Key
+  --resend                 continue after a crash, although a POST or PATCH without a key can be executed twice
+  --follow-next            fetch the pages that Link headers name
+  --hooks FILE             a module that exports refresh (new credentials), nextPage, or both
+  --keep-header NAME       store this header of each response; can be repeated
 
 Options:
   --out DB                 SQLite file for the results (results.db)
-  --retry-failed           remove the failures from DB, and fetch their URLs again
-  --header 'Name: value'   send this header to every URL of the input; can be repeated
+  --retry-failed           fetch the failures in DB again, and replace them
   --ca FILE                also trust these certificates
-  --cache FILE             keep responses with an ETag; runs with a new --out download only what has changed
+  --cache FILE             keep responses; runs with a new --out download only what has changed
   --metrics [HOST:]PORT    serve /metrics for Prometheus (on 127.0.0.1)
   --redis URL              let workers fetch (REDIS_URL, or redis://127.0.0.1:6379)
   --workers N              start N workers on this machine; needs Redis (with --redis, one for each CPU)
@@ -33,7 +55,7 @@ ${Object.entries(limits)
   .map(([name, { initial, text }]) => `  ${`--${flagOf(name)} N`.padEnd(25)}${text} (${initial})`)
   .join('\n')}
 
-Exit codes: 0 every URL has a result, which can be a failure; 1 error; 3 stopped early.`;
+Exit codes: 0 every URL has a result, which can be a failure; 1 error, or no valid URL; 3 stopped early.`;
 
 export type Flags = ReturnType<typeof parseCommandLine>['values'];
 
@@ -47,6 +69,19 @@ export function parseCommandLine() {
     'retry-failed': flag,
     failed: flag,
     quiet: flag,
+    column: text,
+    separator: text,
+    encoding: text,
+    unique: flag,
+    'keep-columns': flag,
+    method: text,
+    body: text,
+    requests: flag,
+    'idempotency-header': text,
+    resend: flag,
+    'follow-next': flag,
+    hooks: text,
+    'keep-header': { type: 'string', multiple: true },
     ca: text,
     cache: text,
     metrics: text,
@@ -60,13 +95,43 @@ export function parseCommandLine() {
   }
 }
 
-export function readSettings(flags: Flags): Partial<Settings> {
+export function readInputOptions(flags: Flags): InputOptions {
+  const { column, separator, encoding, unique, method, body, requests } = flags;
+  return {
+    column,
+    separator: separator?.replace('\\t', 'tab'),
+    encoding,
+    unique,
+    method,
+    body,
+    requests,
+    keepColumns: flags['keep-columns'],
+  };
+}
+
+export async function readSettings(flags: Flags): Promise<Partial<Settings>> {
   const numbers = (Object.keys(limits) as Limit[]).flatMap((name) => {
     const text = (flags as Record<string, unknown>)[flagOf(name)];
     return typeof text === 'string' ? [[name, readNumber(flagOf(name), text, limits[name].min)]] : [];
   });
   const headers = Object.fromEntries((flags.header ?? []).map(readHeader));
-  return { ...Object.fromEntries(numbers), headers, cache: flags.cache, ca: flags.ca && readCertificates(flags.ca) };
+  return {
+    ...Object.fromEntries(numbers),
+    headers,
+    keepHeaders: (flags['keep-header'] ?? []).flatMap((names) => names.split(/\s*,\s*/)),
+    cache: flags.cache,
+    ca: flags.ca && readCertificates(flags.ca),
+    followNext: flags['follow-next'],
+    idempotencyHeader: flags['idempotency-header'],
+    hooks: flags.hooks === undefined ? undefined : await importHooks(flags.hooks),
+  };
+}
+
+async function importHooks(path: string): Promise<Hooks> {
+  const { refresh, nextPage } = await import(pathToFileURL(path).href);
+  if (typeof (refresh ?? nextPage) !== 'function')
+    throw new Error(`--hooks: expected that ${path} exports a function refresh or nextPage.`);
+  return { refresh, nextPage };
 }
 
 export const readRedisUrl = (flags: Flags): string => flags.redis ?? process.env.REDIS_URL ?? 'redis://127.0.0.1:6379';

@@ -9,7 +9,7 @@ const rateWindowMs = 10_000;
 export const formatCount = (count: number): string => Math.round(count).toLocaleString('en-US');
 
 /** Returns a function that removes the display. */
-export function showProgress(status: () => Status, total: () => number | undefined): () => void {
+export function showProgress(status: () => Status, total: number | undefined): () => void {
   const { stderr } = process;
   const samples = [{ timeMs: performance.now(), done: sum(status().counts) }];
   const clear = () => stderr.isTTY && stderr.write('\r\x1b[J');
@@ -18,7 +18,7 @@ export function showProgress(status: () => Status, total: () => number | undefin
     const current = status();
     const now = { timeMs: performance.now(), done: sum(current.counts) };
     while (samples.length > 1 && now.timeMs - samples[0].timeMs > rateWindowMs) samples.shift();
-    const lines = formatProgress(current, total(), (1000 * (now.done - samples[0].done)) / (now.timeMs - samples[0].timeMs));
+    const lines = formatProgress(current, total, (1000 * (now.done - samples[0].done)) / (now.timeMs - samples[0].timeMs));
     samples.push(now);
     if (!stderr.isTTY) stderr.write(`${lines.join('  ')}\n`);
     // The cursor returns to the start, so the next text replaces this one.

@@ -1,13 +1,31 @@
 // The body of a response: collected and decompressed with bounded memory, and without blocking other requests.
 
 import { promisify } from 'node:util';
-import { brotliDecompress, brotliDecompressSync, gunzip, gunzipSync, inflate, inflateSync } from 'node:zlib';
+import {
+  brotliDecompress,
+  brotliDecompressSync,
+  gunzip,
+  gunzipSync,
+  inflate,
+  inflateRaw,
+  inflateRawSync,
+  inflateSync,
+  zstdDecompress,
+  zstdDecompressSync,
+} from 'node:zlib';
+
+interface Decoder {
+  now(sent: Buffer, options: { maxOutputLength: number }): Buffer;
+  later(sent: Buffer, options: { maxOutputLength: number; chunkSize: number }): Promise<Buffer>;
+}
 
 const gzip = { now: gunzipSync, later: promisify(gunzip) };
-const decoders = new Map([
+const decoders = new Map<string, Decoder>([
   ['gzip', gzip],
   ['x-gzip', gzip],
   ['deflate', { now: inflateSync, later: promisify(inflate) }],
+  ['raw', { now: inflateRawSync, later: promisify(inflateRaw) }],
+  ['zstd', { now: zstdDecompressSync, later: promisify(zstdDecompress) }],
   ['br', { now: brotliDecompressSync, later: promisify(brotliDecompress) }],
 ]);
 const maxBlockingBytes = 256_000;
@@ -35,9 +53,20 @@ export class Body {
 
 let previous: Promise<unknown> = Promise.resolve();
 
-/** Large bodies take turns in the thread pool. Rejects with a RangeError if the result is too large. */
-export async function decompress(sent: Buffer, encoding: string, maxOutputLength: number): Promise<Buffer> {
-  const decoder = decoders.get(encoding);
+/** Undoes a list of encodings, such as "gzip, br". Rejects with a RangeError if the result is too large. */
+export async function decompress(sent: Buffer, encodings: string, maxOutputLength: number): Promise<Buffer> {
+  const names = encodings.match(/[^\s,]+/g)?.filter((name) => name !== 'identity') ?? [];
+  if (names.length > 3) throw new Error('too many encodings');
+  let body = sent;
+  for (const name of names.reverse()) body = await decode(body, name, maxOutputLength);
+  return body;
+}
+
+/** Large bodies take turns in the thread pool. */
+async function decode(sent: Buffer, encoding: string, maxOutputLength: number): Promise<Buffer> {
+  // Some servers send deflate without the header of zlib.
+  const isRaw = encoding === 'deflate' && ((sent[0] & 0x0f) !== 8 || (sent[0] * 256 + sent[1]) % 31 !== 0);
+  const decoder = decoders.get(isRaw ? 'raw' : encoding);
   if (decoder === undefined) throw new Error('unknown encoding');
   try {
     return decoder.now(sent, { maxOutputLength: Math.min(maxOutputLength, maxBlockingBytes) });

@@ -3,7 +3,7 @@
 import { unescape as percentDecode } from 'node:querystring';
 import type { Result } from '../outcomes.ts';
 import type { Entry } from '../urls.ts';
-import type { Answer } from './get.ts';
+import type { Answer } from './exchange.ts';
 
 export class Call {
   readonly entry: Entry;
@@ -15,12 +15,13 @@ export class Call {
   authorization: string | undefined;
   hasLeftOrigin = false;
   attempts = 0;
-  /** Attempts that were answered with 429. */
+  /** Attempts that were refused because of a rate limit or old credentials. */
   refusals = 0;
   redirects = 0;
   /** The part of the deadline that the current attempt has used. Waiting in a queue does not count. */
   spentMs = 0;
   lastFailure: Answer | undefined;
+  earlierPages: Set<string> | undefined;
 
   constructor(entry: Entry, onDone: () => void) {
     this.entry = entry;
@@ -29,6 +30,21 @@ export class Call {
 
   get target(): string {
     return this.origin + this.path;
+  }
+
+  get body(): string | undefined {
+    return this.entry.page?.body ?? this.entry.body;
+  }
+
+  /** Begins an attempt at the original URL, because the target of a redirect can be valid only once. Returns false if it is invalid. */
+  start(): boolean {
+    const { url, page } = this.entry;
+    this.origin = '';
+    this.authorization = undefined;
+    this.hasLeftOrigin = false;
+    this.redirects = this.spentMs = 0;
+    // The parser would drop these characters, and so request another URL.
+    return !/[\t\n\r]/.test(url) && this.moveTo(url) && (page === undefined || this.moveTo(page.url));
   }
 
   /** Sets the target, relative to the current one. Returns false if it is not an HTTP or HTTPS URL. */
@@ -44,10 +60,16 @@ export class Call {
     return true;
   }
 
-  toResult({ outcome, status, error, contentType, body }: Answer): Result {
-    const { line, url } = this.entry;
+  toResult(answer: Answer, keepHeaders: readonly string[], next: Result['next']): Result {
+    const { outcome, status, error, contentType, body } = answer;
+    const { line, url, method, bodyHash, page, columns } = this.entry;
     const redirectedTo = this.redirects > 0 ? this.target : null;
     const durationMs = Math.round(this.spentMs);
-    return { line, url, outcome, status, error, redirectedTo, attempts: this.attempts, durationMs, contentType, body };
+    const result = { line, url, outcome, status, error, redirectedTo, attempts: this.attempts, durationMs, contentType, body };
+    if ((method ?? page ?? columns ?? next ?? keepHeaders[0]) === undefined) return result;
+    const kept = keepHeaders.flatMap((name) =>
+      answer.headers[name] === undefined ? [] : [[name, [answer.headers[name]].flat().join(', ')]],
+    );
+    return { ...result, method, bodyHash, page, next, columns, headers: kept.length > 0 ? Object.fromEntries(kept) : undefined };
   }
 }

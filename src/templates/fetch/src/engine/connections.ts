@@ -2,8 +2,9 @@
 
 import type { Socket } from 'node:net';
 import { createSecureContext, getCACertificates } from 'node:tls';
-import { buildConnector, Client } from 'undici';
+import { buildConnector, Client, type Dispatcher } from 'undici';
 import type { Settings } from '../settings.ts';
+import { findProxy } from './proxy.ts';
 
 /** A TLS handshake takes as much CPU time as 20 requests. A thousand at once would block the thread, and time out together. */
 export const handshakesPerTick = 10;
@@ -11,17 +12,17 @@ const tickMs = 20;
 
 export class Connection {
   readonly origin: string;
-  readonly client: Client;
+  readonly client: Dispatcher;
   isBroken = false;
   #socket: Socket | undefined;
 
-  constructor(origin: string, connector: buildConnector.connector) {
+  constructor(origin: string, connector: buildConnector.connector, proxy: Dispatcher | undefined) {
     this.origin = origin;
     // The socket is kept, because `client.destroy` does not close one that is still connecting.
     const connect: buildConnector.connector = (options, callback) => {
       this.#socket = connector(options, callback) as unknown as Socket;
     };
-    this.client = new Client(origin, { connect, headersTimeout: 0, bodyTimeout: 0 });
+    this.client = proxy ?? new Client(origin, { connect, headersTimeout: 0, bodyTimeout: 0 });
   }
 
   /** Later, because undici may be in the middle of parsing a response. */
@@ -36,6 +37,7 @@ export class Connection {
 export class Connections {
   readonly #max: number;
   readonly #connector: buildConnector.connector;
+  readonly #createProxy: (() => Dispatcher) | undefined;
   /** By origin. No list is empty, and the oldest is first. */
   readonly #idle = new Map<string, Connection[]>();
   readonly #waiting = new Set<() => void>();
@@ -47,6 +49,7 @@ export class Connections {
     this.#max = connections;
     const secureContext = createSecureContext(ca === undefined ? {} : { ca: [...getCACertificates(), ca] });
     this.#connector = buildConnector({ secureContext, allowH2: false, timeout: 0 });
+    this.#createProxy = findProxy(secureContext);
   }
 
   /** Returns a connection, or calls `wake` when it is time to ask again. Fewer than the maximum must be in use. */
@@ -60,7 +63,7 @@ export class Connections {
     if (this.#open >= this.#max) this.#discard(this.#takeIdle(this.#idle.keys().next().value!));
     this.#handshakes++;
     this.#open++;
-    return new Connection(origin, this.#connector);
+    return new Connection(origin, this.#connector, this.#createProxy?.());
   }
 
   release(connection: Connection): void {

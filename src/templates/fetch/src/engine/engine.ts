@@ -1,23 +1,26 @@
-// Fetches ranges of URLs in one thread, and decides what follows from each answer: a result, a redirect or a retry.
+// Fetches ranges of URLs in one thread, and decides what follows from each answer: a result, a redirect, a retry or a next page.
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Fetcher, FetcherStatus } from '../fetcher.ts';
+import { type Fetcher, type FetcherStatus, hasEnough, type Paused } from '../fetcher.ts';
 import { measure } from '../marks.ts';
-import { outcomes } from '../outcomes.ts';
-import type { Settings } from '../settings.ts';
+import { isFailure, outcomes } from '../outcomes.ts';
+import { isPaginated, type Settings } from '../settings.ts';
 import type { Batcher } from '../storage/batcher.ts';
-import type { Range } from '../urls.ts';
-import { Cache, cacheKey } from './cache.ts';
+import { isIdempotent, type Page, type Range } from '../urls.ts';
+import { Cache, cacheKey, conditionFor } from './cache.ts';
 import { Call } from './call.ts';
 import type { Connection } from './connections.ts';
-import { type Answer, defaultHeaders, failure, Get, header } from './get.ts';
+import { Credentials } from './credentials.ts';
+import { type Answer, Exchange, failure } from './exchange.ts';
+import { header, planHeaders } from './headers.ts';
 import type { CreatePace, Origin } from './origin.ts';
 import { Pace } from './pace.ts';
-import { backoffMs } from './retry.ts';
+import { findNextPage } from './pages.ts';
+import { isRedirect, redirect } from './redirects.ts';
+import { backoffMs, retryAfterMs } from './retry.ts';
 import { Scheduler } from './scheduler.ts';
 
-const redirectStatuses = new Set<number | null>([301, 302, 303, 307, 308]);
 const maxRefusals = 10;
 
 export class Engine implements Fetcher {
@@ -25,18 +28,32 @@ export class Engine implements Fetcher {
   readonly #results: Batcher;
   readonly #scheduler: Scheduler;
   readonly #cache: Cache | undefined;
-  readonly #headers: Record<string, string>;
+  readonly #headersOf: ReturnType<typeof planHeaders>;
+  readonly #credentials: Credentials;
   readonly #ranges = new Set<PromiseWithResolvers<void>>();
   readonly #closing = new AbortController();
+  #error: Error | undefined;
   unanswered = 0;
 
   constructor(settings: Settings, results: Batcher, createPace: CreatePace = () => new Pace(settings.rate)) {
     this.#settings = settings;
     this.#results = results;
-    this.#cache = settings.cache === undefined ? undefined : new Cache(settings.cache);
-    this.#headers = { ...defaultHeaders, ...settings.headers };
+    this.#cache =
+      settings.cache === undefined ? undefined : new Cache(settings.cache, isPaginated(settings) || settings.keepHeaders.length > 0);
+    this.#headersOf = planHeaders(settings);
+    this.#credentials = new Credentials(settings, {
+      finish: (call, answer) => this.#finish(call, answer),
+      repeat: (call) => {
+        call.refusals++;
+        this.#start(call);
+      },
+      fail: (error) => {
+        this.#error ??= error;
+        for (const range of this.#ranges) range.reject(error);
+      },
+    });
     this.#scheduler = new Scheduler(settings, createPace, {
-      canSend: () => !this.isClosed && !results.isFull,
+      canSend: () => !this.isClosed && !results.isFull && this.#error === undefined,
       send: this.#send.bind(this),
     });
     results.onCommit = () => this.#scheduler.startRequests();
@@ -44,7 +61,7 @@ export class Engine implements Fetcher {
   }
 
   get isFull(): boolean {
-    return !this.isClosed && (this.unanswered >= this.#settings.readAhead || this.#results.isFull);
+    return !this.isClosed && (hasEnough(this.unanswered, this.#settings.readAhead, this.paused()) || this.#results.isFull);
   }
 
   get isClosed(): boolean {
@@ -52,11 +69,16 @@ export class Engine implements Fetcher {
   }
 
   async fetchRange(range: Range): Promise<void> {
+    if (this.#error) throw this.#error;
     const done = Promise.withResolvers<void>();
     this.#ranges.add(done);
     this.#enqueue(range, done.resolve);
     await done.promise;
     this.#ranges.delete(done);
+  }
+
+  paused(): Paused {
+    return this.#scheduler.paused();
   }
 
   status(): FetcherStatus {
@@ -74,53 +96,51 @@ export class Engine implements Fetcher {
     let remaining = range.length;
     const onDone = () => --remaining === 0 && onAllDone();
     this.unanswered += range.length;
-    for (const entry of range) {
-      const call = new Call(entry, onDone);
-      if (call.moveTo(entry.url)) this.#scheduler.add(call);
-      else this.#finish(call, failure('badUrl', 'expected a URL that starts with https:// or http://'));
-    }
+    for (const entry of range) this.#start(new Call(entry, onDone));
     this.#scheduler.startRequests();
   }
 
+  #start(call: Call): void {
+    if (call.start()) this.#scheduler.add(call);
+    else this.#finish(call, failure('badUrl', 'expected a valid URL that starts with https:// or http://'));
+  }
+
   #send(call: Call, origin: Origin, connection: Connection, startMs: number): void {
-    const headers = this.#headersOf(call);
-    const key = this.#cache ? cacheKey(call.target, headers) : '';
-    const cached = this.#cache?.get(key);
-    const request = new Get(connection, this.#settings, (answer) => {
+    const headers = this.#headersOf(call, this.#credentials.headersFor(call.origin));
+    const cache = call.entry.method === undefined ? this.#cache : undefined;
+    const key = cache ? cacheKey(call.target, headers) : '';
+    const cached = cache?.get(key);
+    const exchange = new Exchange(connection, this.#settings, (answer) => {
       const nowMs = performance.now();
       call.spentMs += nowMs - startMs;
       origin.record(answer, startMs, nowMs);
-      this.#handle(call, origin, this.#cache?.update(key, cached, answer) ?? answer);
+      if (!this.#credentials.takes(call, origin, answer, startMs))
+        this.#handle(call, origin, cache?.update(key, cached, answer) ?? answer, exchange.isSent);
       if (origin.isDown(startMs)) this.#giveUp(origin, answer);
+      this.#credentials.settle(origin);
       this.#scheduler.release(origin, connection);
     });
-    request.send(call.path, cached ? { ...headers, 'if-none-match': cached.etag } : headers, call.spentMs);
+    exchange.send(call, cached ? { ...headers, ...conditionFor(cached) } : headers);
   }
 
-  /** Any header can be a secret, so a redirect must not carry it to another origin. */
-  #headersOf({ hasLeftOrigin, authorization }: Call): Record<string, string> {
-    if (hasLeftOrigin) return { ...defaultHeaders, 'user-agent': this.#headers['user-agent'] };
-    return authorization === undefined ? this.#headers : { ...this.#headers, authorization };
-  }
-
-  #handle(call: Call, origin: Origin, answer: Answer): void {
-    const last = redirectStatuses.has(answer.status) && answer.error === null ? this.#redirect(call, answer) : answer;
-    if (last === undefined) return;
+  #handle(call: Call, origin: Origin, answer: Answer, isSent: boolean): void {
+    const last = isRedirect(answer) ? redirect(call, answer, this.#settings.maxRedirects) : answer;
+    if (last === undefined) return this.#follow(call, answer);
     call.attempts++;
+    const end = (why: string) => this.#finish(call, { ...last, error: `${last.error ?? `status ${last.status}`}; ${why}` });
+    const isRefused = last.outcome === 'rateLimited';
+    const isHarmless = isRefused || !isSent || isIdempotent(call.entry) || this.#settings.idempotencyHeader !== undefined;
     if (!this.#mayRetry(call, last)) this.#finish(call, last);
-    else if (last.outcome === 'rateLimited' || origin.budget.spend()) void this.#backOff(call, last);
-    else this.#finish(call, { ...last, error: `${last.error ?? `status ${last.status}`}; the retry budget of the origin is used up` });
+    else if (!isHarmless) end('not repeated, because it may have been executed');
+    else if (isRefused || origin.budget.spend()) void this.#backOff(call, last);
+    else end('the retry budget of the origin is used up');
   }
 
-  /** The next request waits in the queue of its own origin, like any other. Returns a failure if there is none. */
-  #redirect(call: Call, { headers, status }: Answer): Answer | undefined {
-    if (call.redirects >= this.#settings.maxRedirects) return failure('tooManyRedirects', `more than ${call.redirects} redirects`, status);
-    // Headers are read as Latin-1, but servers send locations in UTF-8.
-    const location = Buffer.from(header(headers, 'location') ?? '', 'latin1').toString();
-    if (location === '' || !call.moveTo(location)) return failure('badResponse', `redirect to "${location}"`, status);
-    call.redirects++;
-    this.#scheduler.add(call);
-    return undefined;
+  /** The request after a redirect waits in the queue of its own origin, like any other. */
+  #follow(call: Call, { headers }: Answer): void {
+    const waitMs = retryAfterMs(header(headers, 'retry-after'), header(headers, 'date'));
+    if (waitMs === undefined) this.#scheduler.add(call);
+    else void this.#addLater(call, Math.min(waitMs, this.#settings.maxPauseMs));
   }
 
   #mayRetry(call: Call, { outcome }: Answer): boolean {
@@ -131,12 +151,17 @@ export class Engine implements Fetcher {
   /** A URL that waits for its retry holds no connection. */
   async #backOff(call: Call, { outcome, error, status }: Answer): Promise<void> {
     call.lastFailure = failure(outcome, error, status);
-    call.spentMs = 0;
-    const [{ signal }, startMs] = [this.#closing, performance.now()];
-    if (!(await sleep(backoffMs(this.#settings.backoffMs, call.attempts), true, { signal }).catch(() => false))) return;
-    measure('back-off', startMs);
+    call.start();
+    const startMs = performance.now();
+    if (await this.#addLater(call, backoffMs(this.#settings.backoffMs, call.attempts))) measure('back-off', startMs);
+  }
+
+  /** Returns false if the engine was closed meanwhile. */
+  async #addLater(call: Call, waitMs: number): Promise<boolean> {
+    if (!(await sleep(waitMs, true, { signal: this.#closing.signal }).catch(() => false))) return false;
     this.#scheduler.add(call);
     this.#scheduler.startRequests();
+    return true;
   }
 
   /** Otherwise, the URLs of a dead origin would fill the memory that is meant for reading ahead, and stop all others. */
@@ -148,9 +173,18 @@ export class Engine implements Fetcher {
     }
   }
 
+  /** A page is stored together with the address of the next one, so a crash can't break the chain. */
   #finish(call: Call, answer: Answer): void {
+    let [last, page]: [Answer, Page | undefined] = [answer, undefined];
+    try {
+      if (isPaginated(this.#settings) && !isFailure(answer.outcome)) page = findNextPage(call, answer, this.#settings);
+    } catch (error) {
+      last = { ...answer, outcome: 'badResponse', error: `next page: ${(error as Error)?.message}` };
+    }
+    this.#results.add(call.toResult(last, this.#settings.keepHeaders, page));
+    if (page !== undefined)
+      return this.#start(Object.assign(new Call({ ...call.entry, page }, call.onDone), { earlierPages: call.earlierPages }));
     this.unanswered--;
-    this.#results.add(call.toResult(answer));
     call.onDone();
   }
 }

@@ -4,15 +4,19 @@ import { measure } from '../marks.ts';
 import { outcomes } from '../outcomes.ts';
 import type { Settings } from '../settings.ts';
 import type { Call } from './call.ts';
+import { Ceiling } from './ceiling.ts';
 import { Concurrency } from './concurrency.ts';
-import { type Answer, header } from './get.ts';
+import type { Answer } from './exchange.ts';
+import { header } from './headers.ts';
 import type { Pace } from './pace.ts';
 import { Queue } from './queue.ts';
+import { readQuota } from './quota.ts';
 import { RetryBudget, retryAfterMs } from './retry.ts';
 
 /** A circuit breaker: after this number of failures in a row, only single requests probe whether the origin is back. */
 const maxFailures = 8;
 const maxProbePauseMs = 5000;
+const longPauseMs = 1000;
 const forgetAfterMs = 30_000;
 
 export type CreatePace = (origin: string, wake: () => void) => Pace;
@@ -26,7 +30,12 @@ export class Origin {
   readonly #settings: Settings;
   readonly #concurrency: Concurrency;
   readonly #pace: Pace;
+  readonly #ceiling = new Ceiling();
+  /** While its credentials are refreshed. */
+  isBlocked = false;
   #inFlight = 0;
+  /** What the last answer has said about the quota. */
+  #remaining = Infinity;
   #failures = 0;
   #failingSinceMs = 0;
   #pausedSinceMs: number | undefined;
@@ -45,9 +54,19 @@ export class Origin {
     return this.#failures >= maxFailures;
   }
 
+  get isIdle(): boolean {
+    return this.#inFlight + this.waiting.length === 0;
+  }
+
+  hasLongPause(nowMs: number): boolean {
+    return this.waiting.length > 0 && (this.#isFailing || this.#pace.pausedUntilMs - nowMs > longPauseMs);
+  }
+
   /** If it is only too early, the origin wakes when it is time. */
   canStart(nowMs: number): boolean {
-    if (this.waiting.length === 0 || this.#inFlight >= (this.#isFailing ? 1 : this.#concurrency.limit)) return false;
+    if (this.waiting.length === 0 || this.isBlocked) return false;
+    const limit = this.#isFailing ? 1 : Math.min(this.#concurrency.limit, this.#ceiling.limitAt(nowMs), this.#remaining || 1);
+    if (this.#inFlight >= limit) return false;
     const waitMs = this.#pace.waitMs(nowMs);
     if (waitMs > 0 && waitMs < Infinity) this.#timer ??= setTimeout(() => this.#onTimer(), Math.ceil(waitMs));
     return waitMs === 0;
@@ -62,23 +81,29 @@ export class Origin {
     return this.#isFailing ? this.waiting.takeRandom() : this.waiting.shift();
   }
 
-  record({ outcome, headers }: Answer, startMs: number, nowMs: number): void {
-    this.#inFlight--;
+  record({ outcome, status, headers }: Answer, startMs: number, nowMs: number): void {
+    const inFlight = this.#inFlight--;
     this.#lastAnswerMs = nowMs;
     const { isTransient } = outcomes[outcome];
-    this.#concurrency.record(isTransient);
+    const [isRefusal, wasPaused] = [outcome === 'rateLimited', nowMs < this.#pace.pausedUntilMs];
+    const quota = readQuota(headers);
+    this.#remaining = quota?.remaining ?? Infinity;
+    const resetMs = quota?.remaining === 0 || (isRefusal && quota?.remaining === undefined) ? quota?.resetMs : undefined;
+    const retryMs = isTransient ? retryAfterMs(header(headers, 'retry-after'), header(headers, 'date')) : undefined;
+    const askedMs = Math.min(retryMs ?? resetMs ?? 0, this.#settings.maxPauseMs);
+    if (askedMs > 0) this.#pause(nowMs, askedMs);
+    const hasKnownReset = resetMs !== undefined;
+    if ((isRefusal || status === 503) && !hasKnownReset && this.#ceiling.explains(inFlight, startMs, nowMs, askedMs)) return;
+    this.#concurrency.record(isTransient && !hasKnownReset);
     if (!isTransient) {
       this.#failures = 0;
       return;
     }
-    const isRefusal = outcome === 'rateLimited';
     // All refusals that lead to one pause count as one failure.
-    if (!(isRefusal && nowMs < this.#pace.pausedUntilMs) && this.#failures++ === 0) this.#failingSinceMs = startMs;
-    const askedMs = retryAfterMs(header(headers, 'retry-after'), header(headers, 'date'));
-    if (askedMs !== undefined) this.#pause(nowMs, Math.min(askedMs, this.#settings.maxPauseMs));
-    else if (this.#isFailing) this.#pause(nowMs, Math.min(maxProbePauseMs, (nowMs - this.#failingSinceMs) / 2));
-    else if (isRefusal) this.#pause(nowMs, 2 * this.#settings.backoffMs);
-    if (isRefusal) this.#pace.slowDown(nowMs);
+    if (!(isRefusal && wasPaused && this.#failures > 0) && this.#failures++ === 0) this.#failingSinceMs = startMs;
+    if (askedMs === 0 && this.#isFailing) this.#pause(nowMs, Math.min(maxProbePauseMs, (nowMs - this.#failingSinceMs) / 2));
+    else if (askedMs === 0 && isRefusal) this.#pause(nowMs, 2 * this.#settings.backoffMs);
+    if (isRefusal && !hasKnownReset) this.#pace.slowDown(nowMs);
   }
 
   /** Whether a request that started at this time has failed, although the origin had had enough time to recover. */
@@ -87,7 +112,7 @@ export class Origin {
   }
 
   isUnused(nowMs: number): boolean {
-    return this.#inFlight + this.waiting.length === 0 && nowMs > Math.max(this.#lastAnswerMs + forgetAfterMs, this.#pace.pausedUntilMs);
+    return this.isIdle && nowMs > Math.max(this.#lastAnswerMs + forgetAfterMs, this.#pace.pausedUntilMs);
   }
 
   notice(nowMs: number): string | undefined {
@@ -95,6 +120,8 @@ export class Origin {
     if (this.#isFailing) return `${this.name} has been failing for ${Math.round((nowMs - this.#failingSinceMs) / 1000)} s`;
     const pauseMs = this.#pace.pausedUntilMs - nowMs;
     if (pauseMs > 0) return `${this.name} is paused for ${Math.ceil(pauseMs / 1000)} s`;
+    const ceiling = this.#ceiling.limitAt(nowMs);
+    if (ceiling < this.#concurrency.limit) return `${this.name} is limited to ${ceiling} in flight after refusals`;
     const [rate, { limit, isStarting }] = [this.#pace.rateAt(nowMs), this.#concurrency];
     if (rate < (this.#settings.rate || Infinity)) return `${this.name} is limited to ${Math.ceil(rate)} requests/s after status 429`;
     return !isStarting && limit < this.#settings.perOrigin ? `${this.name} is limited to ${limit} in flight after failures` : undefined;

@@ -1,6 +1,6 @@
 // Decides which request starts next. Origins take turns, so a slow one does not block the others.
 
-import type { FetcherStatus } from '../fetcher.ts';
+import type { FetcherStatus, Paused } from '../fetcher.ts';
 import type { Settings } from '../settings.ts';
 import type { Call } from './call.ts';
 import { type Connection, Connections } from './connections.ts';
@@ -20,6 +20,8 @@ export class Scheduler {
   readonly #origins = new Map<string, Origin>();
   /** Origins that may be able to start a request, in the order of their turns. */
   readonly #ready = new Set<Origin>();
+  /** Origins that have had a long pause since the last call of `paused`. */
+  readonly #paused = new Set<Origin>();
   readonly #cleanup = setInterval(() => this.#forgetUnusedOrigins(), 10_000).unref();
   #inFlight = 0;
   #requests = 0;
@@ -32,13 +34,13 @@ export class Scheduler {
     this.#connections = new Connections(settings);
   }
 
-  /** Retries and redirects go first, so that their range ends soon. */
+  /** Retries, redirects and further pages go first, so that their range ends soon. */
   add(call: Call): void {
     const origin = this.#origins.get(call.origin) ?? this.#createOrigin(call.origin);
-    if (call.attempts + call.redirects === 0) {
-      origin.waiting.push(call);
-      origin.budget.earn();
-    } else origin.waiting.unshift(call);
+    const isNew = call.attempts + call.redirects === 0;
+    if (isNew) origin.budget.earn();
+    if (isNew && call.entry.page === undefined) origin.waiting.push(call);
+    else origin.waiting.unshift(call);
     this.#ready.add(origin);
   }
 
@@ -49,6 +51,7 @@ export class Scheduler {
       if (this.#inFlight >= this.#settings.connections || !this.#sender.canSend()) return;
       this.#ready.delete(origin);
       const connection = origin.canStart(nowMs) && this.#connections.acquire(origin.name, origin.wake);
+      if (origin.hasLongPause(nowMs)) this.#paused.add(origin);
       if (!connection) continue;
       this.#ready.add(origin);
       this.#inFlight++;
@@ -61,6 +64,12 @@ export class Scheduler {
     this.#connections.release(connection);
     if (--this.#inFlight === 0) this.#onDrained?.();
     origin.wake();
+  }
+
+  paused(): Paused {
+    const nowMs = performance.now();
+    for (const origin of this.#paused) if (!origin.hasLongPause(nowMs)) this.#paused.delete(origin);
+    return Object.fromEntries(Array.from(this.#paused, ({ name, waiting }) => [name, waiting.length]));
   }
 
   status(): FetcherStatus {

@@ -5,12 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { zstdDecompressSync } from 'node:zlib';
 import { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
-import type { Fetcher, FetcherStatus } from '../fetcher.ts';
+import { type Fetcher, type FetcherStatus, hasEnough, type Paused } from '../fetcher.ts';
 import type { Settings } from '../settings.ts';
 import { decodeBatch } from '../storage/batch.ts';
 import type { Batcher } from '../storage/batcher.ts';
-import type { Range } from '../urls.ts';
-import { expiryMs, heartbeatMs, keys, queueName, type RangeJob } from './redis.ts';
+import { isIdempotent, type Page, type Range } from '../urls.ts';
+import { expiryMs, heartbeatMs, keys, patiently, queueName, type RangeJob } from './redis.ts';
 import { Reports } from './reports.ts';
 
 interface OpenRange extends PromiseWithResolvers<void> {
@@ -30,6 +30,8 @@ export class Coordinator implements Fetcher {
   readonly #reports: Reports;
   /** By line. */
   readonly #unanswered = new Map<number, OpenRange>();
+  /** By line: the page that it waits for, after the first. */
+  readonly #pages = new Map<number, Page>();
   readonly #running: Promise<unknown>;
   #error: unknown;
   isClosed = false;
@@ -49,14 +51,25 @@ export class Coordinator implements Fetcher {
   }
 
   get isFull(): boolean {
-    return !this.isClosed && this.#unanswered.size >= this.#settings.readAhead * Math.max(1, this.#reports.current.length);
+    return (
+      !this.isClosed &&
+      hasEnough(this.#unanswered.size, this.#settings.readAhead * Math.max(1, this.#reports.current.length), this.paused())
+    );
   }
 
   async fetchRange(range: Range): Promise<void> {
     if (this.#error) throw this.#error;
+    if (this.#settings.idempotencyHeader === undefined && !range.every(isIdempotent)) {
+      throw new Error('Workers repeat the requests of a worker that has died, so POST and PATCH need --idempotency-header.');
+    }
+    for (const { line, page } of range) if (page) this.#pages.set(line, page);
     const open = { ...Promise.withResolvers<void>(), range, remaining: range.length };
     for (const { line } of range) this.#unanswered.set(line, open);
     await Promise.all([this.#addJob(range), open.promise]);
+  }
+
+  paused(): Paused {
+    return this.#reports.paused();
   }
 
   status(): FetcherStatus {
@@ -68,7 +81,7 @@ export class Coordinator implements Fetcher {
     this.isClosed = true;
     // Redis can also stop answering during the drain.
     const timeout = sleep(this.#settings.deadlineMs + repairMs, undefined, { ref: false });
-    if (this.#redis.status === 'ready') await Promise.race([this.#running.then(() => this.#drain()), timeout]);
+    if (this.#redis.status === 'ready') await Promise.race([this.#running.then(() => patiently(() => this.#drain())), timeout]);
     for (const open of this.#openRanges()) open.resolve();
   }
 
@@ -81,14 +94,18 @@ export class Coordinator implements Fetcher {
   }
 
   async #addJob(range: Range): Promise<void> {
-    const remaining = range.filter(({ line }) => this.#unanswered.has(line));
-    await this.#queue.add('range', { run: this.#run, range: remaining }, { jobId: this.#jobId(range) });
+    const remaining = range
+      .filter(({ line }) => this.#unanswered.has(line))
+      .map((entry) => (this.#pages.has(entry.line) ? { ...entry, page: this.#pages.get(entry.line) } : entry));
+    await patiently(
+      async () => this.isClosed || this.#queue.add('range', { run: this.#run, range: remaining }, { jobId: this.#jobId(range) }),
+    );
   }
 
   async #sendHeartbeats(): Promise<void> {
     while (!this.isClosed) {
-      await this.#redis.set(keys.settings(this.#run), JSON.stringify(this.#settings), 'PX', expiryMs);
-      await this.#reports.update();
+      await patiently(() => this.#redis.set(keys.settings(this.#run), JSON.stringify(this.#settings), 'PX', expiryMs));
+      await patiently(() => this.#reports.update());
       await sleep(heartbeatMs);
     }
   }
@@ -96,10 +113,10 @@ export class Coordinator implements Fetcher {
   async #collect(): Promise<void> {
     let repairAtMs = performance.now() + repairMs;
     while (!this.isClosed) {
-      if (!this.#results.isFull && (await this.#collectBatch())) continue;
+      if (!this.#results.isFull && (await patiently(() => this.#collectBatch()))) continue;
       await sleep(pollMs);
       if (this.#results.isFull || performance.now() < repairAtMs) continue;
-      await this.#repair();
+      await patiently(() => this.#repair());
       repairAtMs = performance.now() + repairMs;
     }
   }
@@ -109,9 +126,15 @@ export class Coordinator implements Fetcher {
     const batch = await this.#redis.lpopBuffer(keys.results(this.#run));
     for (const result of batch === null ? [] : decodeBatch(zstdDecompressSync(batch))) {
       const open = this.#unanswered.get(result.line);
-      if (open === undefined) continue;
-      this.#unanswered.delete(result.line);
+      // A worker that takes over a range starts at its first page again.
+      if (open === undefined || JSON.stringify(result.page) !== JSON.stringify(this.#pages.get(result.line))) continue;
       this.#results.add(result);
+      if (result.next) {
+        this.#pages.set(result.line, result.next);
+        continue;
+      }
+      this.#pages.delete(result.line);
+      this.#unanswered.delete(result.line);
       if (--open.remaining === 0) open.resolve();
     }
     return batch !== null;

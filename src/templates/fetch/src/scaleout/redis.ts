@@ -1,7 +1,8 @@
 // What coordinators and workers share in Redis. All of it can be lost: only the SQLite file of the coordinator decides what is done.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import type { FetcherStatus } from '../fetcher.ts';
+import type { FetcherStatus, Paused } from '../fetcher.ts';
 import type { Range } from '../urls.ts';
 
 export const queueName = 'fetch-ranges';
@@ -17,6 +18,7 @@ export interface RangeJob {
 export interface WorkerReport extends FetcherStatus {
   /** The number of ranges that the worker holds. */
   readonly ranges: number;
+  readonly paused: Paused;
 }
 
 export const keys = {
@@ -29,6 +31,21 @@ export const keys = {
   nextToken: (origin: string) => `fetch:{${origin}}:next`,
   pause: (origin: string) => `fetch:{${origin}}:pause`,
 };
+
+const patienceMs = 60_000;
+
+/** Repeats commands for a minute while Redis refuses them, for example because it is full, busy, or a replica during a failover. */
+export async function patiently<Value>(send: () => Promise<Value>): Promise<Value> {
+  for (let endMs: number | undefined; ; await sleep(heartbeatMs)) {
+    try {
+      return await send();
+    } catch (error) {
+      const { name, message } = error as Error;
+      endMs ??= performance.now() + patienceMs;
+      if (name !== 'ReplyError' || /^(NOAUTH|WRONGPASS)/.test(message) || performance.now() > endMs) throw error;
+    }
+  }
+}
 
 /** Rejects if Redis can't be reached now. If the connection is lost later, commands wait until it is back. */
 export async function connectRedis(url: string): Promise<Redis> {

@@ -1,7 +1,7 @@
 // What a coordinator knows about the workers of its run.
 
 import type { Redis } from 'ioredis';
-import type { FetcherStatus } from '../fetcher.ts';
+import type { FetcherStatus, Paused } from '../fetcher.ts';
 import { keys, type WorkerReport } from './redis.ts';
 
 const deadAfterMs = 3000;
@@ -26,6 +26,13 @@ export class Reports {
     for (const [worker, report] of Object.entries((answers?.[0][1] ?? {}) as Record<string, string>)) {
       this.#byWorker.set(worker, { ...JSON.parse(report), receivedMs: performance.now() });
     }
+  }
+
+  paused(): Paused {
+    const all: Record<string, number> = {};
+    for (const { paused = {} } of this.current)
+      for (const [origin, count] of Object.entries(paused)) all[origin] = (all[origin] ?? 0) + count;
+    return all;
   }
 
   status(): FetcherStatus {

@@ -6,14 +6,14 @@ import { type Job, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { mark } from '../marks.ts';
 import type { Settings } from '../settings.ts';
-import { heartbeatMs, keys, queueName, type RangeJob } from './redis.ts';
+import { heartbeatMs, keys, patiently, queueName, type RangeJob } from './redis.ts';
 import { WorkerRun } from './workerRun.ts';
 
 /** With the defaults of BullMQ, the job of a dead worker waits for a minute, and fails if that happens twice. */
 const takeover = { lockDuration: 2500, stalledInterval: 500, maxStalledCount: 1000 };
 
 /** Serves all runs that use this Redis until the signal aborts. `own` replaces the settings that depend on the machine. */
-export async function work(redis: Redis, own: Pick<Settings, 'connections' | 'cache'>, stop: AbortSignal): Promise<void> {
+export async function work(redis: Redis, own: Pick<Settings, 'connections' | 'cache' | 'hooks'>, stop: AbortSignal): Promise<void> {
   const queue = new Worker<RangeJob>(queueName, null, { connection: redis, drainDelay: 0.5, ...takeover });
   const failed = new AbortController();
   const fail = (error: unknown) => failed.abort(error);
@@ -28,10 +28,13 @@ export async function work(redis: Redis, own: Pick<Settings, 'connections' | 'ca
 
   /** Returns undefined if the run has ended. */
   async function join(id: string): Promise<WorkerRun | undefined> {
-    const settings = await redis.get(keys.settings(id));
+    const settings = await patiently(() => redis.get(keys.settings(id)));
     if (settings === null) return undefined;
     if (runs.has(id)) return runs.get(id);
-    const run = new WorkerRun(redis, id, { ...JSON.parse(settings), ...own }, fail);
+    const shared = JSON.parse(settings) as Settings;
+    // Code does not travel through Redis.
+    if (shared.hooks && !own.hooks) throw new Error('The run uses hooks. Start this worker with the same --hooks.');
+    const run = new WorkerRun(redis, id, { ...shared, ...own, hooks: shared.hooks && own.hooks }, fail);
     runs.set(id, run);
     track(run.serve(signal).finally(() => runs.delete(id)));
     return run;

@@ -8,7 +8,7 @@ import { Engine } from '../engine/engine.ts';
 import type { Settings } from '../settings.ts';
 import { Batcher } from '../storage/batcher.ts';
 import type { Range } from '../urls.ts';
-import { expiryMs, heartbeatMs, keys, type WorkerReport } from './redis.ts';
+import { expiryMs, heartbeatMs, keys, patiently, type WorkerReport } from './redis.ts';
 import { SharedPace } from './sharedPace.ts';
 
 const maxUncollectedBatches = 32;
@@ -61,22 +61,22 @@ export class WorkerRun {
       await this.#engine.close();
       await this.#results.flush().finally(() => clearInterval(reporting));
     }
-    await this.#report(0);
+    await patiently(() => this.#report(0));
   }
 
   async #isWanted(): Promise<boolean> {
-    return (await this.#redis.exists(keys.settings(this.#run))) === 1;
+    return (await patiently(() => this.#redis.exists(keys.settings(this.#run)))) === 1;
   }
 
   async #report(ranges = this.#ranges): Promise<void> {
-    const report: WorkerReport = { ...this.#engine.status(), ranges };
+    const report: WorkerReport = { ...this.#engine.status(), ranges, paused: this.#engine.paused() };
     const key = keys.reports(this.#run);
     await this.#redis.multi().hset(key, this.#id, JSON.stringify(report)).pexpire(key, expiryMs).exec();
   }
 
   async #sendBatch(batch: Buffer): Promise<void> {
     const key = keys.results(this.#run);
-    await this.#redis.multi().rpush(key, zstdCompressSync(batch)).pexpire(key, expiryMs).exec();
-    while ((await this.#redis.llen(key)) > maxUncollectedBatches) await sleep(heartbeatMs);
+    await patiently(() => this.#redis.multi().rpush(key, zstdCompressSync(batch)).pexpire(key, expiryMs).exec());
+    while ((await patiently(() => this.#redis.llen(key))) > maxUncollectedBatches) await sleep(heartbeatMs);
   }
 }

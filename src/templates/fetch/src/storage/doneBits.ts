@@ -1,14 +1,15 @@
-// Which lines of the input have a result: 16 bits for each line, which are 0 or a checksum of its URL.
+// Which lines of the input have a result: 16 bits for each line, which are 0 or a checksum of its request.
 // One bit would be enough to resume, but a run with a changed input would then skip the wrong URLs.
 
 import { crc32 } from 'node:zlib';
-import type { Entry } from '../urls.ts';
+import type { Identity } from '../urls.ts';
 
 const linesPerPage = 2000;
 
 export type Pages = Map<number, Uint16Array>;
 
-const checksumOf = (url: string) => (crc32(url) % 0xffff) + 1;
+const checksumOf = ({ url, method, bodyHash }: Identity) =>
+  (crc32(method === undefined ? url : `${method} ${url} ${bodyHash}`) % 0xffff) + 1;
 
 export class DoneBits {
   /** The pages that have been used. */
@@ -20,21 +21,24 @@ export class DoneBits {
   }
 
   /** Throws if the line has a result for another URL. */
-  has({ line, url }: Entry): boolean {
+  has(entry: Identity): boolean {
+    const { line } = entry;
     const checksum = this.#pageOf(line)[line % linesPerPage];
     if (checksum === 0) return false;
-    if (checksum === checksumOf(url)) return true;
-    throw new Error(`Line ${line} of the input was another URL in an earlier run. Add new URLs at the end, or use another --out.`);
+    if (checksum === checksumOf(entry)) return true;
+    throw new Error(
+      `Line ${line} of the input was another URL or request in an earlier run. Add new URLs at the end, or use another --out.`,
+    );
   }
 
   /** Returns false if the line was already done. */
-  add(entry: Entry): boolean {
+  add(entry: Identity): boolean {
     if (this.has(entry)) return false;
-    this.#pageOf(entry.line)[entry.line % linesPerPage] = checksumOf(entry.url);
+    this.#pageOf(entry.line)[entry.line % linesPerPage] = checksumOf(entry);
     return true;
   }
 
-  delete({ line }: Entry): void {
+  delete({ line }: Identity): void {
     this.#pageOf(line)[line % linesPerPage] = 0;
   }
 

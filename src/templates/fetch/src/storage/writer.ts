@@ -3,7 +3,9 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Counts } from '../outcomes.ts';
-import { DoneBits, type Pages } from './doneBits.ts';
+import type { Saved } from './store.ts';
+
+export type Change = ArrayBuffer | { readonly unconfirmed: Saved['unconfirmed'] };
 
 export class Writer {
   readonly #thread: Worker;
@@ -11,20 +13,24 @@ export class Writer {
   /** The thread answers in order. */
   readonly #pending: PromiseWithResolvers<Counts>[] = [];
   #error: unknown;
+  readonly saved: Saved;
   counts: Counts;
+  /** Whether the file says that this run sends requests that must not be repeated. */
+  isUnconfirmed = false;
 
-  static async open(path: string, retryFailed: boolean): Promise<{ writer: Writer; done: DoneBits }> {
+  static async open(path: string, retryFailed: boolean): Promise<Writer> {
     // Frequent garbage collections free the buffers of committed batches early.
     const resourceLimits = { maxYoungGenerationSizeMb: 6 };
     const workerData = { path, retryFailed };
     const thread = new Worker(new URL('writerThread.ts', import.meta.url), { name: 'writer', resourceLimits, workerData });
-    const [{ counts, pages }] = (await once(thread, 'message')) as [{ counts: Counts; pages: Pages }];
-    return { writer: new Writer(thread, counts), done: new DoneBits((page) => pages.get(page)) };
+    const [saved] = (await once(thread, 'message')) as [Saved];
+    return new Writer(thread, saved);
   }
 
-  private constructor(thread: Worker, counts: Counts) {
+  private constructor(thread: Worker, saved: Saved) {
     this.#thread = thread;
-    this.counts = counts;
+    this.saved = saved;
+    this.counts = saved.counts;
     this.#exited = new Promise((resolve) => thread.once('exit', resolve));
     thread.on('message', (updated: Counts) => this.#pending.shift()?.resolve(updated));
     thread.on('error', (error) => {
@@ -35,11 +41,20 @@ export class Writer {
 
   /** Resolves when the batch is on disk. */
   async commit({ buffer }: Buffer<ArrayBuffer>): Promise<void> {
-    if (this.#error) throw this.#error;
+    this.counts = await this.#ask(buffer, [buffer]);
+  }
+
+  async setUnconfirmed(unconfirmed: Saved['unconfirmed']): Promise<void> {
+    this.isUnconfirmed = unconfirmed !== undefined;
+    await this.#ask({ unconfirmed }, []);
+  }
+
+  #ask(change: Change, moved: ArrayBuffer[]): Promise<Counts> {
+    if (this.#error) return Promise.reject(this.#error);
     const answer = Promise.withResolvers<Counts>();
     this.#pending.push(answer);
-    this.#thread.postMessage(buffer, [buffer]);
-    this.counts = await answer.promise;
+    this.#thread.postMessage(change, moved);
+    return answer.promise;
   }
 
   async close(): Promise<void> {

@@ -3,18 +3,19 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { measure } from '../marks.ts';
 import { Store } from './store.ts';
+import type { Change } from './writer.ts';
 
 const { path, retryFailed } = workerData as { path: string; retryFailed: boolean };
 const port = parentPort!;
 const store = new Store(path);
-if (retryFailed) store.removeFailures();
-port.postMessage({ counts: store.counts(), pages: store.donePages() });
-port.on('message', (batch: ArrayBuffer | 'close') => (batch === 'close' ? close() : commit(batch)));
+port.postMessage(store.beginRun(retryFailed));
+port.on('message', (message: Change | 'close') => (message === 'close' ? close() : commit(message)));
 
-function commit(batch: ArrayBuffer): void {
+function commit(change: Change): void {
   const startMs = performance.now();
   try {
-    store.commit(Buffer.from(batch));
+    if (change instanceof ArrayBuffer) store.commit(Buffer.from(change));
+    else store.setUnconfirmed(change.unconfirmed);
   } catch (error) {
     throw new Error(
       `Can't write ${path}: ${(error as Error).message}. Earlier results are safe. Check the disk, then run the same command again.`,

@@ -3,10 +3,21 @@
 import assert from 'node:assert/strict';
 import { existsSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connectRedis } from '../../src/scaleout/redis.ts';
 import { SharedPace } from '../../src/scaleout/sharedPace.ts';
-import { delayed, echo } from '../support/origin.ts';
-import { assertEachOnce, readResults, serve, startCommand, startProcess, temporaryFile, until, urlsOf } from '../support/runs.ts';
+import { delayed, echo, paged } from '../support/origin.ts';
+import {
+  assertEachOnce,
+  assertEachPageOnce,
+  readResults,
+  serve,
+  startCommand,
+  startProcess,
+  temporaryFile,
+  until,
+  urlsOf,
+} from '../support/runs.ts';
 
 async function startRedis(socket = temporaryFile('')) {
   rmSync(socket, { force: true });
@@ -63,10 +74,39 @@ test('a run survives a restart of Redis that loses all its data', async () => {
   assertEachOnce(out, 5000);
 });
 
+test('a run survives a Redis that refuses commands for a moment', async (context) => {
+  const { redis, origin, out, run } = await startRun(5000, 1, echo, '--rate', '2000');
+  const admin = await connectRedis(redis.socket);
+  context.after(() => admin.disconnect());
+  await until(() => origin.requests > 500);
+  await admin.config('SET', 'maxmemory', 1);
+  await sleep(1500);
+  await admin.config('SET', 'maxmemory', 0);
+  assert.equal((await run.exited).code, 0);
+  assertEachOnce(out, 5000);
+});
+
+test('pages are stored once if their worker dies', async () => {
+  const { redis, origin, out, run } = await startRun(5, 0, delayed(20, paged(60)), '--follow-next');
+  const first = startCommand('worker', '--redis', redis.socket);
+  await until(() => origin.requests > 150);
+  await first.stop('SIGKILL');
+  const second = startCommand('worker', '--redis', redis.socket);
+  assert.equal((await run.exited).code, 0);
+  assertEachPageOnce(out, 5, 60);
+  await second.stop('SIGKILL');
+});
+
+test('workers send no POST without an idempotency key', async () => {
+  const { origin, run } = await startRun(5, 1, echo, '--method=POST');
+  assert.match((await run.exited).stderr, /need --idempotency-header/);
+  assert.equal(origin.requests, 0);
+});
+
 test('a worker continues with other origins while one is paused', async () => {
   const [redis, healthy] = [await startRedis(), await serve()];
   const paused = await serve((_, response) => response.writeHead(429, { 'retry-after': '3600' }).end());
-  const urls = temporaryFile('.txt', [...urlsOf(paused, 3000), healthy.url].join('\n'));
+  const urls = temporaryFile('.txt', [...urlsOf(paused, 20_000), healthy.url].join('\n'));
   const run = startCommand('fetch', urls, '--out', temporaryFile('.db'), '--redis', redis.socket, '--workers=1');
   await until(() => healthy.requests === 1);
   assert.equal((await run.stop('SIGTERM')).code, 3);

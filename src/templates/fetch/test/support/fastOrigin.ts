@@ -6,6 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
 import { createCertificate } from './certificate.ts';
 
+// A proxy can't reach the loopback interface of this machine.
+process.env.no_proxy = '127.0.0.1';
+
 /** Answers each request with 1 kB after the delay. */
 export async function startFastOrigin(delayMs: number) {
   const child = fork(import.meta.filename, [String(delayMs)]);

@@ -8,6 +8,9 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import type { Certificate } from './certificate.ts';
 
+// A proxy can't reach the loopback interface of this machine.
+process.env.no_proxy = '127.0.0.1';
+
 export async function startOrigin(certificate: Certificate, respond: RequestListener) {
   const server = createServer(certificate, respond).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -22,6 +25,15 @@ export const echo: RequestListener = (request, response) => response.end(request
 
 export function delayed(delayMs: number, respond = echo): RequestListener {
   return (request, response) => setTimeout(respond, delayMs, request, response);
+}
+
+/** Each path has this number of pages. The body is the path with its query, such as /7?page=2. */
+export function paged(pages: number): RequestListener {
+  return (request, response) => {
+    const page = Number(request.url!.split('=')[1] ?? 1);
+    const next = page < pages ? `, <?page=${page + 1}>; rel="next"` : '';
+    response.writeHead(200, { link: `</a,b>; title="no; rel=next, but"; rel="first"${next}`, 'x-pages': pages }).end(request.url);
+  };
 }
 
 /** A token bucket. */

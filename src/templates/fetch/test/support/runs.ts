@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fetchAll, type Options } from '../../src/fetchAll.ts';
 import type { Result } from '../../src/outcomes.ts';
 import { Store } from '../../src/storage/store.ts';
-import { fromIterable } from '../../src/urls.ts';
+import { fromIterable, type Request } from '../../src/urls.ts';
 import { createCertificate } from './certificate.ts';
 import { echo, startOrigin } from './origin.ts';
 
@@ -41,15 +41,16 @@ export async function serve(respond = echo, certificate = trusted) {
 
 export const urlsOf = ({ url }: { url: string }, count: number) => Array.from({ length: count }, (_, index) => `${url}/${index + 1}`);
 
-export const readResults = (out: string): Result[] => [...Store.readBatches(out)].flat().sort((a, b) => a.line - b.line);
+export const readResults = (out: string): Result[] =>
+  [...Store.readBatches(out)].flat().sort((a, b) => a.line - b.line || (a.page?.number ?? 1) - (b.page?.number ?? 1));
 
-export async function fetchUrls(urls: Iterable<string>, { out = temporaryFile('.db'), ...options }: Partial<Options> = {}) {
+export async function fetchUrls(urls: Iterable<string | Request>, { out = temporaryFile('.db'), ...options }: Partial<Options> = {}) {
   const status = await fetchAll(fromIterable(urls), { out, ca: trusted.cert, backoffMs: 5, ...options });
   return { ...status, out, results: readResults(out) };
 }
 
-export function startProcess([command, ...args]: readonly string[]) {
-  const child = spawn(command, args, { cwd: folder });
+export function startProcess([command, ...args]: readonly string[], env = {}) {
+  const child = spawn(command, args, { cwd: folder, env: { ...process.env, ...env } });
   const ended = Promise.all([once(child, 'exit'), text(child.stdout), text(child.stderr)]);
   const exited = ended.then(([[code], stdout, stderr]) => ({ code, stdout, stderr }));
   function stop(signal: NodeJS.Signals) {
@@ -67,6 +68,14 @@ export function assertEachOnce(out: string, count: number): void {
   const results = readResults(out);
   const wrong = results.find(({ line, body }, index) => line !== index + 1 || String(body) !== `/${line}`);
   assert.deepEqual({ count: results.length, wrong }, { count, wrong: undefined });
+}
+
+/** The same for URLs that were answered by `paged`. */
+export function assertEachPageOnce(out: string, count: number, pages: number): void {
+  const results = readResults(out);
+  const bodyAt = (index: number) => `/${Math.floor(index / pages) + 1}${index % pages === 0 ? '' : `?page=${(index % pages) + 1}`}`;
+  const wrong = results.find(({ body }, index) => String(body) !== bodyAt(index));
+  assert.deepEqual({ count: results.length, wrong }, { count: count * pages, wrong: undefined });
 }
 
 export async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {

@@ -4,9 +4,10 @@ import type { Dispatcher } from 'undici';
 import { type Outcome, outcomeOfError, outcomeOfStatus } from '../outcomes.ts';
 import type { Settings } from '../settings.ts';
 import { Body, decompress, emptyBody } from './body.ts';
+import type { Call } from './call.ts';
 import type { Connection } from './connections.ts';
-
-type Headers = Readonly<Record<string, string | string[] | undefined>>;
+import { type Headers, header } from './headers.ts';
+import { readQuota } from './quota.ts';
 
 export interface Answer {
   readonly outcome: Outcome;
@@ -17,19 +18,12 @@ export interface Answer {
   readonly body: Buffer;
 }
 
-export const defaultHeaders = { 'user-agent': 'bulk-fetch', 'accept-encoding': 'gzip, br' };
-
 export function failure(outcome: Outcome, error: string | null, status: number | null = null): Answer {
   return { outcome, status, error, headers: {}, contentType: null, body: emptyBody };
 }
 
-export function header(headers: Headers, name: string): string | undefined {
-  const value = headers[name];
-  return Array.isArray(value) ? value[0] : value;
-}
-
 /** Uses the callbacks of undici, which need no promise and no stream. */
-export class Get implements Dispatcher.DispatchHandler {
+export class Exchange implements Dispatcher.DispatchHandler {
   readonly #connection: Connection;
   readonly #settings: Settings;
   readonly #body = new Body();
@@ -37,6 +31,9 @@ export class Get implements Dispatcher.DispatchHandler {
   #deadline: NodeJS.Timeout | undefined;
   #status: number | null = null;
   #headers: Headers = {};
+  #isHead = false;
+  /** Whether the server can have seen the request. */
+  isSent = false;
 
   constructor(connection: Connection, settings: Settings, onAnswer: (answer: Answer) => void) {
     this.#connection = connection;
@@ -44,20 +41,26 @@ export class Get implements Dispatcher.DispatchHandler {
     this.#onAnswer = onAnswer;
   }
 
-  send(path: string, headers: Record<string, string>, spentMs: number): void {
+  send({ entry, origin, path, body, spentMs }: Call, headers: Record<string, string>): void {
     const { deadlineMs } = this.#settings;
     // A timeout for silence would not stop a server that sends one byte per second.
     this.#deadline = setTimeout(() => this.#abort('timeout', `not complete after ${deadlineMs} ms`), Math.max(1, deadlineMs - spentMs));
-    this.#connection.client.dispatch({ method: 'GET', path, headers }, this);
+    this.#isHead = entry.method === 'HEAD';
+    try {
+      this.#connection.client.dispatch({ origin, method: entry.method ?? 'GET', path, headers, body: body ?? null }, this);
+    } catch (error) {
+      queueMicrotask(() => this.onResponseError(undefined, error as Error));
+    }
   }
 
-  /** Required by undici. */
-  onRequestStart(): void {}
+  onRequestStart(): void {
+    this.isSent = true;
+  }
 
   onResponseStart(_: unknown, status: number, headers: Headers): void {
     this.#status = status;
     this.#headers = headers;
-    this.#checkSize(Number(headers['content-length']));
+    if (!this.#isHead) this.#checkSize(Number(headers['content-length']));
   }
 
   onResponseData(_: unknown, chunk: Buffer): void {
@@ -87,7 +90,7 @@ export class Get implements Dispatcher.DispatchHandler {
 
   #complete(body: Buffer): void {
     const [status, headers] = [this.#status!, this.#headers];
-    const outcome = outcomeOfStatus(status, 'retry-after' in headers);
+    const outcome = outcomeOfStatus(status, status === 403 && ('retry-after' in headers || readQuota(headers)?.remaining === 0));
     this.#end({ outcome, status, error: null, headers, contentType: header(headers, 'content-type') ?? null, body });
   }
 

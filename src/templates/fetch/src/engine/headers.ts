@@ -1,0 +1,39 @@
+// Makes the headers of a request, and reads those of a response.
+
+import { hash } from 'node:crypto';
+import type { Settings } from '../settings.ts';
+import { isIdempotent } from '../urls.ts';
+import type { Call } from './call.ts';
+
+export type Headers = Readonly<Record<string, string | string[] | undefined>>;
+type Sent = Record<string, string>;
+
+const defaults = { 'user-agent': 'bulk-fetch', 'accept-encoding': 'gzip, br' };
+
+export function header(headers: Headers, name: string): string | undefined {
+  const value = headers[name];
+  return Array.isArray(value) ? value[0] : value;
+}
+
+/** Returns a function that takes a call, and what the refresh hook has returned for its origin. */
+export function planHeaders({ headers, idempotencyHeader, runId }: Settings): (call: Call, refreshed: Sent | undefined) => Sent {
+  const common: Sent = { ...defaults, ...headers };
+  return ({ entry, body, authorization, hasLeftOrigin }, refreshed) => {
+    if (!hasLeftOrigin && (authorization ?? refreshed ?? entry.headers ?? entry.method) === undefined) return common;
+    const own: Sent = { ...common, ...(authorization && { authorization }), ...entry.headers, ...refreshed };
+    // Any header can be a secret, so a redirect must not carry it to another origin.
+    const all: Sent = hasLeftOrigin ? { ...defaults, 'user-agent': own['user-agent'] } : own;
+    if (body !== undefined) all['content-type'] = own['content-type'] ?? typeOf(body);
+    // The key is the same in every attempt, and after a crash.
+    if (idempotencyHeader !== undefined && !isIdempotent(entry)) {
+      const hex = hash('sha256', JSON.stringify([runId, entry.line, entry.page?.number, entry.url, body]));
+      all[idempotencyHeader.toLowerCase()] ??= hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
+    }
+    return all;
+  };
+}
+
+function typeOf(body: string): string {
+  if (/^\s*[[{]/.test(body)) return 'application/json';
+  return /^[^\s=]+=\S*$/.test(body) ? 'application/x-www-form-urlencoded' : 'text/plain; charset=utf-8';
+}

@@ -1,0 +1,32 @@
+// Counts requests that have occurred before, and can drop them. They are kept in a temporary file, so memory does not grow.
+
+import { hash } from 'node:crypto';
+import { DatabaseSync } from 'node:sqlite';
+import type { Entry, Range } from '../urls.ts';
+
+function keyOf({ url, method, bodyHash, headers }: Entry): string {
+  return (method ?? headers) === undefined
+    ? url.toWellFormed()
+    : hash('sha256', JSON.stringify([url, method, bodyHash, headers]), 'base64');
+}
+
+export async function* findDuplicates(
+  ranges: AsyncIterable<Range>,
+  drops: boolean,
+  onFound: (count: number) => void,
+): AsyncGenerator<Range> {
+  // Without a name, SQLite creates a file that disappears with the process.
+  const database = new DatabaseSync('');
+  try {
+    database.exec('PRAGMA journal_mode = OFF; PRAGMA cache_size = -32000; CREATE TABLE seen (key TEXT PRIMARY KEY) WITHOUT ROWID; BEGIN');
+    const insert = database.prepare(`INSERT OR IGNORE INTO seen SELECT value FROM json_each(?) ${drops ? 'RETURNING key' : ''}`);
+    for await (const range of ranges) {
+      const keys = range.map(keyOf);
+      const added = drops ? new Set(insert.all(JSON.stringify(keys)).map(({ key }) => key)) : undefined;
+      onFound(range.length - (added?.size ?? Number(insert.run(JSON.stringify(keys)).changes)));
+      yield added ? range.filter((_, index) => added.delete(keys[index])) : range;
+    }
+  } finally {
+    database.close();
+  }
+}

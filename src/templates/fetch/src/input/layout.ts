@@ -1,0 +1,138 @@
+// Finds the separator and the header of a table from its first lines, and refuses what can be read in two ways.
+
+import { isUrl } from '../urls.ts';
+import { findColumn, ListError, type Row } from './rows.ts';
+
+export const noSeparator = '\x1f';
+export const separators = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', space: ' ', none: noSeparator };
+const common = ['\t', ';', ',', '|'];
+
+export interface LayoutOptions {
+  /** A character, or a name in `separators`. */
+  readonly separator?: string | undefined;
+  /** The column of the URLs. */
+  readonly column?: string | undefined;
+  /** The columns that a pattern needs. Without them, the table must contain URLs. */
+  readonly wanted: readonly string[];
+  readonly isNamedCsv: boolean;
+}
+
+export interface Layout {
+  readonly separator: string;
+  readonly header: Row | undefined;
+  /** Titles and the header are above it. */
+  readonly firstLine: number;
+  readonly width: number;
+}
+
+/** In a row with all its cells, `#17` is a value. */
+export function isComment({ cells }: Row, width: number): boolean {
+  const [first] = cells;
+  if (first[0] !== '#' && !first.startsWith('//')) return false;
+  return width === 1 || cells.length !== width || /^(\/\/|#+\s|#+https?:)/i.test(first);
+}
+
+const hasUrl = ({ cells }: Row) => cells.some(isUrl);
+const countFilled = ({ cells }: Row) => cells.filter(Boolean).length;
+
+export function findLayout(start: string, options: LayoutOptions, parse: (separator: string) => Row[]): Layout {
+  const declared = /^"?sep=(.)"?[,;\t]*\n/i.exec(start)?.[1];
+  const chosen = (separators as Record<string, string>)[options.separator ?? ''] ?? options.separator ?? declared;
+  if (chosen !== undefined && !/^[^"\n]$/.test(chosen))
+    throw new Error(`--separator: expected a character, or ${Object.keys(separators)}.`);
+  const tables = (chosen === undefined ? [...common, noSeparator] : [chosen]).map((separator) => {
+    const rows = parse(separator).filter((row) => countFilled(row) > 0 && !(declared && row.line === 1));
+    const width = rows.findLast((row) => !isComment(row, 1))?.cells.length ?? rows.at(-1)?.cells.length ?? 1;
+    return { separator, rows: rows.filter((row) => !isComment(row, width)) };
+  });
+  if (tables.every(({ rows }) => rows.length === 0)) throw new Error('the list is empty.');
+  return options.wanted.length > 0 ? layoutOfValues(tables, options.wanted) : layoutOfUrls(tables, options);
+}
+
+interface Table {
+  readonly separator: string;
+  readonly rows: readonly Row[];
+}
+
+function toLayout({ separator, rows }: Table, header: Row | undefined, first = rows[0]): Layout {
+  return { separator, header, firstLine: header ? header.line + 1 : first.line, width: (header ?? first).cells.length };
+}
+
+function layoutOfUrls(tables: readonly Table[], options: LayoutOptions): Layout {
+  const readings = tables.filter(({ rows }) => rows.some(hasUrl)).map((table) => readUrls(table, options));
+  if (readings.length === 0) {
+    const hint = "For IDs, add a pattern such as 'https://example.com/items/{id}'.";
+    throw new ListError(tables.at(-1)!.rows[0]?.line ?? 1, `no value here or in the next lines starts with https:// or http://. ${hint}`);
+  }
+  if (tables.length === 1) return readings[0].layout;
+  const [best, second] = readings.sort((a, b) => b.evidence - a.evidence);
+  const isTie = second?.evidence === best.evidence && best.layout.separator !== '\t';
+  if (best.evidence !== doubtful && !isTie) return best.layout;
+  const flag = `--separator '${best.layout.separator.replace('\t', 'tab')}'`;
+  throw new ListError(best.line, `"${best.layout.separator}" can separate columns or be part of the URL. Use ${flag} or --separator none.`);
+}
+
+/** How much speaks for a separator. */
+const [against, plain, doubtful, likely, certain] = [0, 1, 2, 3, 4];
+
+function readUrls(table: Table, { column, isNamedCsv }: LayoutOptions): { layout: Layout; evidence: number; line: number } {
+  const { separator, rows } = table;
+  const data = rows.filter(hasUrl);
+  const index = data[0].cells.findIndex(isUrl);
+  // A mistyped URL in the first row is not a title.
+  const address = separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))/i : /^\S*(:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
+  const first = rows.find((row) => hasUrl(row) || address.test(row.cells[index] ?? ''))!;
+  const header = findHeader(rows.slice(0, rows.indexOf(first)), index, column);
+  const layout = toLayout(table, header, first);
+  const split = data.filter(({ cells }) => cells.length > 1);
+  const { line } = split[0] ?? first;
+  if (separator === noSeparator) {
+    // A few spaces are part of URLs. In most lines, they separate columns.
+    const spaced = data.filter(({ cells }) => /^\S+ +(?!#|\/\/)\S/.test(cells[0]));
+    if (spaced.length <= data.length / 2) return { layout, evidence: plain, line };
+    return {
+      layout: { ...layout, separator: column === undefined && isNamedCsv ? separator : ' ' },
+      evidence: isNamedCsv ? plain : doubtful,
+      line,
+    };
+  }
+  const isMostlySplit = split.length > data.length / 2;
+  const hasHeader = header !== undefined && header.cells.length > 1;
+  let evidence = against;
+  if (split.length === 0) evidence = against;
+  else if (isMostlySplit && (hasHeader || index > 0 || separator === '\t'))
+    evidence = header?.cells.length === data[0].cells.length ? certain : likely;
+  else if (split.length === data.length && split.every((row) => countFilled(row) === 1)) evidence = likely;
+  else if (header !== undefined && !hasHeader && /^\S*(url|link)s?$/i.test(header.cells[0])) evidence = against;
+  else if (split.length === data.length) evidence = isNamedCsv && !data.every(({ cells }) => cells[0].includes('?')) ? likely : doubtful;
+  else if (hasHeader || (isNamedCsv && header === undefined)) evidence = doubtful;
+  // A title without separators is not the header of a table.
+  return { layout: hasHeader ? layout : toLayout(table, undefined, first), evidence, line };
+}
+
+function findHeader(above: readonly Row[], index: number, column: string | undefined): Row | undefined {
+  const named = above.findLast(({ cells }) => cells.some((cell) => cell.toLowerCase() === column?.toLowerCase()));
+  const widest = above.filter((row) => countFilled(row) === Math.max(...above.map(countFilled)));
+  const likeliest = widest.findLast(({ cells }) => /url|uri|link|href/i.test(cells[index] ?? ''));
+  return (Number(column) ? undefined : named) ?? likeliest ?? (widest[0] && countFilled(widest[0]) > 1 ? widest[0] : widest.at(-1));
+}
+
+function layoutOfValues(tables: readonly Table[], wanted: readonly string[]): Layout {
+  const names = wanted.filter((name) => !/^\d+$/.test(name));
+  const isHeader = ({ cells }: Row) => names.length > 0 && names.every((name) => findColumn(cells, name) !== -1);
+  const headed = tables.flatMap((table) =>
+    table.rows
+      .filter(isHeader)
+      .slice(0, 1)
+      .map((header) => toLayout(table, header)),
+  );
+  // With one column, there is no separator.
+  if (headed.length > 0) return headed.reduce((best, next) => (next.width > best.width || best.width === 1 ? next : best));
+  const table = tables.find(({ rows }) => rows.length > 0 && rows.every(({ cells }) => cells.length > 1)) ?? tables.at(-1)!;
+  const [first, ...others] = table.rows;
+  const isNumber = ({ cells }: Row) => /^\d+$/.test(cells[(Number(wanted[0]) || 1) - 1]);
+  if (names.length === 0 && others.length > 0 && !isNumber(first) && others.every(isNumber)) return toLayout(table, first);
+  // A list of IDs needs no header, but a header with another name must not be taken for an ID.
+  if (names.length === 0 || (wanted.length === 1 && /^[^\s,;|]*\d[^\s,;|]*$/.test(first.cells.join()))) return toLayout(table, undefined);
+  throw new ListError(first.line, `expected a header with ${names.join(' and ')}. Without a header, {1} is the first column.`);
+}

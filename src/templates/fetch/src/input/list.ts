@@ -1,0 +1,67 @@
+// Reads a list from bytes: text → rows → requests.
+
+import { type Entry, type Range, rangeSize } from '../urls.ts';
+import type { Pattern } from './pattern.ts';
+import { planRequests, type RequestOptions } from './requests.ts';
+import { peek } from './rows.ts';
+import { readTable } from './table.ts';
+import { Text } from './text.ts';
+
+export interface ListOptions extends RequestOptions {
+  readonly separator?: string | undefined;
+  readonly encoding?: string | undefined;
+}
+
+export interface List {
+  readonly ranges: AsyncIterable<Range>;
+  /** How the list is read, as far as it has been read. */
+  describe(): string;
+}
+
+const sampleLength = 60_000;
+
+export async function readList(
+  name: string,
+  bytes: AsyncIterable<Buffer>,
+  pattern: Pattern | undefined,
+  options: ListOptions,
+): Promise<List> {
+  const explain = (error: NodeJS.ErrnoException): never => {
+    throw new Error(`Can't use ${name}: ${error.code?.startsWith('Z_') ? `its gzip data is cut off or damaged.` : error.message}`);
+  };
+  try {
+    const text = new Text(options.encoding);
+    const rows = await readRows(name, text.read(bytes), pattern, options);
+    const { addEntries, source } = planRequests(rows, pattern, options);
+    async function* readRanges() {
+      try {
+        const entries: Entry[] = [];
+        for await (const group of rows.groups) {
+          for (const row of group) {
+            addEntries(row, entries);
+            while (entries.length >= rangeSize) yield entries.splice(0, rangeSize);
+          }
+          yield entries.splice(0);
+        }
+      } catch (error) {
+        explain(error as Error);
+      }
+    }
+    const describe = () => [rows.format, source, text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
+    return { ranges: readRanges(), describe };
+  } catch (error) {
+    return explain(error as Error);
+  }
+}
+
+/** The content decides the format, because names of files are often wrong. */
+async function readRows(name: string, texts: AsyncIterable<string>, pattern: Pattern | undefined, options: ListOptions) {
+  // A program that writes its URLs slowly does not have to fill the sample first.
+  const isEnough = (text: string) => text.length >= sampleLength || (name === 'standard input' && /:\/\/.*\n/.test(text));
+  const { head, all } = await peek(texts, (chunks) => isEnough(chunks.join('')));
+  const start = head.join('');
+  const isArray = /^\s*\[\s*(["{[\]]|-?\d+\s*(,|\]\s*$))/.test(start);
+  if (isArray || /^(\s*(#|\/\/).*\n)*\s*\{\s*"/.test(start)) return (await import('./json.ts')).readJson(isArray, all);
+  const wholeLines = isEnough(start) ? start.slice(0, start.lastIndexOf('\n') + 1) || start : start;
+  return readTable(wholeLines, all, { ...options, wanted: pattern?.columns ?? [], isNamedCsv: /\.csv(\.gz)?$/i.test(name) });
+}

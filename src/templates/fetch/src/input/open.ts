@@ -1,0 +1,102 @@
+// Opens the sources that the command line names. A file is checked completely before its first request.
+
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import { fromIterable, type Input, isUrl, type Range, type Request } from '../urls.ts';
+import { findDuplicates } from './duplicates.ts';
+import type { ListOptions } from './list.ts';
+import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
+
+export interface InputOptions extends ListOptions {
+  /** Whether to drop duplicates. */
+  readonly unique?: boolean | undefined;
+}
+
+export interface OpenInput extends Input {
+  /** How the input is read. */
+  readonly description: string;
+  /** The number of duplicates so far. */
+  duplicates(): number;
+}
+
+const counted = (count: number, noun: string) => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Opens a pattern, a list, a pattern with a list, or a module whose default export generates URLs. `-` is standard input. */
+export async function openInput(sources: string | readonly string[], options: InputOptions = {}): Promise<OpenInput> {
+  const { patterns = [], files = [] } = Object.groupBy([sources].flat(), (source) => (isUrl(source) ? 'patterns' : 'files'));
+  if (patterns.length > 1 || files.length > 1) throw new Error('Expected one file, one pattern, or one of each. A pattern needs quotes.');
+  const [[text], [path]] = [patterns, files];
+  if (path === undefined) return openPattern(text, options);
+  const pattern = text === undefined ? undefined : parsePattern(text);
+  if (pattern?.columns.length === 0) throw new Error(`The pattern uses nothing of ${path}. Add a column to it, such as {id}.`);
+  if (!/\.m?[jt]s$/.test(path)) return openList(path, pattern, options);
+  if (pattern || options.method || options.body) throw new Error(`${path} makes its own requests. Let it yield { url, method, body }.`);
+  const { default: generate } = await import(pathToFileURL(path).href);
+  if (typeof generate !== 'function') throw new Error(`${path}: expected a generator function as the default export.`);
+  return openOnce(fromIterable(await generate()).ranges, `Reading the generator ${path}.`, options);
+}
+
+function openPattern(text: string, options: InputOptions): OpenInput {
+  const { method, body, unique } = options;
+  const [input, { count, at }] = [fromPattern(text), parsePattern(text)];
+  if (columnsIn(body ?? '').length > 0) throw new Error('--body names a column, so name a file after the pattern.');
+  function* generate(): Generator<Request> {
+    for (let index = 0; index < count; index++) yield { url: at(index), method, body };
+  }
+  const { ranges } = (method ?? body) === undefined ? input : fromIterable(generate());
+  const description = `The pattern gives ${counted(count, 'URL')}.`;
+  // Only a list in the pattern can repeat a URL.
+  return /\{[^{}]*,/.test(text) && unique
+    ? openOnce(ranges, description, options)
+    : { ranges, total: count, description, duplicates: () => 0 };
+}
+
+/** For what can be read only once. */
+function openOnce(ranges: AsyncIterable<Range>, description: string, { unique = false }: InputOptions): OpenInput {
+  let duplicates = 0;
+  return { ranges: findDuplicates(ranges, unique, (count) => (duplicates += count)), description, duplicates: () => duplicates };
+}
+
+async function openList(path: string, pattern: Pattern | undefined, options: InputOptions): Promise<OpenInput> {
+  const { readList } = await import('./list.ts');
+  const name = path === '-' ? 'standard input' : path;
+  const stats =
+    path === '-'
+      ? undefined
+      : await stat(path).catch(({ code }) => {
+          throw new Error(`Can't read ${path} (${code}). Expected a file, or a pattern that starts with https:// or http://.`);
+        });
+  if (stats?.isDirectory()) throw new Error(`${path}: expected a file, found a folder.`);
+  const read = () => readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
+  const list = await read();
+  const first = openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options);
+  if (!stats?.isFile()) return first;
+  const { total, notes } = await check(first.ranges, name);
+  const duplicates = first.duplicates();
+  if (duplicates > 0) notes.push(`${counted(duplicates, 'duplicate')} ${options.unique ? 'dropped' : 'kept (--unique drops them)'}`);
+  const { ranges } = await read();
+  const description = `Read ${name} as ${list.describe()}: ${[counted(total, 'URL'), ...notes].join(', ')}.`;
+  return { ranges: options.unique ? openOnce(ranges, '', options).ranges : ranges, total, description, duplicates: () => duplicates };
+}
+
+async function check(ranges: AsyncIterable<Range>, name: string): Promise<{ total: number; notes: string[] }> {
+  const [invalid, spaced] = ['without https:// or http://', 'with a space, which is sent as %20'].map((text) => ({
+    text,
+    count: 0,
+    line: 0,
+  }));
+  let total = 0;
+  for await (const range of ranges) {
+    total += range.length;
+    for (const { url, line } of range) {
+      const oddity = !isUrl(url) ? invalid : url.includes(' ') ? spaced : undefined;
+      if (oddity && oddity.count++ === 0) oddity.line = line;
+    }
+  }
+  if (total === invalid.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
+  return {
+    total,
+    notes: [invalid, spaced].flatMap(({ text, count, line }) => (count > 0 ? `${count} ${text} (first in line ${line})` : [])),
+  };
+}

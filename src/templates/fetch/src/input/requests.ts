@@ -1,0 +1,123 @@
+// Turns the rows of a list into requests: takes the URL from a column or a pattern, and adds method, body and other columns.
+
+import { type Entry, isUrl, type Request, toEntry } from '../urls.ts';
+import { columnsIn, type Pattern, placeholder } from './pattern.ts';
+import { findColumn, ListError, type Row, type Rows } from './rows.ts';
+
+export interface RequestOptions {
+  /** The name or number of the column with the URLs. */
+  readonly column?: string | undefined;
+  readonly method?: string | undefined;
+  /** Can contain columns such as {id}. */
+  readonly body?: string | undefined;
+  /** Whether the columns method, body and headers describe each request. */
+  readonly requests?: boolean | undefined;
+  readonly keepColumns?: boolean | undefined;
+}
+
+/** Returns a function that adds the entries of a row, and where it takes their URLs from. */
+export function planRequests(rows: Rows, pattern: Pattern | undefined, options: RequestOptions) {
+  const { names } = rows;
+  const index = pattern === undefined ? findUrlColumn(rows, options.column) : -1;
+  const fill = createFiller(rows, [...(pattern?.columns ?? []), ...columnsIn(options.body ?? '')], pattern?.columns.length === 1);
+  const describe = planDetails(rows, index, options, fill);
+
+  function addEntries(row: Row, entries: Entry[]): void {
+    try {
+      const details = describe(row);
+      for (let variant = 0, count = pattern?.count ?? 1; variant < count; variant++) {
+        const url = pattern ? fill(pattern.at(variant), row, encodeForUrl) : cleanUrl(row.cells[index] ?? '');
+        entries.push(toEntry((row.line - 1) * count + variant + 1, details === undefined ? url : { url, ...details }));
+      }
+    } catch (error) {
+      throw new ListError(row.line, (error as Error).message);
+    }
+  }
+  const isTable = names.length > 1 || rows.sample[0]?.cells.length > 1;
+  return { addEntries, source: index !== -1 && isTable ? `URLs in column ${nameOf(names, index)}` : undefined };
+}
+
+const nameOf = (names: readonly string[], index: number): string => (names[index] ? JSON.stringify(names[index]) : String(index + 1));
+
+function requireColumn({ names, sample }: Rows, name: string): number {
+  const index = findColumn(names, name);
+  if (index !== -1 && (index < names.length || sample.some(({ cells }) => index < cells.length))) return index;
+  throw new Error(
+    `there is no column "${name}". ${names.length > 0 ? `Found ${names.map((_, i) => nameOf(names, i)).join(', ')}.` : 'Without a header, columns have numbers from 1.'}`,
+  );
+}
+
+function findUrlColumn(rows: Rows, column: string | undefined): number {
+  if (column !== undefined) return requireColumn(rows, column);
+  const indexes = [...new Set(rows.sample.flatMap(({ cells }) => cells.flatMap((cell, index) => (isUrl(cell) ? index : []))))];
+  if (indexes.length === 1) return indexes[0];
+  const line = rows.sample.find(({ cells }) => isUrl(cells[indexes[1]] ?? ''))?.line ?? rows.sample[0]?.line ?? 1;
+  if (indexes.length === 0) throw new ListError(line, `no item or field of ${rows.format} is a URL. For IDs, add a pattern with {id}.`);
+  throw new ListError(line, `the columns ${indexes.map((i) => nameOf(rows.names, i)).join(' and ')} have URLs. Choose one with --column.`);
+}
+
+/** A parser of URLs would drop a tab, and so join two values to a third. */
+function cleanUrl(cell: string): string {
+  if (!/[\s,;|]/.test(cell) || !isUrl(cell)) return cell;
+  const url = cell.replace(/\s+(#|\/\/)(\s.*)?$/, '');
+  if (/\shttps?:\/\//i.test(url) || (/[,;|]https?:\/\//i.test(url) && !/=https?:/i.test(url))) {
+    throw new Error('found several URLs. Put each on its own line, or percent-encode the one that is a part of the other.');
+  }
+  if (/[^\S ]| [ #]/.test(url)) throw new Error('text follows the URL. Remove it, start it with " # ", or write a space in a URL as %20.');
+  return url;
+}
+
+type Fill = (text: string, row: Row, encode: (value: string, name: string) => string) => string;
+
+function createFiller(rows: Rows, columns: readonly string[], needsOneColumn: boolean): Fill {
+  const isBareList = needsOneColumn && rows.names.length === 0 && rows.sample.every(({ cells }) => cells.length === 1);
+  const indexes = new Map(
+    columns.map((name) => [name, isBareList && name === columns[0] && !Number(name) ? 0 : requireColumn(rows, name)]),
+  );
+  return (text, { cells }, encode) => text.replace(placeholder, (_, name) => encode(cells[indexes.get(name)!] ?? '', name));
+}
+
+function encodeForUrl(value: string, name: string): string {
+  if (/^\.{0,2}$/.test(value))
+    throw new Error(`{${name}} is ${value === '' ? 'empty' : `"${value}"`}, which would request another resource.`);
+  if (/^\d[.,]\d+E\+\d+$/.test(value)) throw new Error(`{${name}} is ${value}, a number that a spreadsheet has rounded. Save it as text.`);
+  return encodeURIComponent(value);
+}
+
+/** Returns a function that gives all of a request but its URL, or undefined for a plain GET. */
+function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions, fill: Fill) {
+  const { method, body, requests, keepColumns } = options;
+  const isOneColumn = body?.replace(placeholder, '') === '';
+  const encodeForBody = /^\s*[[{]/.test(body ?? '') ? (value: string) => JSON.stringify(value).slice(1, -1) : encodeURIComponent;
+  let [known, indexes] = [-1, [-1, -1, -1]];
+  return (row: Row): Omit<Request, 'url'> | undefined => {
+    if (known !== names.length) [known, indexes] = [names.length, ['method', 'body', 'headers'].map((name) => findColumn(names, name))];
+    const cell = (position: number) => (indexes[position] === -1 ? undefined : row.cells[indexes[position]] || undefined);
+    if (!requests && method === undefined && /^(POST|PUT|PATCH|DELETE)$/i.test(cell(0) ?? '')) {
+      throw new Error(`the method is ${cell(0)}. Use --requests to send the columns method, body and headers, or --method GET.`);
+    }
+    if (!requests && !keepColumns && method === undefined && body === undefined) return undefined;
+    const own = (position: number) => (requests ? cell(position) : undefined);
+    const isKept = (index: number) => index !== urlIndex && !(requests && index === indexes[2]);
+    return {
+      method: own(0) ?? method,
+      body: own(1) ?? (body && fill(body, row, isOneColumn ? String : encodeForBody)),
+      headers: parseHeaders(own(2)),
+      columns: keepColumns ? toColumns(names, row, isKept) : undefined,
+    };
+  };
+}
+
+function parseHeaders(text: string | undefined): Request['headers'] {
+  try {
+    return text === undefined ? undefined : (JSON.parse(/^\{.*/s.exec(text)![0]) as Request['headers']);
+  } catch {
+    throw new Error('expected a JSON object in the column headers.');
+  }
+}
+
+/** A column without a name of its own has its number. */
+function toColumns(names: readonly string[], { cells }: Row, isKept: (index: number) => boolean): Record<string, string> {
+  const keyOf = (index: number) => (names[index] && names.indexOf(names[index]) === index ? names[index] : index + 1);
+  return Object.fromEntries(cells.flatMap((cell, index) => (isKept(index) && (cell || names[index]) ? [[keyOf(index), cell]] : [])));
+}

@@ -1,0 +1,67 @@
+// Reads plain lists, CSV and TSV as rows.
+
+import Papa from 'papaparse';
+import { isUrl } from '../urls.ts';
+import { findLayout, isComment, type Layout, type LayoutOptions, noSeparator, separators } from './layout.ts';
+import { ListError, type Row, type Rows } from './rows.ts';
+
+const maxRowLength = 1_000_000;
+
+export function readTable(start: string, texts: AsyncIterable<string>, options: LayoutOptions): Rows {
+  const layout = findLayout(start, options, (separator) => parse(start, separator, 1, true).rows);
+  const { separator, header, firstLine } = layout;
+  const kind = Object.entries(separators).find(([, character]) => character === separator)?.[0] ?? `"${separator}"`;
+  const format = [
+    separator === noSeparator ? 'one value on each line' : `a table (separator: ${kind})`,
+    header === undefined ? 'no header' : `header in line ${header.line}`,
+    ...(firstLine > (header === undefined ? 1 : 2) ? [`data from line ${firstLine}`] : []),
+  ].join(', ');
+  const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout));
+  return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout) };
+}
+
+/** Unless the text is complete, its last row is returned as `rest`. */
+function parse(text: string, delimiter: string, firstLine: number, isComplete: boolean) {
+  const parser = new Papa.Parser({ delimiter, newline: '\n' });
+  const { data, errors, meta } = parser.parse(text, 0, !isComplete) as Papa.ParseResult<string[]>;
+  const hasQuotes = text.includes('"');
+  let nextLine = firstLine;
+  const rows = data.map((cells): Row => {
+    const line = nextLine++;
+    if (hasQuotes) for (const cell of cells) if (cell.includes('\n')) nextLine += cell.split('\n').length - 1;
+    return { line, cells: cells.map(hasQuotes ? unquote : (cell) => cell.trim()) };
+  });
+  const broken = errors.map(({ row }) => rows[row!]).find(Boolean);
+  return { rows, broken, nextLine, rest: text.slice(meta.cursor) };
+}
+
+/** The parser keeps quotes that follow a space, as in `1, "text"`. */
+const unquote = (cell: string): string => (cell[0] === ' ' ? cell.trim().replace(/^"([^"]*)"$/, '$1') : cell.trim());
+
+function isData(row: Row, { firstLine, width }: Layout): boolean {
+  return row.line >= firstLine && row.cells.some(Boolean) && !isComment(row, width);
+}
+
+async function* readGroups(texts: AsyncIterable<string>, layout: Layout): AsyncGenerator<Row[]> {
+  let [rest, line] = ['', 1];
+  function read(text: string, isComplete: boolean): Row[] {
+    const parsed = parse(text, layout.separator, line, isComplete);
+    if (parsed.broken) throw new ListError(parsed.broken.line, 'a quote is not closed, or text follows it. Write a quote in a cell as "".');
+    [rest, line] = [parsed.rest, parsed.nextLine];
+    if (rest.length > maxRowLength) throw new ListError(line, 'the row does not end. Check its quotes.');
+    const rows = parsed.rows.filter((row) => isData(row, layout));
+    for (const row of rows) checkWidth(row, layout.width, isComplete);
+    return rows;
+  }
+  for await (const text of texts) yield read(rest + text, false);
+  yield read(rest, true);
+}
+
+function checkWidth({ line, cells }: Row, width: number, lacksLineEnd: boolean): void {
+  if (cells.length > width && cells.slice(width).some(Boolean)) {
+    throw new ListError(line, `expected ${width} cells, found ${cells.length}. Put quotes around a cell that contains the separator.`);
+  }
+  if (lacksLineEnd && cells.length < width && (isUrl(cells.at(-1)!) || !cells.some(isUrl))) {
+    throw new ListError(line, `the file ends after ${cells.length} of ${width} cells, so it may be cut off. Complete or remove the line.`);
+  }
+}

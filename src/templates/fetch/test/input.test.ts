@@ -1,0 +1,168 @@
+// A list is read as it was meant, or refused with the line and the cause.
+
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { readList } from '../src/input/list.ts';
+import { type InputOptions, openInput } from '../src/input/open.ts';
+import type { Entry, Input } from '../src/urls.ts';
+import { serve, startCommand, temporaryFile } from './support/runs.ts';
+
+const [a, b] = ['https://x.test/a', 'https://x.test/b?n=2'];
+const accented = 'https://x.test/é€';
+
+async function entriesOf({ ranges }: Input): Promise<Entry[]> {
+  return (await Array.fromAsync(ranges)).flat();
+}
+const urlsOf = async (input: Input) => (await entriesOf(input)).map(({ url }) => url);
+const openText = (content: string | Buffer, options?: InputOptions, extension = '.txt') =>
+  openInput(temporaryFile(extension, content), options);
+const fill = (pattern: string, content: string, options?: InputOptions) => openInput([pattern, temporaryFile('.csv', content)], options);
+
+const readable: Record<string, [content: string | Buffer, urls?: string[], extension?: string]> = {
+  'comments and empty lines': [`# list\n\n${a} # first\n// old\n${b}`],
+  'line ends of an old Mac': [`${a}\r\r${b}\r`],
+  'tabs without a header': [`${a}\tAnn\n${b}\t7\n`],
+  'commas and further columns': [`url,name\r\n${a},Ann\r\n${b},"Doe,\r\nBob"\r\n`],
+  'semicolons and decimal commas': [`url;price\n${a};1,5\n${b};2,5\n`],
+  'pipes and spaces': [`id | link\n1 | ${a}\n2 | ${b}\n`],
+  'a title and empty rows': [`Links of March,,\n,,\nid,page,name\n1,${a},Ann\n,,\n#2,${b},Bob\n`],
+  'a declared separator': [`sep=~\nurl~name\n${a}~Ann\n${b}~Bob\n`],
+  'empty further columns': [`${a},,\n${b},,\n`],
+  'no header in a .csv file': [`${a},Ann\n${b},Bob\n`, [a, b], '.csv'],
+  'the type line of PowerShell': [`#TYPE Object\r\n"Url"\r\n"${a}"\r\n"${b}"\r\n`],
+  'commas in some URLs': [`${a}\n${b},3\n`, [a, `${b},3`]],
+  'commas in the URLs of one column': [`url\n${b},3\n"${b},4"\n`, [`${b},3`, `${b},4`], '.csv'],
+  'a mistyped first URL': [`x.test/a\n${b}\n`, ['x.test/a', b]],
+  'a JSON array': [JSON.stringify([a, b], null, 2)],
+  'JSON objects': [JSON.stringify([{ id: 1, href: a }, { href: b }])],
+  'JSON Lines': [`{"url":"${a}"}\n\n{"n":[1],"url":"${b}"}`],
+  gzip: [gzipSync(`${a}\n${b}\n`)],
+  'UTF-8 with a byte order mark': [`\ufeff${accented}\n`, [accented]],
+  'UTF-16LE': [Buffer.from(`\ufeff${accented}\r\n`, 'utf16le'), [accented]],
+  'UTF-16BE without a byte order mark': [Buffer.from(`${accented}\n`, 'utf16le').swap16(), [accented]],
+  'Windows-1252': [Buffer.from('https://x.test/\xe9\x80\n', 'latin1'), [accented]],
+};
+
+for (const [what, [content, urls = [a, b], extension = '.txt']] of Object.entries(readable)) {
+  test(`a list with ${what} is read, also byte by byte`, async () => {
+    assert.deepEqual(await urlsOf(await openText(content, {}, extension)), urls);
+    const bytes = Readable.from(Array.from(Buffer.from(content), (byte) => Buffer.of(byte)));
+    assert.deepEqual(await urlsOf(await readList(`list${extension}`, bytes, undefined, {})), urls);
+  });
+}
+
+const many = `${a}\n`.repeat(9000);
+const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
+  'a tab far down': [`${many}${a}\t7\n`, /line 9001: text follows the URL/],
+  'a remark after a URL': [`${a}\n${b}\n${a}  second item\n`, /line 3: text follows the URL/],
+  'two URLs on a line': [`${a}\n${a},${b}\n`, /line 2: found several URLs/],
+  'a comma in every URL': [`${b},Ann\n${b},Bob\n`, /line 1: "," can separate columns .* --separator/],
+  'a space in every URL': [`${a} Ann\n${b} Bob\n`, /line 1: " " can separate columns/],
+  'two columns of URLs': [`page,image\n${a},${b}\n`, /line 2: the columns "page" and "image" have URLs. Choose one with --column/],
+  'too many cells': [`url,name\n${a},Ann\n${b},3,Bob\n`, /line 3: expected 2 cells, found 3/],
+  'an open quote': [`url,name\n${a},"Ann\n${b},Bob\n`, /line 2: a quote is not closed/],
+  'a last row that is cut off': [`url,name\n${a},Ann\n${a},Bob\nhttps://x.te`, /line 4: .* cut off/],
+  'a JSON array that is cut off': [`["${a}", "${b}`, /line 2: .* cut off/],
+  'a broken line of JSON': [`{"url":"${a}"}\n{"url":\n`, /line 2: this is not valid JSON/],
+  'methods that were not asked for': [`{"url":"${a}","method":"DELETE"}\n`, /line 1: the method is DELETE. Use --requests/],
+  'gzip that is cut off': [gzipSync(many).subarray(0, 50), /gzip data is cut off/],
+  'two encodings': [Buffer.concat([Buffer.from(`${a}é\n${many}`), Buffer.from(`${a}é\n`, 'latin1')]), /line 9002: .*--encoding/],
+  'the content of a workbook': ['PK\x03\x04', /Save the list as CSV/],
+  'only IDs': ['17\n42\n', /line 1: .* add a pattern/],
+  nothing: ['\n', /the list is empty/],
+};
+
+for (const [what, [content, message]] of Object.entries(refused)) {
+  test(`a list with ${what} is refused when it is opened`, () => assert.rejects(openText(content), message));
+}
+
+test('options decide what the content leaves open', async () => {
+  assert.deepEqual(await urlsOf(await openText(`page,image\n${a},${b}\n`, { column: 'Image' })), [b]);
+  assert.deepEqual(await urlsOf(await openText(`${b},3\n`, { separator: 'none' })), [`${b},3`]);
+  assert.deepEqual(await urlsOf(await openText(`${b} 3\n`, { separator: 'space' })), [b]);
+  assert.deepEqual(await urlsOf(await openText(Buffer.from(`${a}\xe4`, 'latin1'), { encoding: 'windows-1251' })), [`${a}д`]);
+});
+
+test('entries keep their lines and their other columns', async () => {
+  const entries = await entriesOf(await openText(`id,url,note\n1,${a},"two\nlines"\n\n2,${b},\n`, { keepColumns: true }));
+  assert.partialDeepStrictEqual(entries, [
+    { line: 2, columns: { id: '1', note: 'two\nlines' } },
+    { line: 5, columns: { id: '2', note: '' } },
+  ]);
+});
+
+test('duplicates are counted, and can be dropped', async () => {
+  assert.match((await openText(`${many}${b}\n`)).description, /9,001 URLs, 8,999 duplicates kept/);
+  const entries = await entriesOf(await openText(`${many}${b}\n`, { unique: true }));
+  assert.deepEqual(
+    entries.map(({ line }) => line),
+    [1, 9001],
+  );
+});
+
+test('a pattern has ranges, steps and lists', async () => {
+  assert.deepEqual(await urlsOf(await openInput('HTTP://a/{09..10}')), ['HTTP://a/09', 'HTTP://a/10']);
+  assert.deepEqual(
+    await urlsOf(await openInput('http://[::1]/{x,y}?o={0..150..100}')),
+    ['x?o=0', 'x?o=100', 'y?o=0', 'y?o=100'].map((end) => `http://[::1]/${end}`),
+  );
+  assert.deepEqual(await urlsOf(await openInput('http://a/{9007199254740993..9007199254740993}')), ['http://a/9007199254740993']);
+});
+
+test('an unknown pattern is an error', async () => {
+  for (const end of ['[1-3]', '{a..z}', '{3..1}', '{1..3..0}', '{1..3', '{}'])
+    await assert.rejects(openInput(`http://a/${end}`), /Unknown pattern/);
+  await assert.rejects(openInput('http://a/{id}'), /name a file/);
+});
+
+test('a pattern takes encoded columns', async () => {
+  assert.deepEqual(await urlsOf(await fill('http://a/{id}?q={Full name}', 'Users\nID;full name\n7/8;Doe, J&é\n')), [
+    'http://a/7%2F8?q=Doe%2C%20J%26%C3%A9',
+  ]);
+  assert.deepEqual(await urlsOf(await fill('http://a/{id}/{x,y}', '17\n')), ['http://a/17/x', 'http://a/17/y']);
+  assert.deepEqual(await urlsOf(await fill('http://a/{2}', 'x,p\ny,q\n')), ['http://a/p', 'http://a/q']);
+  for (const json of ['[{"id":9007199254740993}]', '{"id":9007199254740993}', '[9007199254740993]']) {
+    assert.deepEqual(await urlsOf(await fill('http://a/{id}', json)), ['http://a/9007199254740993']);
+  }
+});
+
+test('a value that would request another resource is refused', async () => {
+  await assert.rejects(fill('http://a/{id}', 'user\n17\n'), /line 1: expected a header with id/);
+  await assert.rejects(fill('http://a/{id}', 'id,name\n1,Ann\n,Bob\n'), /line 3: \{id\} is empty/);
+  await assert.rejects(fill('http://a/{id}', 'id\n..\n'), /line 2: \{id\} is "\.\."/);
+  await assert.rejects(fill('http://a/{id}', 'id\n1.23E+15\n'), /line 2: .* rounded/);
+});
+
+test('a body takes columns, escaped for its format', async () => {
+  const bodyOf = async (body: string) =>
+    (await entriesOf(await fill('http://a/{id}', 'id,name\n1,"A&""B"\n', { method: 'put', body })))[0].body;
+  assert.equal(await bodyOf('{"id":{id},"name":"{name}"}'), '{"id":1,"name":"A&\\"B"}');
+  assert.equal(await bodyOf('name={name}'), 'name=A%26%22B');
+  assert.equal(await bodyOf('{name}'), 'A&"B');
+});
+
+test('a list and a generator can describe whole requests', async () => {
+  const request = JSON.stringify({ url: a, method: 'post', body: { id: 1 }, headers: { 'X-Id': '1' } });
+  const expected = [{ url: a, method: 'POST', body: '{"id":1}', headers: { 'x-id': '1' } }];
+  assert.partialDeepStrictEqual(await entriesOf(await openText(request, { requests: true })), expected);
+  assert.partialDeepStrictEqual(
+    await entriesOf(await openText(`export default async function* () { yield ${request}; }`, {}, '.mjs')),
+    expected,
+  );
+});
+
+test('the first line of output says how the file was read', async () => {
+  const file = temporaryFile('.gz', gzipSync(`id;url\n1;${(await serve()).url}\n2;unknown\n`));
+  const { stderr } = await startCommand('fetch', file, '--out', temporaryFile('.db')).exited;
+  const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", UTF-8, gzip';
+  assert.equal(stderr.split('\n')[0], `Read ${file} as ${how}: 2 URLs, 1 without https:// or http:// (first in line 3).`);
+});
+
+test('a run in which no URL is valid fails', async () => {
+  const generator = temporaryFile('.mjs', 'export default () => ["x.test/a"];');
+  const { code, stderr } = await startCommand('fetch', generator, '--out', temporaryFile('.db')).exited;
+  assert.match(stderr, /no valid URL/);
+  assert.equal(code, 1);
+});
