@@ -1,4 +1,4 @@
-// Runs the random tests of templates for longer: 100 kills of a bulk fetch, 20 kills of its workers, and 200 seeds in each lab.
+// Runs the random tests of templates for longer: 100 kills of a bulk fetch, with and without pages, 20 kills of its workers, and 200 seeds in each lab.
 // Also runs all tests of Raft at their full length, and narrates every variant of each lab.
 
 import { mkdtempSync, rmSync } from 'node:fs';

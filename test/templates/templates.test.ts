@@ -14,6 +14,7 @@ import { readCatalog, type Template } from '../../src/scaffold/catalog.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { isThorough } from '../support/thorough.ts';
+import { checkSnippets } from './snippets.ts';
 import { isVerified, markAsVerified } from './verified.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
@@ -23,8 +24,8 @@ const commandLine = join(root, 'dist/cli.cjs');
 const run = promisify(execFile);
 /** Durations differ from run to run. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').replaceAll(/\s+/g, ' ');
-/** Without empty lines and comments. */
-const maxSourceLines = { template: 2000, lab: 2500 };
+/** Without empty lines and comments. Half of `fetch` is optional: formats of lists, features of APIs, and workers. */
+const maxSourceLines = { template: 2000, lab: 2500, fetch: 3400 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and the labs. `npm run soak -- templates` runs them in full. */
 const shortRuns = { SCHEDULES: '100', SEEDS: '5' };
@@ -118,7 +119,9 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
       expect(versions.filter((version) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([]);
       expect(readFileSync(join(project, firstFile), 'utf8').split('\n').length).toBeLessThan(maxFirstFileLines);
       const sources = files.filter(({ path }) => /^src\/.*\.ts$/.test(path));
-      expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(maxSourceLines[isLab ? 'lab' : 'template']);
+      expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(
+        maxSourceLines[id === 'fetch' ? id : isLab ? 'lab' : 'template'],
+      );
     });
 
     // The answer changes without a change of the template.
@@ -137,6 +140,10 @@ describe.each(catalog.filter((template) => changed.includes(template) || alwaysT
     itself('passes its tests', async () => {
       await runTests('test');
     });
+
+    if (files.some(({ path, content }) => path === 'README.md' && /^```[jt]s$/m.test(content))) {
+      itself('has snippets in its README that pass the type check and run as they are', () => checkSnippets(project));
+    }
 
     // The servers of Raft hold elections in real time. If a busy machine stops them for too long, the example takes another course.
     const retry = id === 'raft' ? 1 : 0;

@@ -13,7 +13,9 @@ const [a, b] = ['https://x.test/a', 'https://x.test/b?n=2'];
 const accented = 'https://x.test/é€';
 
 async function entriesOf({ ranges }: Input): Promise<Entry[]> {
-  return (await Array.fromAsync(ranges)).flat();
+  const entries = [];
+  for await (const range of ranges) entries.push(...range);
+  return entries;
 }
 const urlsOf = async (input: Input) => (await entriesOf(input)).map(({ url }) => url);
 const openText = (content: string | Buffer, options?: InputOptions, extension = '.txt') =>

@@ -108,7 +108,7 @@ test('a paused origin with more URLs than fit into memory does not stop the othe
   const paused = await serve((request, response) => {
     const [status, seconds] = isFirst ? [429, 5] : [200, 0];
     isFirst = false;
-    response.writeHead(status, { 'retry-after': seconds }).end(request.url);
+    response.writeHead(status, { 'retry-after': `${seconds}` }).end(request.url);
   });
   const urls = [...urlsOf(paused, 5000), `${healthy.url}/5001`];
   const running = fetchUrls(urls, { readAhead: 1000 });

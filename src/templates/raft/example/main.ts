@@ -1,6 +1,7 @@
 // Five servers keep a counter while everything around them fails. Start it with `npm start`.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ClientError } from '../src/client.ts';
 import { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import { SafetyMonitor } from '../test/support/monitor.ts';
 import { Cluster } from './cluster.ts';
@@ -21,6 +22,17 @@ const cluster = await Cluster.start(['1', '2', '3', '4', '5'], (server, observat
   if (violation !== null) reportViolation(`${violation.property} at server ${server}: ${violation.reason}`);
 });
 const scene = { cluster, history: new StoreHistory() };
+
+/** The clients give up after five seconds without an answer, whichever scene is playing. */
+process.on('uncaughtException', function endEarly(error) {
+  if (process.exitCode !== undefined) return;
+  process.exitCode = 1;
+  const advice = 'The machine is probably too busy for five servers that hold elections in real time. Run it again when it is less busy.';
+  console.error(
+    error instanceof ClientError ? `The example has stopped, because a client got no answer (${error.message}).\n${advice}` : error,
+  );
+  void cluster.close().finally(() => process.exit());
+});
 
 const first = await cluster.elected(0);
 console.log(`Five servers have started. Server ${first.id} is the leader of term ${first.term}.`);

@@ -90,6 +90,16 @@ test('answers are the same as those of etcd', async (t) => {
     ],
     ['txn', { compare: [{ key: 'Zm9v', target: 'VALUE', result: 'NOT_EQUAL', value: 'YmFy' }] }, { header: header(4) }],
     ['deleterange', { key: '/w==' }, { header: header(5), deleted: '1' }],
+    ['txn', { compare: [{ key: 'Zg==', range_end: 'Zw==', result: 'GREATER', version: 0 }] }, { header: header(5), succeeded: true }],
+    [
+      'txn',
+      { success: [{ requestRange: { key: 'Zg==' } }, { requestPut: { key: 'Zg==', value: null, lease: 0 } }] },
+      {
+        header: header(6),
+        succeeded: true,
+        responses: [{ response_range: { header: { revision: '5' } } }, { response_put: { header: { revision: '6' } } }],
+      },
+    ],
   ] as const;
   for (const [operation, request, expected] of exchanges) {
     assert.deepEqual(await cluster.ask(0, `/v3/kv/${operation}`, request), { status: 200, body: expected });
@@ -100,6 +110,13 @@ test('what is wrong or not supported is refused', async (t) => {
   const cluster = await start(t, 1);
   const refusals = [
     ['/v3/kv/put', { value: 'YmFy' }, 400, 'The key is missing'],
+    ['/v3/kv/put', { key: 'Zm9v', value: 'hello world' }, 400, 'The field value is not valid Base64'],
+    ['/v3/kv/put', { key: 'foo' }, 400, 'The field key is not valid Base64'],
+    ['/v3/kv/deleterange', { key: 'Zm9v', limit: 1 }, 501, 'The field limit is not supported'],
+    ['/v3/kv/txn', { compare: [{ version: 0 }] }, 400, 'The key is missing'],
+    ['/v3/kv/txn', { failure: [{ requestPut: { key: 'Zm9v' } }, { requestPut: { key: 'Zm9v' } }] }, 400, /changes a key twice/],
+    ['/v3/kv/txn', { success: [{ requestPut: { key: 'Zm9v' } }, { requestDeleteRange: { key: 'Zg==', rangeEnd: 'Zw==' } }] }, 400, /twice/],
+    ['/v3/cluster/member/add', { ID: 'b', peerURLs: ['http://127.0.0.1:1'], isLearner: true }, 501, 'The field isLearner is not supported'],
     ['/v3/kv/put', '{"key":"Z', 400, /JSON/],
     ['/v3/kv/put', { key: 'Zm9v', lease: '7' }, 501, 'The field lease is not supported'],
     ['/v3/kv/txn', { success: [{ requestTxn: {} }] }, 501, 'The operation requestTxn is not supported'],

@@ -60,11 +60,10 @@ export class Store {
     database.prepare("INSERT OR IGNORE INTO run_facts VALUES ('runId', ?)").run(randomUUID());
     const all = (table: string) => database.prepare(`SELECT * FROM ${table}`).all();
     const { runId, unconfirmed } = Object.fromEntries(all('run_facts').map(({ name, value }) => [name, value]));
-    const pages = new Map(all('done_bits').map(({ page, bits }) => [page as number, toPage(bits)]));
     const nextPages = new Map(all('next_pages').map(({ line, page }) => [line as number, JSON.parse(page as string) as Page]));
     const failed = new DoneBits(() => undefined);
     if (retryFailed) this.#listFailures((result) => (result.page ? nextPages.set(result.line, result.page) : failed.add(result)));
-    return { runId, unconfirmed, counts: this.counts(), pages, failedPages: failed.pages, nextPages };
+    return { runId, unconfirmed, counts: this.counts(), pages: this.donePages(), failedPages: failed.pages, nextPages };
   }
 
   setUnconfirmed(value: string | undefined): void {
@@ -75,6 +74,11 @@ export class Store {
   counts(): Counts {
     const rows = this.#database.prepare('SELECT outcome, count FROM outcome_counts WHERE count > 0').all();
     return Object.fromEntries(rows.map(({ outcome, count }) => [outcome, count]));
+  }
+
+  donePages(): Pages {
+    const rows = this.#database.prepare('SELECT page, bits FROM done_bits').all();
+    return new Map(rows.map(({ page, bits }) => [page as number, toPage(bits)]));
   }
 
   close(): void {

@@ -25,12 +25,15 @@ export class KeyValues {
     return { kind: 'transaction', revision: this.revision, succeeded, results };
   }
 
-  #isTrue({ key, target, result, operand }: Comparison): boolean {
-    const value = this.#byKey.get(key)?.[target] ?? (target === 'value' ? null : 0);
-    if (value === null) return false;
-    if (result === 'equal') return value === operand;
-    if (result === 'notEqual') return value !== operand;
-    return result === 'greater' ? value > operand : value < operand;
+  #isTrue(comparison: Comparison): boolean {
+    const { target, result, operand } = comparison;
+    const values = this.#keysIn(comparison).map((key) => this.#byKey.get(key)![target]);
+    if (values.length === 0 && target === 'value') return false;
+    return (values.length === 0 ? [0] : values).every((value) => {
+      if (result === 'equal') return value === operand;
+      if (result === 'notEqual') return value !== operand;
+      return result === 'greater' ? value > operand : value < operand;
+    });
   }
 
   /** If the operation changes something, the store has the given revision afterwards. */

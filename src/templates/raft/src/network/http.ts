@@ -6,7 +6,7 @@ import { failures, RequestError } from '../errors.ts';
 import type { SessionCommand } from '../kv/sessions.ts';
 import type { Operation, Range } from '../kv/transaction.ts';
 import type { Server } from '../server.ts';
-import { decodeOperation, decodeTransaction, encodeResult, type Fields } from './etcdJson.ts';
+import { decodeFields, decodeOperation, decodeTransaction, encodeResult, type Fields } from './etcdJson.ts';
 import { toSocketAddress } from './peers.ts';
 
 /** As in etcd. */
@@ -25,15 +25,20 @@ const handlers: Readonly<Record<string, Handler>> = {
   },
   async '/v3/kv/txn'(server, fields, command) {
     const { revision, succeeded, results } = await server.execute(decodeTransaction(fields), command);
-    const header = { revision: `${revision}` };
-    const responses = results.map((result) => ({ [responseNames[result.kind]]: { header, ...encodeResult(result) } }));
+    // What comes before the first change still sees the previous revision.
+    const firstChange = results.findIndex((result) => result.kind === 'put' || (result.kind === 'delete' && result.deleted > 0));
+    const responses = results.map((result, index) => {
+      const header = { revision: `${index < firstChange ? revision - 1 : revision}` };
+      return { [responseNames[result.kind]]: { header, ...encodeResult(result) } };
+    });
     return { revision, ...(succeeded && { succeeded }), ...(responses.length > 0 && { responses }) };
   },
   /** Not in etcd. A command with a header such as `session: 3 17 15` is executed once, even if it arrives twice: see kv/sessions.ts. */
   '/v3/session/open': async (server) => ({ session: `${await server.openSession()}` }),
   '/v3/cluster/member/list': async (server) => listMembers(server),
   /** Unlike in etcd, a server has an ID before it is added. */
-  async '/v3/cluster/member/add'(server, { ID, peerURLs }) {
+  async '/v3/cluster/member/add'(server, fields) {
+    const { ID, peerURLs } = decodeFields(fields, { ID: readId, peerURLs: (urls) => urls });
     await server.change({ kind: 'addServer', id: readId(ID), address: readAddress(peerURLs) });
     return listMembers(server);
   },
@@ -61,7 +66,7 @@ function readId(value: unknown): string {
 }
 
 function readAddress(urls: unknown): string {
-  const url: unknown = Array.isArray(urls) ? urls[0] : undefined;
+  const url: unknown = Array.isArray(urls) && urls.length === 1 ? urls[0] : undefined;
   if (typeof url === 'string' && URL.canParse(url)) return new URL(url).host;
   throw new RequestError('invalid', 'The request needs the address of the server, such as "peerURLs": ["http://127.0.0.1:7004"]');
 }
@@ -84,7 +89,8 @@ async function answer(server: Server, request: IncomingMessage, response: Server
   try {
     const handle = Object.hasOwn(handlers, request.url!) ? handlers[request.url!] : undefined;
     if (handle === undefined) return respond(response, 404, { error: 'Not Found' });
-    const { revision, ...body } = await handle(server, Object(JSON.parse(await readBody(request))), readSession(request));
+    if (request.method !== 'POST') return respond(response, 405, { error: 'Method Not Allowed' });
+    const { revision, ...body } = await handle(server, JSON.parse((await readBody(request)) || '{}'), readSession(request));
     const { options, currentTerm } = server.node;
     respond(response, 200, {
       header: { member_id: options.id, revision: revision && `${revision}`, raft_term: `${currentTerm}` },
