@@ -123,6 +123,7 @@ test('every form of a quota is read', () => {
   ];
   for (const form of forms)
     assert.deepEqual(readQuota({ ...form, date: 'Tue, 14 Nov 2023 22:13:20 GMT' }), { remaining: 0, resetMs: 90_000 });
+  assert.equal(readQuota({ 'x-ratelimit-remaining': '-1', 'x-ratelimit-reset': '90' })?.remaining, undefined, '-1 means no limit');
 });
 
 test('an empty quota pauses the origin until its reset, also with status 403', async () => {
@@ -164,7 +165,14 @@ test('the refresh hook is called once for each expired token, also for the last 
 });
 
 test('a refresh that does not help stops the run', async () => {
-  await assert.rejects(fetchUrls(urlsOf(await serve(answer(401)), 100), { hooks: { refresh: () => ({}) } }), /401 after a refresh/);
+  await assert.rejects(fetchUrls(urlsOf(await serve(answer(401)), 100), { hooks: { refresh: () => ({}) } }), /401.* after a refresh/);
+});
+
+test('a 401 after a redirect causes one refresh', { timeout: 20_000 }, async () => {
+  let count = 0;
+  const { url } = await serve(({ url }, response) => response.writeHead(url === '/' ? 302 : 401, { location: '/private' }).end());
+  assert.deepEqual((await fetchUrls([url], { hooks: { refresh: () => ({ authorization: `${++count}` }) } })).counts, { clientError: 1 });
+  assert.equal(count, 1);
 });
 
 test('single 401s are results', async () => {

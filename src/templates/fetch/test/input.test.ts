@@ -28,6 +28,8 @@ const readable: Record<string, [content: string | Buffer, urls?: string[], exten
   'tabs without a header': [`${a}\tAnn\n${b}\t7\n`],
   'commas and further columns': [`url,name\r\n${a},Ann\r\n${b},"Doe,\r\nBob"\r\n`],
   'semicolons and decimal commas': [`url;price\n${a};1,5\n${b};2,5\n`],
+  'a repeated header': [`url,name\n${a},Ann\nurl,name\n${b},Bob\n`],
+  'the fence of a code block': [`\`\`\`csv\nurl,name\n${a},Ann\n${b},Bob\n\`\`\`\n`],
   'pipes and spaces': [`id | link\n1 | ${a}\n2 | ${b}\n`],
   'a title and empty rows': [`Links of March,,\n,,\nid,page,name\n1,${a},Ann\n,,\n#2,${b},Bob\n`],
   'a declared separator': [`sep=~\nurl~name\n${a}~Ann\n${b}~Bob\n`],
@@ -156,9 +158,9 @@ test('a list and a generator can describe whole requests', async () => {
 });
 
 test('the first line of output says how the file was read', async () => {
-  const file = temporaryFile('.gz', gzipSync(`id;url\n1;${(await serve()).url}\n2;unknown\n`));
+  const file = temporaryFile('.gz', gzipSync(`id;url\n1;${(await serve()).url}\n2;unknown\n# end\n`));
   const { stderr } = await startCommand('fetch', file, '--out', temporaryFile('.db')).exited;
-  const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", UTF-8, gzip';
+  const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", skipped comments: 1, UTF-8, gzip';
   assert.equal(stderr.split('\n')[0], `Read ${file} as ${how}: 2 URLs, 1 without https:// or http:// (first in line 3).`);
 });
 

@@ -96,10 +96,10 @@ for (const status of [429, 503]) {
 test('refusals that continue with fewer requests in flight are not blamed on their number', () => {
   const ceiling = new Ceiling();
   assert.deepEqual(
-    [20, 19, 18].map((inFlight, index) => ceiling.explains(inFlight, 10 * index, 10 * index + 5, 0)),
-    [true, true, false],
+    [20, 19, 18, 17].map((inFlight, index) => ceiling.explains(inFlight, 10 * index, 10 * index + 5, 1)),
+    [true, true, true, false],
   );
-  assert.equal(ceiling.limitAt(30), Infinity);
+  assert.equal(ceiling.limitAt(40), Infinity);
 });
 
 test('a paused origin with more URLs than fit into memory does not stop the others, and loses none', async () => {

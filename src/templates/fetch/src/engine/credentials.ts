@@ -7,7 +7,7 @@ import type { Origin } from './origin.ts';
 
 interface State {
   held: { readonly call: Call; readonly answer: Answer; readonly atMs: number }[];
-  /** Answers with status 401 in a row. */
+  /** Answers with status 401 since the last success. */
   count: number;
   headers: Record<string, string>;
   /** Infinity during a refresh. */
@@ -53,7 +53,7 @@ export class Credentials {
         state.held.push({ call, answer, atMs: performance.now() });
         state.count++;
       }
-    } else if (answer.status !== null && answer.status < 400 && startMs >= Math.max(state.refreshedAtMs, state.held[0]?.atMs ?? 0)) {
+    } else if ((answer.outcome === 'ok' || answer.status === 304) && startMs >= Math.max(state.refreshedAtMs, state.held[0]?.atMs ?? 0)) {
       this.#release(state, startMs);
       [state.count, state.isUnproven] = [state.held.length, false];
     }
@@ -69,7 +69,7 @@ export class Credentials {
     if (this.#settings.hooks?.refresh && !state.isUnproven) void this.#refresh(origin, state);
     else if (!isRun) this.#release(state, Infinity);
     else {
-      const what = `${origin.name} answered ${state.count} requests in a row with status 401${state.isUnproven ? ' after a refresh' : ''}.`;
+      const what = `${origin.name} answered ${state.count} requests with status 401, and none with success${state.isUnproven ? ', also after a refresh' : ''}.`;
       const hint = 'If these URLs are meant to fail, use --max-unauthorized 0.';
       this.#actions.fail(new Error(`${what} Renew the credentials, and run the same command to continue. ${hint}`));
     }

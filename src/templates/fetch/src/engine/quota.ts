@@ -23,7 +23,7 @@ const unitsMs: Record<string, number> = { h: 3_600_000, m: 60_000, s: 1000, ms: 
 export function readQuota(headers: Headers): Quota | undefined {
   let tightest: Quota | undefined;
   function add(left: string | undefined, reset: string | undefined): void {
-    const remaining = /^-?\d/.test(left ?? '') ? Math.max(0, Number.parseInt(left!, 10)) : undefined;
+    const remaining = /^\d/.test(left ?? '') ? Number.parseInt(left!, 10) : undefined;
     const resetMs = reset === undefined ? undefined : readResetMs(reset.trim(), header(headers, 'date'));
     const [own, other] = [remaining ?? Infinity, tightest?.remaining ?? Infinity];
     if (!tightest || own < other || (own === other && (resetMs ?? 0) > (tightest.resetMs ?? 0))) tightest = { remaining, resetMs };

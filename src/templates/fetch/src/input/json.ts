@@ -42,7 +42,7 @@ async function* readArray(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
     try {
       tokenizer.write(text);
     } catch {
-      throw new ListError(count + 1, 'this item of the array is not valid JSON.');
+      throw new ListError(count + 1, 'the array is not valid JSON at this item. It must have no comments, and no comma at its end.');
     }
     yield rows.splice(0);
   }
@@ -55,7 +55,7 @@ async function* readLines(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
   let [rest, line] = ['', 0];
   function read(text: string): Row | [] {
     line++;
-    if (/^\s*(#|\/\/|$)/.test(text)) return [];
+    if (/^\s*(#|\/\/|```|$)/.test(text)) return [];
     try {
       return toRow(line, JSON.parse(text, /\d{15}/.test(text) ? keepLong : undefined));
     } catch {

@@ -28,6 +28,7 @@ export interface Layout {
 /** In a row with all its cells, `#17` is a value. */
 export function isComment({ cells }: Row, width: number): boolean {
   const [first] = cells;
+  if (first.startsWith('```')) return true;
   if (first[0] !== '#' && !first.startsWith('//')) return false;
   return width === 1 || cells.length !== width || /^(\/\/|#+\s|#+https?:)/i.test(first);
 }

@@ -47,7 +47,8 @@ export async function readList(
         explain(error as Error);
       }
     }
-    const describe = () => [rows.format, source, text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
+    const comments = () => rows.comments?.() && `skipped comments: ${rows.comments()}`;
+    const describe = () => [rows.format, source, comments(), text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
     return { ranges: readRanges(), describe };
   } catch (error) {
     return explain(error as Error);
@@ -60,8 +61,9 @@ async function readRows(name: string, texts: AsyncIterable<string>, pattern: Pat
   const isEnough = (text: string) => text.length >= sampleLength || (name === 'standard input' && /:\/\/.*\n/.test(text));
   const { head, all } = await peek(texts, (chunks) => isEnough(chunks.join('')));
   const start = head.join('');
-  const isArray = /^\s*\[\s*(["{[\]]|-?\d+\s*(,|\]\s*$))/.test(start);
-  if (isArray || /^(\s*(#|\/\/).*\n)*\s*\{\s*"/.test(start)) return (await import('./json.ts')).readJson(isArray, all);
+  const content = start.replace(/^\s*((#|\/\/|```).*\n\s*)*/, '');
+  const isArray = /^\[\s*(["{[\]]|-?\d+\s*(,|\]\s*$))/.test(content);
+  if (isArray || /^\{\s*"/.test(content)) return (await import('./json.ts')).readJson(isArray, all);
   const wholeLines = isEnough(start) ? start.slice(0, start.lastIndexOf('\n') + 1) || start : start;
   return readTable(wholeLines, all, { ...options, wanted: pattern?.columns ?? [], isNamedCsv: /\.csv(\.gz)?$/i.test(name) });
 }

@@ -38,7 +38,7 @@ export async function openInput(sources: string | readonly string[], options: In
 }
 
 function openPattern(text: string, options: InputOptions): OpenInput {
-  const { method, body, unique } = options;
+  const { method, body } = options;
   const [input, { count, at }] = [fromPattern(text), parsePattern(text)];
   if (columnsIn(body ?? '').length > 0) throw new Error('--body names a column, so name a file after the pattern.');
   function* generate(): Generator<Request> {
@@ -47,9 +47,8 @@ function openPattern(text: string, options: InputOptions): OpenInput {
   const { ranges } = (method ?? body) === undefined ? input : fromIterable(generate());
   const description = `The pattern gives ${counted(count, 'URL')}.`;
   // Only a list in the pattern can repeat a URL.
-  return /\{[^{}]*,/.test(text) && unique
-    ? openOnce(ranges, description, options)
-    : { ranges, total: count, description, duplicates: () => 0 };
+  const opened = /\{[^{}]*,/.test(text) ? openOnce(ranges, description, options) : { ranges, description, duplicates: () => 0 };
+  return { ...opened, total: count };
 }
 
 /** For what can be read only once. */
@@ -94,6 +93,7 @@ async function check(ranges: AsyncIterable<Range>, name: string): Promise<{ tota
       if (oddity && oddity.count++ === 0) oddity.line = line;
     }
   }
+  if (total === 0) throw new Error(`Can't use ${name}: it has a header and no rows.`);
   if (total === invalid.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
   return {
     total,

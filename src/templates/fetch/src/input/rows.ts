@@ -9,6 +9,8 @@ export interface Row {
 export interface Rows {
   /** Such as "CSV with commas". */
   readonly format: string;
+  /** The number of comments that were skipped among the rows so far. */
+  comments?(): number;
   /** Of the columns. Empty without a header. JSON adds names while it is read. */
   readonly names: readonly string[];
   /** The first rows, from which the column of the URLs is chosen. */

@@ -17,7 +17,8 @@ export function readTable(start: string, texts: AsyncIterable<string>, options: 
     ...(firstLine > (header === undefined ? 1 : 2) ? [`data from line ${firstLine}`] : []),
   ].join(', ');
   const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout));
-  return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout) };
+  let comments = 0;
+  return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout, () => comments++), comments: () => comments };
 }
 
 /** Unless the text is complete, its last row is returned as `rest`. */
@@ -38,18 +39,23 @@ function parse(text: string, delimiter: string, firstLine: number, isComplete: b
 /** The parser keeps quotes that follow a space, as in `1, "text"`. */
 const unquote = (cell: string): string => (cell[0] === ' ' ? cell.trim().replace(/^"([^"]*)"$/, '$1') : cell.trim());
 
-function isData(row: Row, { firstLine, width }: Layout): boolean {
-  return row.line >= firstLine && row.cells.some(Boolean) && !isComment(row, width);
+function isData(row: Row, { firstLine, width, header }: Layout, onComment?: () => void): boolean {
+  const { line, cells } = row;
+  // Files that were joined repeat their header.
+  if (line < firstLine || !cells.some(Boolean) || header?.cells.every((name, index) => name === cells[index])) return false;
+  if (!isComment(row, width)) return true;
+  onComment?.();
+  return false;
 }
 
-async function* readGroups(texts: AsyncIterable<string>, layout: Layout): AsyncGenerator<Row[]> {
+async function* readGroups(texts: AsyncIterable<string>, layout: Layout, onComment: () => void): AsyncGenerator<Row[]> {
   let [rest, line] = ['', 1];
   function read(text: string, isComplete: boolean): Row[] {
     const parsed = parse(text, layout.separator, line, isComplete);
     if (parsed.broken) throw new ListError(parsed.broken.line, 'a quote is not closed, or text follows it. Write a quote in a cell as "".');
     [rest, line] = [parsed.rest, parsed.nextLine];
     if (rest.length > maxRowLength) throw new ListError(line, 'the row does not end. Check its quotes.');
-    const rows = parsed.rows.filter((row) => isData(row, layout));
+    const rows = parsed.rows.filter((row) => isData(row, layout, onComment));
     for (const row of rows) checkWidth(row, layout.width, isComplete);
     return rows;
   }
