@@ -15,8 +15,8 @@ const value = base64('', '1', '2', '\x80\0');
 const count = fc.oneof(fc.nat(3), fc.nat(3).map(String), fc.nat(3000).map(String));
 const withKey = (fields: Readonly<Record<string, fc.Arbitrary<unknown>>>) => fc.record({ key, ...fields }, { requiredKeys: ['key'] });
 
-const put = withKey({ value, lease: fc.constant('0') });
-const range = withKey({ range_end: rangeEnd, limit: count, serializable: fc.boolean() });
+const put = withKey({ value });
+const range = withKey({ range_end: rangeEnd, limit: count });
 const deleteRange = fc.oneof(withKey({}), withKey({}), withKey({ rangeEnd }));
 const comparison = fc
   .tuple(

@@ -3,7 +3,7 @@
 // node example/checkTrace.ts run.ndjson
 
 import { readFileSync } from 'node:fs';
-import { parseObservation } from '../src/observation.ts';
+import { parseObservation } from '../test/support/marks.ts';
 import { SafetyMonitor } from '../test/support/monitor.ts';
 
 interface Line {

@@ -4,11 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServerId } from '../src/core/messages.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { connectPeers } from '../src/network/peers.ts';
-import { describeObservation, type Observation } from '../src/observation.ts';
+import type { Observation } from '../src/observation.ts';
 import type { PeerMessage } from '../src/requests.ts';
 import { type Server, startServer } from '../src/server.ts';
 import type { Disk } from '../src/storage/disk.ts';
 import { FaultyDisk } from '../test/support/faultyDisk.ts';
+import { describeObservation } from '../test/support/marks.ts';
 
 export interface ServerSettings {
   readonly id: ServerId;

@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { serveHttp } from './network/http.ts';
 import { connectPeers } from './network/peers.ts';
-import { describeObservation, type Observation } from './observation.ts';
+import type { Observe } from './observation.ts';
 import { type Server, startServer } from './server.ts';
 
 const { values } = parseArgs({
@@ -22,9 +22,7 @@ const { id, http, folder = `data/${id}` } = values;
 const members = Object.fromEntries(values.members.split(',').flatMap((member) => (member === '' ? [] : [member.split('=')])));
 
 /** Shows on the timeline who leads. */
-function observe(_: string, observation: Observation): void {
-  if (observation.kind === 'leader') performance.mark(describeObservation(observation));
-}
+const observe: Observe = (_, { kind, term }) => kind === 'leader' && performance.mark(`leader of term ${term}`);
 
 const address = values.listen ?? members[id];
 if (address === undefined) {

@@ -93,7 +93,7 @@ test('answers are the same as those of etcd', async (t) => {
     ['txn', { compare: [{ key: 'Zg==', range_end: 'Zw==', result: 'GREATER', version: 0 }] }, { header: header(5), succeeded: true }],
     [
       'txn',
-      { success: [{ requestRange: { key: 'Zg==' } }, { requestPut: { key: 'Zg==', value: null, lease: 0 } }] },
+      { success: [{ requestRange: { key: 'Zg==' } }, { requestPut: { key: 'Zg==', value: null } }] },
       {
         header: header(6),
         succeeded: true,
@@ -114,7 +114,7 @@ test('what is wrong or not supported is refused', async (t) => {
     ['/v3/kv/put', { key: 'foo' }, 400, 'The field key is not valid Base64'],
     ['/v3/kv/deleterange', { key: 'Zm9v', limit: 1 }, 501, 'The field limit is not supported'],
     ['/v3/kv/txn', { compare: [{ version: 0 }] }, 400, 'The key is missing'],
-    ['/v3/kv/txn', { failure: [{ requestPut: { key: 'Zm9v' } }, { requestPut: { key: 'Zm9v' } }] }, 400, /changes a key twice/],
+    ['/v3/kv/txn', { failure: [{ requestPut: { key: 'Zm9v' } }, { requestPut: { key: 'Zm9v' } }] }, 400, /changed twice/],
     ['/v3/kv/txn', { success: [{ requestPut: { key: 'Zm9v' } }, { requestDeleteRange: { key: 'Zg==', rangeEnd: 'Zw==' } }] }, 400, /twice/],
     ['/v3/cluster/member/add', { ID: 'b', peerURLs: ['http://127.0.0.1:1'], isLearner: true }, 501, 'The field isLearner is not supported'],
     ['/v3/kv/put', '{"key":"Z', 400, /JSON/],

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { describeObservation, parseObservation } from '../src/observation.ts';
+import { describeObservation, parseObservation } from './support/marks.ts';
 import { SafetyMonitor } from './support/monitor.ts';
 
 /** Reads lines such as "1: leader of term 4". Returns the violated properties. */

@@ -34,8 +34,9 @@ export class Origin {
   /** While its credentials are refreshed. */
   isBlocked = false;
   #inFlight = 0;
-  /** What the last answer has said about the quota. */
+  /** What is left of the quota. */
   #remaining = Infinity;
+  #remainingAtMs = 0;
   #failures = 0;
   #failingSinceMs = 0;
   #pausedSinceMs: number | undefined;
@@ -87,7 +88,9 @@ export class Origin {
     const { isTransient } = outcomes[outcome];
     const [isRefusal, wasPaused] = [outcome === 'rateLimited', nowMs < this.#pace.pausedUntilMs];
     const quota = readQuota(headers);
-    this.#remaining = quota?.remaining ?? Infinity;
+    const remaining = quota?.remaining ?? Infinity;
+    // Answers overtake each other, so only a later request can show that the quota has grown.
+    if (remaining < this.#remaining || startMs >= this.#remainingAtMs) [this.#remaining, this.#remainingAtMs] = [remaining, nowMs];
     const resetMs = quota?.remaining === 0 || (isRefusal && quota?.remaining === undefined) ? quota?.resetMs : undefined;
     const retryMs = isTransient ? retryAfterMs(header(headers, 'retry-after'), header(headers, 'date')) : undefined;
     const askedMs = Math.min(retryMs ?? resetMs ?? 0, this.#settings.maxPauseMs);

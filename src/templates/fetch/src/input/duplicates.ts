@@ -18,7 +18,7 @@ export async function* findDuplicates(
   // Without a name, SQLite creates a file that disappears with the process.
   const database = new DatabaseSync('');
   try {
-    database.exec('PRAGMA journal_mode = OFF; PRAGMA cache_size = -32000; CREATE TABLE seen (key TEXT PRIMARY KEY) WITHOUT ROWID; BEGIN');
+    database.exec('PRAGMA journal_mode = OFF; PRAGMA cache_size = -8000; CREATE TABLE seen (key TEXT PRIMARY KEY) WITHOUT ROWID; BEGIN');
     const insert = database.prepare(`INSERT OR IGNORE INTO seen SELECT value FROM json_each(?) ${drops ? 'RETURNING key' : ''}`);
     for await (const range of ranges) {
       const keys = range.map(keyOf);

@@ -25,14 +25,11 @@ export class KeyValues {
     return { kind: 'transaction', revision: this.revision, succeeded, results };
   }
 
-  #isTrue(comparison: Comparison): boolean {
-    const { target, result, operand } = comparison;
-    const values = this.#keysIn(comparison).map((key) => this.#byKey.get(key)![target]);
+  #isTrue({ target, result, operand, ...range }: Comparison): boolean {
+    const values = this.#keysIn(range).map((key) => this.#byKey.get(key)![target]);
     if (values.length === 0 && target === 'value') return false;
     return (values.length === 0 ? [0] : values).every((value) => {
-      if (result === 'equal') return value === operand;
-      if (result === 'notEqual') return value !== operand;
-      return result === 'greater' ? value > operand : value < operand;
+      return { equal: value === operand, notEqual: value !== operand, greater: value > operand, less: value < operand }[result];
     });
   }
 

@@ -11,10 +11,11 @@ export interface Transaction {
 }
 
 /** Must be true for each key in its range. If there is none, the version and the revisions are 0, and a comparison of the value is false. */
-export type Comparison = KeyRange & { readonly result: 'equal' | 'notEqual' | 'greater' | 'less' } & (
-    | { readonly target: 'value'; readonly operand: string }
-    | { readonly target: 'version' | 'createRevision' | 'modRevision'; readonly operand: number }
-  );
+export type Comparison = KeyRange & Operand & { readonly result: 'equal' | 'notEqual' | 'greater' | 'less' };
+
+type Operand =
+  | { readonly target: 'value'; readonly operand: string }
+  | { readonly target: 'version' | 'createRevision' | 'modRevision'; readonly operand: number };
 
 /** One key, or those from `key` to before `rangeEnd`. The range end '\0' means all keys from `key` on. */
 export interface KeyRange {

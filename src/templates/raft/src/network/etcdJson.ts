@@ -9,8 +9,6 @@ export type Fields = Readonly<Record<string, unknown>>;
 const encodeBytes = (bytes: string): string | undefined => Buffer.from(bytes, 'latin1').toString('base64') || undefined;
 const encodeNumber = (value: number): string | undefined => (value === 0 ? undefined : `${value}`);
 
-/** As in etcd. */
-const maxOperations = 128;
 const targets = { VERSION: 'version', CREATE: 'createRevision', MOD: 'modRevision', VALUE: 'value' } as const;
 const results = { EQUAL: 'equal', NOT_EQUAL: 'notEqual', GREATER: 'greater', LESS: 'less' } as const;
 const operations = { requestPut: 'put', requestRange: 'range', requestDeleteRange: 'delete' } as const;
@@ -32,48 +30,25 @@ function decodeBytes(value: unknown, name: string): string {
 }
 
 function decodeCount(value: unknown): number {
-  const count = typeof value === 'string' && /^(0|[1-9]\d*)$/.test(value) ? Number(value) : value;
-  if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 0) return count;
-  return refuse('invalid', `Expected a number from 0 on, found ${JSON.stringify(value)}`);
+  const isCount = typeof value !== 'object' && /^(0|[1-9]\d*)$/.test(String(value)) && Number.isSafeInteger(Number(value));
+  return isCount ? Number(value) : refuse('invalid', `Expected a number from 0 on, found ${JSON.stringify(value)}`);
 }
 
-function decodeList<Item>(decodeItem: (item: unknown) => Item): (list: unknown, name: string) => Item[] {
-  return (list, name) =>
-    Array.isArray(list) && list.length <= maxOperations
-      ? list.map(decodeItem)
-      : refuse('invalid', `The field ${name} needs a list of at most ${maxOperations} items`);
-}
-
-/** For an option that is supported only with these values, which change nothing. */
-function only(...harmless: readonly unknown[]): Decoder {
-  return (value, name) => (harmless.includes(value) ? undefined : refuse('unsupported', `The field ${name} is not supported`));
+/** etcd has the same limit. */
+function listOf(list: unknown): readonly unknown[] {
+  return Array.isArray(list) && list.length <= 128 ? list : refuse('invalid', 'Expected a list of up to 128 items');
 }
 
 type Decoder = (value: unknown, name: string) => unknown;
 
+const decodeBranch = (list: unknown) => listOf(list).map(decodeRequest);
 const keyRange = { key: decodeBytes, rangeEnd: (value: unknown, name: string) => decodeBytes(value, name) || undefined };
 
 /** The supported fields of each message. To ignore others could lose data. */
 const messages = {
-  put: {
-    key: decodeBytes,
-    value: decodeBytes,
-    lease: only(0, '0'),
-    prevKv: only(false),
-    ignoreValue: only(false),
-    ignoreLease: only(false),
-  },
-  delete: { ...keyRange, prevKv: only(false) },
-  range: {
-    ...keyRange,
-    limit: decodeCount,
-    revision: only(0, '0'),
-    sortOrder: only('NONE', 0),
-    sortTarget: only('KEY', 0),
-    serializable: only(false, true),
-    keysOnly: only(false),
-    countOnly: only(false),
-  },
+  put: { key: decodeBytes, value: decodeBytes },
+  delete: keyRange,
+  range: { ...keyRange, limit: decodeCount },
   comparison: {
     ...keyRange,
     target: (name: unknown) => lookUp(targets, name) ?? refuse('invalid', `The target ${name} is unknown`),
@@ -83,12 +58,11 @@ const messages = {
     createRevision: decodeCount,
     modRevision: decodeCount,
   },
-  transaction: { compare: decodeList(decodeComparison), success: decodeList(decodeRequest), failure: decodeList(decodeRequest) },
+  transaction: { compare: (list: unknown) => listOf(list).map(decodeComparison), success: decodeBranch, failure: decodeBranch },
 };
 
 /** etcd accepts names such as `range_end` and `rangeEnd`, but no mixture of the two. */
-const toCamelCase = (name: string): string =>
-  /^[a-z_]+$/.test(name) ? name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()) : name;
+const toCamelCase = (name: string): string => (/[A-Z]/.test(name) ? name : name.replace(/_[a-z]/g, (pair) => pair[1]!.toUpperCase()));
 
 function entriesOf(fields: unknown): [string, unknown][] {
   const isObject = typeof fields === 'object' && fields !== null && !Array.isArray(fields);
@@ -109,17 +83,15 @@ export function decodeFields(fields: unknown, decoders: Readonly<Record<string, 
 
 export function decodeTransaction(fields: unknown): Transaction {
   const transaction: Transaction = decodeFields(fields, messages.transaction);
-  for (const branch of [transaction.success ?? [], transaction.failure ?? []]) {
-    for (const put of branch.filter(({ kind }) => kind === 'put')) {
-      const changesToo = (other: Operation) => other !== put && other.kind !== 'range' && contains(other, put.key);
-      if (branch.some(changesToo)) refuse('invalid', 'The transaction changes a key twice');
-    }
-  }
-  return transaction;
+  const { success = [], failure = [] } = transaction;
+  const hasOverlap = [success, failure].some((branch) => branch.some((put) => branch.some((other) => overlaps(put, other))));
+  return hasOverlap ? refuse('invalid', 'A key is changed twice') : transaction;
 }
 
-function contains({ key, rangeEnd }: KeyRange, other: string): boolean {
-  return rangeEnd === undefined ? key === other : key <= other && (rangeEnd === '\0' || other < rangeEnd);
+function overlaps(put: Operation, other: Operation): boolean {
+  if (put.kind !== 'put' || other.kind === 'range' || put === other) return false;
+  const { key, rangeEnd = `${key}\0` }: KeyRange = other;
+  return key <= put.key && (rangeEnd === '\0' || put.key < rangeEnd);
 }
 
 export function decodeOperation(kind: Operation['kind'], fields: unknown): Operation {

@@ -27,10 +27,8 @@ const handlers: Readonly<Record<string, Handler>> = {
     const { revision, succeeded, results } = await server.execute(decodeTransaction(fields), command);
     // What comes before the first change still sees the previous revision.
     const firstChange = results.findIndex((result) => result.kind === 'put' || (result.kind === 'delete' && result.deleted > 0));
-    const responses = results.map((result, index) => {
-      const header = { revision: `${index < firstChange ? revision - 1 : revision}` };
-      return { [responseNames[result.kind]]: { header, ...encodeResult(result) } };
-    });
+    const headerAt = (index: number) => ({ revision: `${index < firstChange ? revision - 1 : revision}` });
+    const responses = results.map((each, index) => ({ [responseNames[each.kind]]: { header: headerAt(index), ...encodeResult(each) } }));
     return { revision, ...(succeeded && { succeeded }), ...(responses.length > 0 && { responses }) };
   },
   /** Not in etcd. A command with a header such as `session: 3 17 15` is executed once, even if it arrives twice: see kv/sessions.ts. */

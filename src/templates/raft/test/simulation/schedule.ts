@@ -1,8 +1,8 @@
 // One schedule: five servers, clients and faults, chosen by a seed. The same seed always leads to the same events.
 
-import { describeObservation } from '../../src/observation.ts';
 import { checkLinearizability } from '../support/linearizability.ts';
 import { storeModel } from '../support/linearizabilityOfStore.ts';
+import { describeObservation } from '../support/marks.ts';
 import { SafetyMonitor } from '../support/monitor.ts';
 import { SimulatedClient, type StoreOperation } from './client.ts';
 import { createCluster } from './cluster.ts';
