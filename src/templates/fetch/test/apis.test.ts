@@ -85,8 +85,14 @@ test('a redirect never turns a POST into a GET', async () => {
 });
 
 test('a retry starts from the original URL', async () => {
-  const { url } = await serve(inTurn(answer(302, { location: '/first' }), faults.overloaded, answer(302, { location: '/second' })));
-  assert.equal(String((await fetchUrls([url])).results[0].body), '/second');
+  const paths: unknown[] = [];
+  const respond = inTurn(answer(302, { location: '/first' }), faults.overloaded, answer(302, { location: '/second' }));
+  const { url } = await serve((request, response) => {
+    paths.push(request.url);
+    respond(request, response);
+  });
+  await fetchUrls([url]);
+  assert.deepEqual(paths, ['/', '/first', '/', '/second']);
 });
 
 test('a redirect with Retry-After is followed after that time', async () => {

@@ -69,8 +69,9 @@ function layoutOfUrls(tables: readonly Table[], options: LayoutOptions): Layout 
   const [best, second] = readings.sort((a, b) => b.evidence - a.evidence);
   const isTie = second?.evidence === best.evidence && best.layout.separator !== '\t';
   if (best.evidence !== doubtful && !isTie) return best.layout;
-  const flag = `--separator '${best.layout.separator.replace('\t', 'tab')}'`;
-  throw new ListError(best.line, `"${best.layout.separator}" can separate columns or be part of the URL. Use ${flag} or --separator none.`);
+  const separator = best.layout.separator.replace(noSeparator, ' ');
+  const flag = `--separator '${separator.replace('\t', 'tab')}'`;
+  throw new ListError(best.line, `"${separator}" can separate columns or be part of the URL. Use ${flag} or --separator none.`);
 }
 
 /** How much speaks for a separator. */
@@ -84,38 +85,42 @@ function readUrls(table: Table, { column, isNamedCsv }: LayoutOptions): { layout
   const address = separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))/i : /^\S*(:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
   const first = rows.find((row) => hasUrl(row) || address.test(row.cells[index] ?? ''))!;
   const header = findHeader(rows.slice(0, rows.indexOf(first)), index, column);
-  const layout = toLayout(table, header, first);
-  const split = data.filter(({ cells }) => cells.length > 1);
-  const { line } = split[0] ?? first;
   if (separator === noSeparator) {
-    // A few spaces are part of URLs. In most lines, they separate columns.
+    // A few spaces are part of URLs. In most lines, they can separate columns.
     const spaced = data.filter(({ cells }) => /^\S+ +(?!#|\/\/)\S/.test(cells[0]));
-    if (spaced.length <= data.length / 2) return { layout, evidence: plain, line };
-    return {
-      layout: { ...layout, separator: column === undefined && isNamedCsv ? separator : ' ' },
-      evidence: isNamedCsv ? plain : doubtful,
-      line,
-    };
+    const isPlain = spaced.length <= data.length / 2 || /^\S+$/.test(header?.cells[0] ?? '');
+    return { layout: toLayout(table, header, first), evidence: isPlain ? plain : doubtful, line: (spaced[0] ?? first).line };
   }
-  const isMostlySplit = split.length > data.length / 2;
-  const hasHeader = header !== undefined && header.cells.length > 1;
-  let evidence = against;
-  if (split.length === 0) evidence = against;
-  else if (isMostlySplit && (hasHeader || index > 0 || separator === '\t'))
-    evidence = header?.cells.length === data[0].cells.length ? certain : likely;
-  else if (split.length === data.length && split.every((row) => countFilled(row) === 1)) evidence = likely;
-  else if (header !== undefined && !hasHeader && /^\S*(url|link)s?$/i.test(header.cells[0])) evidence = against;
-  else if (split.length === data.length) evidence = isNamedCsv && !data.every(({ cells }) => cells[0].includes('?')) ? likely : doubtful;
-  else if (hasHeader || (isNamedCsv && header === undefined)) evidence = doubtful;
+  const { line } = data.find(({ cells }) => cells.length > 1) ?? first;
   // A title without separators is not the header of a table.
-  return { layout: hasHeader ? layout : toLayout(table, undefined, first), evidence, line };
+  const layout = toLayout(table, header?.cells.length === 1 ? undefined : header, first);
+  return { layout, evidence: weigh(separator, header, data, isNamedCsv), line };
+}
+
+function weigh(separator: string, header: Row | undefined, data: readonly Row[], isNamedCsv: boolean): number {
+  const split = data.filter(({ cells }) => cells.length > 1);
+  if (split.length === 0) return against;
+  const isMostlySplit = split.length > data.length / 2;
+  if (header !== undefined && header.cells.length > 1) {
+    if (!isMostlySplit) return doubtful;
+    return header.cells.length === data[0].cells.length ? certain : likely;
+  }
+  // Tabs around a URL are only white space.
+  if (split.every((row) => countFilled(row) === 1)) return separator === '\t' ? against : isMostlySplit ? likely : doubtful;
+  if (isMostlySplit && (separator === '\t' || !isUrl(data[0].cells[0]))) return likely;
+  const isInQuery = split.every(({ cells }) => cells[0].includes('?'));
+  if (/^\S*(url|link)s?$/i.test(header?.cells[0] ?? '')) return isMostlySplit && !isInQuery ? doubtful : against;
+  if (isNamedCsv) return split.length === data.length && !isInQuery ? likely : doubtful;
+  return isMostlySplit ? doubtful : against;
 }
 
 function findHeader(above: readonly Row[], index: number, column: string | undefined): Row | undefined {
   const named = above.findLast(({ cells }) => cells.some((cell) => cell.toLowerCase() === column?.toLowerCase()));
   const widest = above.filter((row) => countFilled(row) === Math.max(...above.map(countFilled)));
   const likeliest = widest.findLast(({ cells }) => /url|uri|link|href/i.test(cells[index] ?? ''));
-  return (Number(column) ? undefined : named) ?? likeliest ?? (widest[0] && countFilled(widest[0]) > 1 ? widest[0] : widest.at(-1));
+  // Rows that directly follow a header are data, even without a URL.
+  const top = widest.findLast((row, position) => countFilled(row) === 1 || widest[position - 1]?.line !== row.line - 1);
+  return (Number(column) ? undefined : named) ?? likeliest ?? top;
 }
 
 function layoutOfValues(tables: readonly Table[], wanted: readonly string[]): Layout {

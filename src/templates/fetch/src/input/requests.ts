@@ -52,7 +52,8 @@ function findUrlColumn(rows: Rows, column: string | undefined): number {
   const indexes = [...new Set(rows.sample.flatMap(({ cells }) => cells.flatMap((cell, index) => (isUrl(cell) ? index : []))))];
   if (indexes.length === 1) return indexes[0];
   const line = rows.sample.find(({ cells }) => isUrl(cells[indexes[1]] ?? ''))?.line ?? rows.sample[0]?.line ?? 1;
-  if (indexes.length === 0) throw new ListError(line, `no item or field of ${rows.format} is a URL. For IDs, add a pattern with {id}.`);
+  if (indexes.length === 0)
+    throw new ListError(line, `no item or field of ${rows.format} is a URL. Nested values are not read. For IDs, add a pattern.`);
   throw new ListError(line, `the columns ${indexes.map((i) => nameOf(rows.names, i)).join(' and ')} have URLs. Choose one with --column.`);
 }
 
