@@ -155,7 +155,7 @@ function serveWithTokens() {
 
 test('a run of 401s stops the run, stores none of them, and new credentials resume it', async () => {
   const [origin, out] = [await serveWithTokens(), temporaryFile('.db')];
-  await assert.rejects(fetchUrls(urlsOf(origin, 190), { out, perOrigin: 4 }), /status 401\. Renew the credentials/);
+  await assert.rejects(fetchUrls(urlsOf(origin, 190), { out, perOrigin: 4 }), /status 401 .* Renew the credentials/);
   assert.ok(origin.requests < 120, `${origin.requests} requests`);
   await fetchUrls(urlsOf(origin, 190), { out, headers: { authorization: 'new' } });
   assertEachOnce(out, 190);

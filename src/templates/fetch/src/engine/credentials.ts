@@ -69,7 +69,7 @@ export class Credentials {
     if (this.#settings.hooks?.refresh && !state.isUnproven) void this.#refresh(origin, state);
     else if (!isRun) this.#release(state, Infinity);
     else {
-      const what = `${origin.name} answered ${state.count} requests with status 401, and none with success${state.isUnproven ? ', also after a refresh' : ''}.`;
+      const what = `${origin.name} answered ${state.count} requests with status 401 and no success between them${state.isUnproven ? ', also after a refresh' : ''}.`;
       const hint = 'If these URLs are meant to fail, use --max-unauthorized 0.';
       this.#actions.fail(new Error(`${what} Renew the credentials, and run the same command to continue. ${hint}`));
     }
