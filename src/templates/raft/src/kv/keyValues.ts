@@ -25,12 +25,12 @@ export class KeyValues {
     return { kind: 'transaction', revision: this.revision, succeeded, results };
   }
 
-  #isTrue({ key, target, result, operand }: Comparison): boolean {
-    const value = this.#byKey.get(key)?.[target] ?? (target === 'value' ? null : 0);
-    if (value === null) return false;
-    if (result === 'equal') return value === operand;
-    if (result === 'notEqual') return value !== operand;
-    return result === 'greater' ? value > operand : value < operand;
+  #isTrue({ target, result, operand, ...range }: Comparison): boolean {
+    const values = this.#keysIn(range).map((key) => this.#byKey.get(key)![target]);
+    if (values.length === 0 && target === 'value') return false;
+    return (values.length === 0 ? [0] : values).every((value) => {
+      return { equal: value === operand, notEqual: value !== operand, greater: value > operand, less: value < operand }[result];
+    });
   }
 
   /** If the operation changes something, the store has the given revision afterwards. */
