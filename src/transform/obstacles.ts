@@ -30,8 +30,10 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
 
 /** The second parameter of a function that is passed to a router or a server. The probe ignores a value that is not a response. */
 function responseOfRoute(node: FunctionNode, parent: Node, parameters: readonly string[]): string | undefined {
-  if (!is(parent, 'CallExpression') || parent.callee === node || !takesHandler.test(lastSegment(parent.callee)?.name ?? ''))
-    return undefined;
+  if (!is(parent, 'CallExpression') || parent.callee === node) return undefined;
+  const [first] = parent.arguments;
+  const isListener = is(first, 'StringLiteral') && first.value === 'request';
+  if (!isListener && !takesHandler.test(lastSegment(parent.callee)?.name ?? '')) return undefined;
   const response = parameters[parameters.length === 4 ? 2 : 1];
   return response === '?' ? undefined : response;
 }
@@ -40,6 +42,8 @@ function responseOfRoute(node: FunctionNode, parent: Node, parameters: readonly 
 function isKept(node: Node, response: string, isStored: boolean): boolean {
   if (is(node, 'Identifier')) return isStored && node.name === response;
   if (is(node, 'AssignmentExpression')) return isKept(node.right, response, true);
+  // Under another name, it can't be followed.
+  if (is(node, 'VariableDeclarator') && is(node.init, 'Identifier') && node.init.name === response) return true;
   const callee = is(node, 'CallExpression') ? node.callee : null;
   const owner = is(callee, 'MemberExpression') ? (lastSegment(callee.object)?.name ?? '') : '';
   const isOwn = owner === response || /^(?:req|request|res|response)$/.test(owner);

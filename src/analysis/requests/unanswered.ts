@@ -59,13 +59,23 @@ export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerT
   const handlers = own.slice(0, maxHandlers).map(([row, end]): LastHandler => {
     const [thread, sinceNs] = [tasks.thread[observations.task[row]], observations.timeNs.at(row)];
     const isNear = (span: SpanIndex): boolean => spans.startNs.at(span) <= sinceNs && sinceNs - spans.startNs.at(span) < maxDelayNs;
-    const requests = unanswered.filter((span) => spans.thread[span] === thread && isNear(span));
+    const ofThread = unanswered.filter((span) => spans.thread[span] === thread);
+    const received = receivedWith(trace, ofThread, sinceNs - (observations.value[row] - 1) * 1000);
+    const requests = received >= 0 && observations.value[row] > 0 ? [received] : ofThread.filter(isNear);
     return { thread, source: observations.source[row], sinceNs, isOpen: end === undefined, requests };
   });
   const isWaiting = ([{ thread, source, sinceNs }]: readonly LastHandler[]): boolean =>
     hasLastingCall(trace, { thread, source, fromNs: sinceNs, toNs: seenUntil(trace, thread) });
   return [...Map.groupBy(handlers, ({ source }) => source).values()].filter((alike) => !isWaiting(alike)).flat();
 });
+
+/** The last of `requests` that arrived in the callback that ran at `atNs`; −1 if none did. */
+function receivedWith(trace: Trace, requests: readonly SpanIndex[], atNs: Nanoseconds): SpanIndex {
+  const { thread, startNs } = trace.spans;
+  const last = requests.findLast((span) => startNs.at(span) <= atNs) ?? -1;
+  const blockAt = (ns: Nanoseconds): number | undefined => pointOfThread(trace, thread[last], ns + 1)?.block;
+  return last >= 0 && blockAt(startNs.at(last)) === blockAt(atNs) ? last : -1;
+}
 
 /** −1 unless all of its possible requests have the same route. */
 export function requestOf({ spans }: Trace, { requests }: LastHandler): SpanIndex {

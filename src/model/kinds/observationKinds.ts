@@ -70,7 +70,7 @@ export const observationKinds = [
   'unfinishedWrite',
   /** The stream with the `transform` function at the site is full, and has no reader. */
   'unreadTransform',
-  /** The handler at the site was the last to receive a request that has no response. */
+  /** The handler at the site was the last to receive a request that has no response. `value`: 1 + the microseconds since the first one did; 0 if unknown. */
   'unansweredRequest',
   /** The obstacle `object` no longer exists. `value`: 1 if that is because its victim gave up. */
   'obstacleCleared',

@@ -16,6 +16,8 @@ interface Watch {
   readonly id: number;
   readonly subject: WeakRef<object>;
   readonly read: ReadState;
+  /** The last reading of the clock when the subject was first seen. */
+  readonly seenNs: number;
   site: Site;
   state: ObstacleState;
   hasProgressed: boolean;
@@ -50,7 +52,15 @@ export class Obstacles {
       known.site = site;
       known.hasProgressed = true;
     } else if (this.#watches.length < maxWatches && this.#takeFromBudget()) {
-      const watch: Watch = { id: ++this.#lastId, subject: new Weak(subject), read, site, state: 'none', hasProgressed: false };
+      const watch: Watch = {
+        id: ++this.#lastId,
+        subject: new Weak(subject),
+        read,
+        seenNs: this.#recorder.clock.time,
+        site,
+        state: 'none',
+        hasProgressed: false,
+      };
       this.#watches[this.#watches.length] = watch;
       apply(set, this.#bySubject, [subject, watch]);
     }
@@ -83,7 +93,13 @@ export class Obstacles {
     watch.hasProgressed = false;
     if (state === 'none' || hasEnded(state)) return;
     if (typeof watch.site !== 'number') watch.site = watch.site();
-    this.#record(codeOf(observationKinds, state), watch.site, watch, 0);
+    const ageUs = (this.#recorder.clock.time - watch.seenNs) / 1000;
+    this.#record(
+      codeOf(observationKinds, state),
+      watch.site,
+      watch,
+      state === 'unansweredRequest' && ageUs < 2 ** 31 ? (ageUs >>> 0) + 1 : 0,
+    );
   }
 
   /** With the time of the last record: the program has not run since. */

@@ -22,8 +22,6 @@ void consume();
 const server = createServer(route).listen(0, '127.0.0.1');
 await once(server, 'listening');
 for (const path of ['/event', '/promise', '/timer', '/stream', '/kept', '/forgotten']) {
-  // Only their times connect requests and handlers.
-  if (path === '/forgotten') await sleep(400);
   get({ host: '127.0.0.1', port: server.address().port, path }, (response) => response.resume());
   await once(server, 'request');
 }

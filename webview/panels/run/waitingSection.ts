@@ -19,7 +19,7 @@ export function waitingSection(waits: readonly LongWait[], actions: StoryActions
 }
 
 function waitItem({ message, location, evidence }: LongWait, { select, reveal }: StoryActions): HTMLElement {
-  const attributes = { class: 'link', 'data-key': `waiting ${evidence.kind} ${evidence.index}` };
+  const attributes = { class: 'link text', 'data-key': `waiting ${evidence.kind} ${evidence.index} ${location?.line}` };
   const [text, place] = [translateText(message), location && shortLocation(location)];
   const link = location && sourceLink(location, reveal, place!);
   const selecting = (part: string): Child => button(attributes, () => select(evidence), ...withDurations(part, 'b'));
