@@ -8,7 +8,7 @@ import { Engine } from './engine/engine.ts';
 import { feed } from './feed.ts';
 import type { Fetcher, FetcherStatus } from './fetcher.ts';
 import type { Counts } from './outcomes.ts';
-import { type Settings, withDefaults } from './settings.ts';
+import { isPaginated, type Settings, withDefaults } from './settings.ts';
 import { Batcher } from './storage/batcher.ts';
 import { skipDone } from './storage/resume.ts';
 import { Writer } from './storage/writer.ts';
@@ -48,7 +48,7 @@ export async function fetchAll(input: Input, options: Options): Promise<Status> 
     ...chosen
   } = options;
   const checked = withDefaults(chosen);
-  const writer = await Writer.open(out, retryFailed);
+  const writer = await Writer.open(out, retryFailed, isPaginated(checked));
   const settings = { ...checked, runId: writer.saved.runId };
   const ended = Promise.withResolvers<void>();
   const stop = () => ended.resolve();

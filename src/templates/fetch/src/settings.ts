@@ -13,6 +13,7 @@ export const limits = {
   maxPauseMs: { initial: 3_600_000, min: 1, text: 'longest pause that an origin can request' },
   giveUpMs: { initial: 120_000, min: 0, text: 'time for which an origin may fail before its URLs are skipped' },
   maxRedirects: { initial: 5, min: 0, text: 'redirects for a URL' },
+  maxPages: { initial: 100_000, min: 1, text: 'pages for a URL' },
   maxBytes: { initial: 10_000_000, min: 1, text: 'size of a body as it is sent' },
   maxDecodedBytes: { initial: 30_000_000, min: 1, text: 'size of a compressed body after decompression' },
   maxUnauthorized: { initial: 10, min: 0, text: 'answers with status 401 in a row that stop the run; 0 means never' },

@@ -215,6 +215,27 @@ test('pages that form a loop end with a failure', async () => {
   assert.deepEqual((await fetchUrls([url], { followNext: true })).counts, { ok: 1, badResponse: 1 });
 });
 
+test('a fragment, a redirect and ever new pages do not make a chain endless', async () => {
+  const { url } = await serve(({ url }, response) => {
+    const next = { '/f': '/f#x', '/r': '/past' }[url!] ?? `${url}x`;
+    response.writeHead(url === '/past' ? 302 : 200, { link: `<${next}>; rel=next`, location: '/r' }).end();
+  });
+  const { results } = await fetchUrls([`${url}/f`, `${url}/r`, `${url}/n`], { followNext: true, maxPages: 3 });
+  assert.equal(results.map(({ line, outcome }) => line + outcome).join(), '1badResponse,2ok,2badResponse,3ok,3ok,3badResponse');
+});
+
+test('a 401 for a further page stops the run, which then resumes there', async () => {
+  const [urls, out] = [urlsOf(await serve(inTurn(paged(2), answer(401), paged(2))), 1), temporaryFile('.db')];
+  await assert.rejects(fetchUrls(urls, { out, followNext: true }), /a further page with status 401/);
+  await fetchUrls(urls, { out, followNext: true });
+  assertEachPageOnce(out, 1, 2);
+});
+
+test('pages are not followed in results that lack them', async () => {
+  const urls = urlsOf(await serve(paged(2)), 1);
+  await assert.rejects(fetchUrls(urls, { out: (await fetchUrls(urls)).out, followNext: true }), /did not follow pages/);
+});
+
 test('a next page on another origin gets no credentials', async () => {
   const other = await serve(({ headers }, response) => response.end(headers.authorization ?? 'none'));
   const { url } = await serve(answer(200, { link: `<${other.url}>; rel="next"` }));

@@ -41,6 +41,7 @@ const readable: Record<string, [content: string | Buffer, urls?: string[], exten
   'commas in some URLs': [`${a}\n${b},3\n`, [a, `${b},3`]],
   'commas in the URLs of one column': [`url\n${b},3\n"${b},4"\n`, [`${b},3`, `${b},4`], '.csv'],
   'a mistyped first URL': [`x.test/a\n${b}\n`, ['x.test/a', b]],
+  'a quoted # and a rule': [`name,url\n---,---\n"# of users",${a}\nb,${b}\n\x1a`],
   'a JSON array': [JSON.stringify([a, b], null, 2)],
   'JSON objects': [JSON.stringify([{ id: 1, href: a }, { href: b }])],
   'JSON Lines': [`{"url":"${a}"}\n\n{"n":[1],"url":"${b}"}`],
@@ -79,6 +80,12 @@ const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
   'gzip that is cut off': [gzipSync(many).subarray(0, 50), /gzip data is cut off/],
   'two encodings': [Buffer.concat([Buffer.from(`${a}é\n${many}`), Buffer.from(`${a}é\n`, 'latin1')]), /line 9002: .*--encoding/],
   'the content of a workbook': ['PK\x03\x04', /Save the list as CSV/],
+  'a comment that can be a row': [`name,url\nb,${b}\n# of users,${a}\n`, /line 3: this can be a comment or a row/],
+  'a stray quote': [`n\turl\n"big\t${a}\nb\t${b}\n5"\t${a}\n`, /line 2: a quote joins lines/],
+  'a URL in its title': [`Source:,${a}\n\nname,url\nb,${b}\n`, /line 3: "url" looks like the header/],
+  'nested URLs': [JSON.stringify({ self: a, items: [{ url: b }] }), /line 1: nested values have URLs/],
+  'a shortened URL': [`${a}\n${b}...\n`, /line 2: .* cut off/],
+  'an invisible character': [`${a}\u200b\n`, /line 1: .* invisible/],
   'only IDs': ['17\n42\n', /line 1: .* add a pattern/],
   nothing: ['\n', /the list is empty/],
 };
@@ -144,11 +151,37 @@ test('a value that would request another resource is refused', async () => {
   await assert.rejects(fill('http://a/{id}', 'id\n1.23E+15\n'), /line 2: .* rounded/);
 });
 
+test('a table of values that can be read in two ways is refused', async () => {
+  const cases: [column: string, content: string, message: RegExp][] = [
+    ['id', 'id\n#1001\n1003\n', /line 2: .* comment or a row/],
+    ['1', '1,a\n2\n3,c\n', /line 1: "," can separate/],
+    ['1', '1,a;b\n2,c;d\n', /line 1: ";" can separate/],
+    ['1', '1,2,3\n', /line 1: .* one row or a list/],
+    ['id', `id\n${'1\n'.repeat(40_000)}2,b\n`, /line 40002: "," can separate/],
+    ['id', 'name,id,age\na,1,30\n2,40\n', /line 3: expected 3 cells, found 2/],
+    ['id', 'id,age\n1,30\nage,id\n40,2\n', /line 3: .* another table/],
+    ['id', '[{"id":{"$oid":"ab"}}]', /line 1: .* nested JSON/],
+    ['id', 'sku2\nA1\nB2\n', /line 1: expected a header/],
+    ['id', '2024-01-05\nuser\n10\n', /line 1: expected a header/],
+  ];
+  for (const value of ['#N/A', '1e+15', 'null', '101.0', '1 # Ann']) cases.push(['id', `n,id\na,${value}\n`, /line 2: .* --as-is/]);
+  for (const [column, content, message] of cases) await assert.rejects(fill(`http://a/{${column}}`, content), message);
+  assert.deepEqual(await urlsOf(await fill('http://a/{id}', 'id\n#1\nnull\n', { asIs: true })), ['http://a/%231', 'http://a/null']);
+  assert.deepEqual(await urlsOf(await fill('http://a/{id}', ' id\n----\n  1\n"2,3"\n(2 rows)\n')), ['http://a/1', 'http://a/2%2C3']);
+});
+
+test('what is unusual is named with its first line', async () => {
+  const { description } = await openText(`- ${a}\n${a}\n${b},3\n${b}`);
+  assert.match(description, /as one URL: 1 \(first in line 3\).* cut off: 1 \(first in line 4\).* 1 without .* \(first in line 1\)/);
+});
+
 test('a body takes columns, escaped for its format', async () => {
   const bodyOf = async (body: string) =>
     (await entriesOf(await fill('http://a/{id}', 'id,name\n1,"A&""B"\n', { method: 'put', body })))[0].body;
   assert.equal(await bodyOf('{"id":{id},"name":"{name}"}'), '{"id":1,"name":"A&\\"B"}');
   assert.equal(await bodyOf('name={name}'), 'name=A%26%22B');
+  assert.equal(await bodyOf('<a>{name}</a>'), '<a>A&#38;&#34;B</a>');
+  await assert.rejects(fill('http://a/{id}', 'id;n\n1;1,5\n', { method: 'put', body: '[{n}]' }), /line 2: .* not a JSON value/);
   assert.equal(await bodyOf('{name}'), 'A&"B');
 });
 
@@ -165,7 +198,7 @@ test('a list and a generator can describe whole requests', async () => {
 test('the first line of output says how the file was read', async () => {
   const file = temporaryFile('.gz', gzipSync(`id;url\n1;${(await serve()).url}\n2;unknown\n# end\n`));
   const { stderr } = await startCommand('fetch', file, '--out', temporaryFile('.db')).exited;
-  const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", skipped comments: 1, UTF-8, gzip';
+  const how = 'a table (separator: semicolon), header in line 1, URLs in column "url", skipped comments: 1 (first in line 4), UTF-8, gzip';
   assert.equal(stderr.split('\n')[0], `Read ${file} as ${how}: 2 URLs, 1 without https:// or http:// (first in line 3).`);
 });
 

@@ -106,6 +106,16 @@ test('the cache revalidates with the ETag, and notices a change', async () => {
   assert.equal(await fetchAgain(), 'ok "second"');
 });
 
+test('an export replaces an earlier one, but not a list', async () => {
+  const { results } = await fetchUrls(['unknown']);
+  for (const extension of ['.csv', '.jsonl', '.parquet']) {
+    const path = temporaryFile(extension);
+    await exportFile([results], path);
+    await exportFile([results], path);
+    await assert.rejects(exportFile([results], temporaryFile(extension, 'url\n')), /not an earlier export/);
+  }
+});
+
 test('exports contain text, binary bodies and failures', async () => {
   const { url } = await serve((request, response) => response.end(request.url === '/text' ? 'é' : Buffer.from([255, 0])));
   const { results } = await fetchUrls([`${url}/text`, `${url}/binary`, 'nonsense']);

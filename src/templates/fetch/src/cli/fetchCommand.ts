@@ -1,7 +1,7 @@
 // The command `fetch`: a run with its progress, its metrics and its summary.
 
 import { fetchAll, type Options, type Status } from '../fetchAll.ts';
-import { openInput } from '../input/open.ts';
+import { counted, openInput } from '../input/open.ts';
 import { isFailure, ranked, sum } from '../outcomes.ts';
 import { isPaginated } from '../settings.ts';
 import { readMachine, sizePools } from '../sizing.ts';
@@ -24,7 +24,7 @@ export async function fetchCommand(sources: readonly string[], flags: Flags, sig
     if (flags.quiet) return;
     const stored = sum(current().counts);
     console.error(sizePools(readMachine()).reasoning);
-    if (stored > 0) console.error(`Resuming: ${flags.out} has ${formatCount(stored)} results.`);
+    if (stored > 0) console.error(`Resuming: ${flags.out} has ${counted(stored, 'result')}.`);
     hideProgress = showProgress(current, isPaginated(settings) ? undefined : input.total);
   }
 
@@ -36,6 +36,7 @@ export async function fetchCommand(sources: readonly string[], flags: Flags, sig
   if (!flags.quiet) console.error(summarize(last, flags.out, signal.aborted));
   if (!flags.quiet && input.duplicates() > 0)
     console.error(`Duplicates ${flags.unique ? 'dropped' : 'kept'}: ${formatCount(input.duplicates())}.`);
+  if (!flags.quiet) for (const note of input.notes?.() ?? []) console.error(`In the list, ${note}.`);
   return signal.aborted ? 3 : 0;
 }
 
@@ -63,7 +64,7 @@ async function fetchWithWorkers(input: Input, options: Options & { signal: Abort
 function summarize({ counts, requests }: Status, out: string, isStopped: boolean): string {
   const hasFailures = ranked(counts).some(([outcome]) => isFailure(outcome));
   return [
-    `\n${out} has ${formatCount(sum(counts))} results. This run sent ${formatCount(requests)} requests in ${formatDuration(process.uptime())}.`,
+    `\n${out} has ${counted(sum(counts), 'result')}. This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`,
     formatCounts(counts),
     isStopped ? 'Stopped. Run the same command to continue.' : `Read them: node src/main.ts export ${out}`,
     hasFailures && !isStopped ? 'Export with --failed to see only the failures. Fetch with --retry-failed to try them again.' : '',

@@ -26,13 +26,14 @@ Lists:
   --column NAME            the column with the URLs, by name or number, if there are several
   --separator CHARACTER    or tab, space or none, if the content does not show it
   --encoding NAME          if it is not UTF-8, UTF-16 or Windows-1252
+  --as-is                  accept rows and values that look like mistakes, such as null or 1.2E+17
   --unique                 drop duplicates
   --keep-columns           store the other columns with the results
 
 Requests:
   --header 'Name: value'   send this header to every URL of the input; can be repeated
   --method NAME            instead of GET
-  --body TEXT              JSON or form data; can contain columns such as {id}
+  --body TEXT              JSON, XML or form data; can contain columns such as {id}
   --requests               take each request from the columns method, body and headers
   --idempotency-header H   allow to repeat POST and PATCH, with a key in the header H, such as Idempotency-Key
   --resend                 continue after a crash, although a POST or PATCH without a key can be executed twice
@@ -72,6 +73,7 @@ export function parseCommandLine() {
     column: text,
     separator: text,
     encoding: text,
+    'as-is': flag,
     unique: flag,
     'keep-columns': flag,
     method: text,
@@ -96,17 +98,9 @@ export function parseCommandLine() {
 }
 
 export function readInputOptions(flags: Flags): InputOptions {
-  const { column, separator, encoding, unique, method, body, requests } = flags;
-  return {
-    column,
-    separator: separator?.replace('\\t', 'tab'),
-    encoding,
-    unique,
-    method,
-    body,
-    requests,
-    keepColumns: flags['keep-columns'],
-  };
+  const { column, encoding, unique, method, body, requests } = flags;
+  const separator = flags.separator?.replace('\\t', 'tab');
+  return { column, separator, encoding, unique, method, body, requests, keepColumns: flags['keep-columns'], asIs: flags['as-is'] };
 }
 
 export async function readSettings(flags: Flags): Promise<Partial<Settings>> {

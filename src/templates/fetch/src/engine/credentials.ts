@@ -66,10 +66,13 @@ export class Credentials {
     if (state === undefined || state.held.length === 0) return;
     const isRun = state.count >= this.#settings.maxUnauthorized;
     if (!isRun && !origin.isIdle) return;
+    // The pages before it were allowed, and those after it would be missing.
+    const isInChain = state.held.some(({ call }) => call.entry.page !== undefined);
     if (this.#settings.hooks?.refresh && !state.isUnproven) void this.#refresh(origin, state);
-    else if (!isRun) this.#release(state, Infinity);
+    else if (!isRun && !isInChain) this.#release(state, Infinity);
     else {
-      const what = `${origin.name} answered ${state.count} requests with status 401 and no success between them${state.isUnproven ? ', also after a refresh' : ''}.`;
+      const how = isRun ? `${state.count} requests with status 401 and no success between them` : 'a further page with status 401';
+      const what = `${origin.name} answered ${how}${state.isUnproven ? ', also after a refresh' : ''}.`;
       const hint = 'If these URLs are meant to fail, use --max-unauthorized 0.';
       this.#actions.fail(new Error(`${what} Renew the credentials, and run the same command to continue. ${hint}`));
     }

@@ -42,7 +42,7 @@ async function* readArray(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
     try {
       tokenizer.write(text);
     } catch {
-      throw new ListError(count + 1, 'the array is not valid JSON at this item. It must have no comments, and no comma at its end.');
+      throw new ListError(count + 1, 'the array is not valid JSON at this item. Expected one array, without comments or a last comma.');
     }
     yield rows.splice(0);
   }
@@ -59,7 +59,7 @@ async function* readLines(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
     try {
       return toRow(line, JSON.parse(text, /\d{15}/.test(text) ? keepLong : undefined));
     } catch {
-      throw new ListError(line, 'this is not valid JSON. Expected one array, or one complete object on each line.');
+      throw new ListError(line, 'this is not valid JSON. Expected one array, or one complete object on each line, as from jq -c.');
     }
   }
   for await (const text of texts) {

@@ -15,6 +15,7 @@ export interface LayoutOptions {
   /** The columns that a pattern needs. Without them, the table must contain URLs. */
   readonly wanted: readonly string[];
   readonly isNamedCsv: boolean;
+  readonly asIs?: boolean | undefined;
 }
 
 export interface Layout {
@@ -25,10 +26,14 @@ export interface Layout {
   readonly width: number;
 }
 
+/** Fences of code, and the rules and the footer that PowerShell, psql and Markdown put around a table. */
+const decoration = /^(```|:?[-=][-=+: ]+$|\(\d+ rows?\)$)/;
+
 /** In a row with all its cells, `#17` is a value. */
-export function isComment({ cells }: Row, width: number): boolean {
+export function isComment({ cells, isQuoted }: Row, width: number): boolean {
   const [first] = cells;
-  if (first.startsWith('```')) return true;
+  if (isQuoted) return false;
+  if (decoration.test(first || cells.join('')) && (first[0] === '`' || decoration.test(cells.join('')))) return true;
   if (first[0] !== '#' && !first.startsWith('//')) return false;
   return width === 1 || cells.length !== width || /^(\/\/|#+\s|#+https?:)/i.test(first);
 }
@@ -47,7 +52,7 @@ export function findLayout(start: string, options: LayoutOptions, parse: (separa
     return { separator, rows: rows.filter((row) => !isComment(row, width)) };
   });
   if (tables.every(({ rows }) => rows.length === 0)) throw new Error('the list is empty.');
-  return options.wanted.length > 0 ? layoutOfValues(tables, options.wanted) : layoutOfUrls(tables, options);
+  return options.wanted.length > 0 ? layoutOfValues(tables, options.wanted, start) : layoutOfUrls(tables, options);
 }
 
 interface Table {
@@ -69,9 +74,12 @@ function layoutOfUrls(tables: readonly Table[], options: LayoutOptions): Layout 
   const [best, second] = readings.sort((a, b) => b.evidence - a.evidence);
   const isTie = second?.evidence === best.evidence && best.layout.separator !== '\t';
   if (best.evidence !== doubtful && !isTie) return best.layout;
-  const separator = best.layout.separator.replace(noSeparator, ' ');
+  throw twoReadings(best.line, best.layout.separator.replace(noSeparator, ' '), 'the URL');
+}
+
+export function twoReadings(line: number, separator: string, whole: string): ListError {
   const flag = `--separator '${separator.replace('\t', 'tab')}'`;
-  throw new ListError(best.line, `"${separator}" can separate columns or be part of the URL. Use ${flag} or --separator none.`);
+  return new ListError(line, `"${separator}" can separate columns or be part of ${whole}. Use ${flag} or --separator none.`);
 }
 
 /** How much speaks for a separator. */
@@ -82,7 +90,7 @@ function readUrls(table: Table, { column, isNamedCsv }: LayoutOptions): { layout
   const data = rows.filter(hasUrl);
   const index = data[0].cells.findIndex(isUrl);
   // A mistyped URL in the first row is not a title.
-  const address = separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))/i : /^\S*(:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
+  const address = separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))|https?:\/\//i : /^\S*(:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
   const first = rows.find((row) => hasUrl(row) || address.test(row.cells[index] ?? ''))!;
   const header = findHeader(rows.slice(0, rows.indexOf(first)), index, column);
   if (separator === noSeparator) {
@@ -110,7 +118,9 @@ function weigh(separator: string, header: Row | undefined, data: readonly Row[],
   if (isMostlySplit && (separator === '\t' || !isUrl(data[0].cells[0]))) return likely;
   const isInQuery = split.every(({ cells }) => cells[0].includes('?'));
   if (/^\S*(url|link)s?$/i.test(header?.cells[0] ?? '')) return isMostlySplit && !isInQuery ? doubtful : against;
-  if (isNamedCsv) return split.length === data.length && !isInQuery ? likely : doubtful;
+  // Such as coordinates at the end of a path.
+  const isInNumbers = split.every(({ cells }) => /\d$/.test(cells[0]) && cells.slice(1).every((cell) => /^-?[\d.]+$/.test(cell)));
+  if (isNamedCsv) return split.length === data.length && !isInQuery && !isInNumbers ? likely : doubtful;
   return isMostlySplit ? doubtful : against;
 }
 
@@ -123,7 +133,20 @@ function findHeader(above: readonly Row[], index: number, column: string | undef
   return (Number(column) ? undefined : named) ?? likeliest ?? top;
 }
 
-function layoutOfValues(tables: readonly Table[], wanted: readonly string[]): Layout {
+/** The first two values have a digit, and the first is not the only one with another shape. */
+function startsWithIds(rows: readonly Row[]): boolean {
+  const shapeOf = ({ cells }: Row) =>
+    cells
+      .join()
+      .replace(/\d+/g, '0')
+      .replace(/[a-z]+/g, 'a')
+      .replace(/[A-Z]+/g, 'A');
+  const [first, ...others] = rows.map(shapeOf);
+  const standsOut = others.length > 1 && new Set(others).size === 1 && others[0] !== first;
+  return !standsOut && [first, others[0] ?? first].every((shape) => /^[^\s,;|]*0[^\s,;|]*$/.test(shape));
+}
+
+function layoutOfValues(tables: readonly Table[], wanted: readonly string[], start: string): Layout {
   const names = wanted.filter((name) => !/^\d+$/.test(name));
   const isHeader = ({ cells }: Row) => names.length > 0 && names.every((name) => findColumn(cells, name) !== -1);
   const headed = tables.flatMap((table) =>
@@ -134,11 +157,17 @@ function layoutOfValues(tables: readonly Table[], wanted: readonly string[]): La
   );
   // With one column, there is no separator.
   if (headed.length > 0) return headed.reduce((best, next) => (next.width > best.width || best.width === 1 ? next : best));
-  const table = tables.find(({ rows }) => rows.length > 0 && rows.every(({ cells }) => cells.length > 1)) ?? tables.at(-1)!;
+  const [table = tables.at(-1)!, rival] = tables.filter(({ rows }) => rows.length > 0 && rows.every(({ cells }) => cells.length > 1));
   const [first, ...others] = table.rows;
+  // A comma before a space is part of a text.
+  const isTie = rival && table.separator !== '\t' && (rival.separator !== ',' || /,\S/.test(start));
+  if (names.length === 0 && isTie) throw twoReadings(first.line, table.separator, 'a value');
+  if (tables.length > 1 && others.length === 0 && first.cells.length > 1 && wanted.join() === '1') {
+    throw new ListError(first.line, `this can be one row or a list. Put each value on its own line, or name the --separator of the row.`);
+  }
   const isNumber = ({ cells }: Row) => /^\d+$/.test(cells[(Number(wanted[0]) || 1) - 1]);
   if (names.length === 0 && others.length > 0 && !isNumber(first) && others.every(isNumber)) return toLayout(table, first);
   // A list of IDs needs no header, but a header with another name must not be taken for an ID.
-  if (names.length === 0 || (wanted.length === 1 && /^[^\s,;|]*\d[^\s,;|]*$/.test(first.cells.join()))) return toLayout(table, undefined);
+  if (names.length === 0 || (wanted.length === 1 && startsWithIds(table.rows))) return toLayout(table, undefined);
   throw new ListError(first.line, `expected a header with ${names.join(' and ')}. Without a header, {1} is the first column.`);
 }

@@ -16,6 +16,8 @@ export interface List {
   readonly ranges: AsyncIterable<Range>;
   /** How the list is read, as far as it has been read. */
   describe(): string;
+  /** What was skipped or is unusual so far. */
+  notes(): string[];
 }
 
 const sampleLength = 60_000;
@@ -47,9 +49,9 @@ export async function readList(
         explain(error as Error);
       }
     }
-    const comments = () => rows.comments?.() && `skipped comments: ${rows.comments()}`;
-    const describe = () => [rows.format, source, comments(), text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
-    return { ranges: readRanges(), describe };
+    const notes = () => Array.from(rows.notes ?? [], ([what, { count, line }]) => `${what}: ${count} (first in line ${line})`);
+    const describe = () => [rows.format, source, ...notes(), text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
+    return { ranges: readRanges(), describe, notes };
   } catch (error) {
     return explain(error as Error);
   }
@@ -62,6 +64,7 @@ async function readRows(name: string, texts: AsyncIterable<string>, pattern: Pat
   const { head, all } = await peek(texts, (chunks) => isEnough(chunks.join('')));
   const start = head.join('');
   const content = start.replace(/^\s*((#|\/\/|```).*\n\s*)*/, '');
+  if (/^<(\?xml|urlset|!doctype|html)/i.test(content)) throw new Error('XML and HTML are not read. Put each URL on its own line.');
   const isArray = /^\[\s*(["{[\]]|-?\d+\s*(,|\]\s*$))/.test(content);
   if (isArray || /^\{\s*"/.test(content)) return (await import('./json.ts')).readJson(isArray, all);
   const wholeLines = isEnough(start) ? start.slice(0, start.lastIndexOf('\n') + 1) || start : start;

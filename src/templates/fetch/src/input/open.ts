@@ -7,6 +7,7 @@ import { fromIterable, type Input, isUrl, type Range, type Request } from '../ur
 import { findDuplicates } from './duplicates.ts';
 import type { ListOptions } from './list.ts';
 import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
+import { Notes } from './rows.ts';
 
 export interface InputOptions extends ListOptions {
   /** Whether to drop duplicates. */
@@ -18,9 +19,11 @@ export interface OpenInput extends Input {
   readonly description: string;
   /** The number of duplicates so far. */
   duplicates(): number;
+  /** For a list that can be read only once: what was skipped or is unusual so far. */
+  notes?(): string[];
 }
 
-const counted = (count: number, noun: string) => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string) => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Opens a pattern, a list, a pattern with a list, or a module whose default export generates URLs. `-` is standard input. */
 export async function openInput(sources: string | readonly string[], options: InputOptions = {}): Promise<OpenInput> {
@@ -70,7 +73,7 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   const read = () => readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
   const list = await read();
   const first = openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options);
-  if (!stats?.isFile()) return first;
+  if (!stats?.isFile()) return { ...first, notes: list.notes };
   const { total, notes } = await check(first.ranges, name);
   const duplicates = first.duplicates();
   if (duplicates > 0) notes.push(`${counted(duplicates, 'duplicate')} ${options.unique ? 'dropped' : 'kept (--unique drops them)'}`);
@@ -80,23 +83,16 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
 }
 
 async function check(ranges: AsyncIterable<Range>, name: string): Promise<{ total: number; notes: string[] }> {
-  const [invalid, spaced] = ['without https:// or http://', 'with a space, which is sent as %20'].map((text) => ({
-    text,
-    count: 0,
-    line: 0,
-  }));
+  const [notes, invalid] = [new Notes(), 'without https:// or http://'];
   let total = 0;
   for await (const range of ranges) {
     total += range.length;
     for (const { url, line } of range) {
-      const oddity = !isUrl(url) ? invalid : url.includes(' ') ? spaced : undefined;
-      if (oddity && oddity.count++ === 0) oddity.line = line;
+      if (!isUrl(url)) notes.add(invalid, line);
+      else if (url.includes(' ')) notes.add('with a space, which is sent as %20', line);
     }
   }
   if (total === 0) throw new Error(`Can't use ${name}: it has a header and no rows.`);
-  if (total === invalid.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
-  return {
-    total,
-    notes: [invalid, spaced].flatMap(({ text, count, line }) => (count > 0 ? `${count} ${text} (first in line ${line})` : [])),
-  };
+  if (total === notes.get(invalid)?.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
+  return { total, notes: Array.from(notes, ([text, { count, line }]) => `${count} ${text} (first in line ${line})`) };
 }

@@ -1,8 +1,9 @@
 // Turns the rows of a list into requests: takes the URL from a column or a pattern, and adds method, body and other columns.
 
 import { type Entry, isUrl, type Request, toEntry } from '../urls.ts';
+import { checkValue } from './doubts.ts';
 import { columnsIn, type Pattern, placeholder } from './pattern.ts';
-import { findColumn, ListError, type Row, type Rows } from './rows.ts';
+import { findColumn, isJson, ListError, type Row, type Rows } from './rows.ts';
 
 export interface RequestOptions {
   /** The name or number of the column with the URLs. */
@@ -13,6 +14,8 @@ export interface RequestOptions {
   /** Whether the columns method, body and headers describe each request. */
   readonly requests?: boolean | undefined;
   readonly keepColumns?: boolean | undefined;
+  /** Whether to accept the rows and values that `doubts.ts` refuses. */
+  readonly asIs?: boolean | undefined;
 }
 
 /** Returns a function that adds the entries of a row, and where it takes their URLs from. */
@@ -21,12 +24,14 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
   const index = pattern === undefined ? findUrlColumn(rows, options.column) : -1;
   const fill = createFiller(rows, [...(pattern?.columns ?? []), ...columnsIn(options.body ?? '')], pattern?.columns.length === 1);
   const describe = planDetails(rows, index, options, fill);
+  const encode = (value: string, name: string) => encodeForUrl(value, name, options);
 
   function addEntries(row: Row, entries: Entry[]): void {
     try {
       const details = describe(row);
       for (let variant = 0, count = pattern?.count ?? 1; variant < count; variant++) {
-        const url = pattern ? fill(pattern.at(variant), row, encodeForUrl) : cleanUrl(row.cells[index] ?? '');
+        const url = pattern ? fill(pattern.at(variant), row, encode) : cleanUrl(row.cells[index] ?? '');
+        if (!pattern && !options.asIs && isUrl(url)) checkValue(url, true);
         entries.push(toEntry((row.line - 1) * count + variant + 1, details === undefined ? url : { url, ...details }));
       }
     } catch (error) {
@@ -50,10 +55,13 @@ function requireColumn({ names, sample }: Rows, name: string): number {
 function findUrlColumn(rows: Rows, column: string | undefined): number {
   if (column !== undefined) return requireColumn(rows, column);
   const indexes = [...new Set(rows.sample.flatMap(({ cells }) => cells.flatMap((cell, index) => (isUrl(cell) ? index : []))))];
+  // In a saved answer of an API, the only plain URL is often its own address.
+  const isNested = (cell: string, index: number) => /^[[{].*"https?:\/\//.test(cell) && !/^(body|headers)$/i.test(rows.names[index]);
+  const nested = rows.sample.find(({ cells }) => cells.some(isNested));
+  if (nested) throw new ListError(nested.line, 'nested values have URLs, and are not read. Extract them, or choose a field with --column.');
   if (indexes.length === 1) return indexes[0];
   const line = rows.sample.find(({ cells }) => isUrl(cells[indexes[1]] ?? ''))?.line ?? rows.sample[0]?.line ?? 1;
-  if (indexes.length === 0)
-    throw new ListError(line, `no item or field of ${rows.format} is a URL. Nested values are not read. For IDs, add a pattern.`);
+  if (indexes.length === 0) throw new ListError(line, `no item or field of ${rows.format} is a URL. For IDs, add a pattern.`);
   throw new ListError(line, `the columns ${indexes.map((i) => nameOf(rows.names, i)).join(' and ')} have URLs. Choose one with --column.`);
 }
 
@@ -68,28 +76,39 @@ function cleanUrl(cell: string): string {
   return url;
 }
 
-type Fill = (text: string, row: Row, encode: (value: string, name: string) => string) => string;
+type Fill = (text: string, row: Row, encode: (value: string, name: string, offset: number) => string) => string;
 
 function createFiller(rows: Rows, columns: readonly string[], needsOneColumn: boolean): Fill {
   const isBareList = needsOneColumn && rows.names.length === 0 && rows.sample.every(({ cells }) => cells.length === 1);
   const indexes = new Map(
     columns.map((name) => [name, isBareList && name === columns[0] && !Number(name) ? 0 : requireColumn(rows, name)]),
   );
-  return (text, { cells }, encode) => text.replace(placeholder, (_, name) => encode(cells[indexes.get(name)!] ?? '', name));
+  return (text, { cells }, encode) => text.replace(placeholder, (_, name, offset) => encode(cells[indexes.get(name)!] ?? '', name, offset));
 }
 
-function encodeForUrl(value: string, name: string): string {
+function encodeForUrl(value: string, name: string, { asIs }: RequestOptions): string {
   if (/^\.{0,2}$/.test(value))
     throw new Error(`{${name}} is ${value === '' ? 'empty' : `"${value}"`}, which would request another resource.`);
-  if (/^\d[.,]\d+E\+\d+$/.test(value)) throw new Error(`{${name}} is ${value}, a number that a spreadsheet has rounded. Save it as text.`);
+  if (!asIs) checkValue(value, false);
   return encodeURIComponent(value);
+}
+
+/** The body shows whether it is one column, XML, JSON or form data. */
+function encoderFor(body: string): Parameters<Fill>[2] {
+  if (body.replace(placeholder, '') === '') return String;
+  if (/^\s*</.test(body)) return (value) => value.replace(/[<>&"']/g, (character) => `&#${character.charCodeAt(0)};`);
+  if (!/^\s*[[{]/.test(body.replace(placeholder, '0'))) return encodeURIComponent;
+  return (value, name, offset) => {
+    const isInQuotes = body.slice(0, offset).replace(/\\./g, '').split('"').length % 2 === 0;
+    if (isInQuotes || isJson(value)) return isInQuotes ? JSON.stringify(value).slice(1, -1) : value;
+    throw new Error(`{${name}} is ${JSON.stringify(value)}, which is not a JSON value. Correct it, or write "{${name}}" in --body.`);
+  };
 }
 
 /** Returns a function that gives all of a request but its URL, or undefined for a plain GET. */
 function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions, fill: Fill) {
   const { method, body, requests, keepColumns } = options;
-  const isOneColumn = body?.replace(placeholder, '') === '';
-  const encodeForBody = /^\s*[[{]/.test(body ?? '') ? (value: string) => JSON.stringify(value).slice(1, -1) : encodeURIComponent;
+  const encode = encoderFor(body ?? '');
   let [known, indexes] = [-1, [-1, -1, -1]];
   return (row: Row): Omit<Request, 'url'> | undefined => {
     if (known !== names.length) [known, indexes] = [names.length, ['method', 'body', 'headers'].map((name) => findColumn(names, name))];
@@ -102,7 +121,7 @@ function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions,
     const isKept = (index: number) => index !== urlIndex && !(requests && index === indexes[2]);
     return {
       method: own(0) ?? method,
-      body: own(1) ?? (body && fill(body, row, isOneColumn ? String : encodeForBody)),
+      body: own(1) ?? (body && fill(body, row, encode)),
       headers: parseHeaders(own(2)),
       columns: keepColumns ? toColumns(names, row, isKept) : undefined,
     };

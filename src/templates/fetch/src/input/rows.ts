@@ -4,13 +4,15 @@ export interface Row {
   /** The line in which the row starts, or its position in a JSON array. */
   readonly line: number;
   readonly cells: readonly string[];
+  /** Whether it starts with a quote. */
+  readonly isQuoted?: boolean;
 }
 
 export interface Rows {
   /** Such as "CSV with commas". */
   readonly format: string;
-  /** The number of comments that were skipped among the rows so far. */
-  comments?(): number;
+  /** What was skipped or is unusual among the rows so far. */
+  readonly notes?: Notes;
   /** Of the columns. Empty without a header. JSON adds names while it is read. */
   readonly names: readonly string[];
   /** The first rows, from which the column of the URLs is chosen. */
@@ -23,6 +25,21 @@ export interface Rows {
 export class ListError extends Error {
   constructor(line: number, cause: string) {
     super(`line ${line}: ${cause}`);
+  }
+}
+
+/** Counts each kind of remark, and keeps its first line. */
+export class Notes extends Map<string, { count: number; line: number }> {
+  add(text: string, line: number): void {
+    (this.get(text) ?? this.set(text, { count: 0, line }).get(text)!).count++;
+  }
+}
+
+export function isJson(text: string): boolean {
+  try {
+    return JSON.parse(text) !== undefined;
+  } catch {
+    return false;
   }
 }
 

@@ -2,8 +2,9 @@
 
 import Papa from 'papaparse';
 import { isUrl } from '../urls.ts';
-import { findLayout, isComment, type Layout, type LayoutOptions, noSeparator, separators } from './layout.ts';
-import { ListError, type Row, type Rows } from './rows.ts';
+import { doubtRow } from './doubts.ts';
+import { findLayout, isComment, type Layout, type LayoutOptions, noSeparator, separators, twoReadings } from './layout.ts';
+import { ListError, Notes, type Row, type Rows } from './rows.ts';
 
 const maxRowLength = 1_000_000;
 
@@ -16,9 +17,9 @@ export function readTable(start: string, texts: AsyncIterable<string>, options: 
     header === undefined ? 'no header' : `header in line ${header.line}`,
     ...(firstLine > (header === undefined ? 1 : 2) ? [`data from line ${firstLine}`] : []),
   ].join(', ');
-  const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout));
-  let comments = 0;
-  return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout, () => comments++), comments: () => comments };
+  const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout, options));
+  const notes = new Notes();
+  return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout, options, notes), notes };
 }
 
 /** Unless the text is complete, its last row is returned as `rest`. */
@@ -26,11 +27,12 @@ function parse(text: string, delimiter: string, firstLine: number, isComplete: b
   const parser = new Papa.Parser({ delimiter, newline: '\n' });
   const { data, errors, meta } = parser.parse(text, 0, !isComplete) as Papa.ParseResult<string[]>;
   const hasQuotes = text.includes('"');
+  const lines = hasQuotes ? text.split('\n') : [];
   let nextLine = firstLine;
   const rows = data.map((cells): Row => {
     const line = nextLine++;
     if (hasQuotes) for (const cell of cells) if (cell.includes('\n')) nextLine += cell.split('\n').length - 1;
-    return { line, cells: cells.map(hasQuotes ? unquote : (cell) => cell.trim()) };
+    return { line, cells: cells.map(hasQuotes ? unquote : (cell) => cell.trim()), isQuoted: lines[line - firstLine]?.[0] === '"' };
   });
   const broken = errors.map(({ row }) => rows[row!]).find(Boolean);
   return { rows, broken, nextLine, rest: text.slice(meta.cursor) };
@@ -39,24 +41,43 @@ function parse(text: string, delimiter: string, firstLine: number, isComplete: b
 /** The parser keeps quotes that follow a space, as in `1, "text"`. */
 const unquote = (cell: string): string => (cell[0] === ' ' ? cell.trim().replace(/^"([^"]*)"$/, '$1') : cell.trim());
 
-function isData(row: Row, { firstLine, width, header }: Layout, onComment?: () => void): boolean {
+function isData(row: Row, { firstLine, width, header }: Layout, { wanted, asIs }: LayoutOptions, notes?: Notes): boolean {
   const { line, cells } = row;
+  if (line <= (header?.line ?? 0) || !cells.some(Boolean)) return false;
+  if (isComment(row, width)) {
+    const hasUrl = line >= firstLine && !cells[0].includes('://') && cells.some(isUrl);
+    const mayBeRow = hasUrl || (wanted.length > 0 && (line < firstLine ? /^#\d/ : /^#[^\s#]+$/).test(cells[0]));
+    if (mayBeRow && !asIs) throw new ListError(line, 'this can be a comment or a row. Remove it, or use --as-is to read it as a row.');
+    if (!mayBeRow) notes?.add('skipped comments', line);
+    return mayBeRow;
+  }
   // Files that were joined repeat their header.
-  if (line < firstLine || !cells.some(Boolean) || header?.cells.every((name, index) => name === cells[index])) return false;
-  if (!isComment(row, width)) return true;
-  onComment?.();
-  return false;
+  const isRepeated = header?.cells.every((name, index) => name === cells[index]);
+  if (isRepeated) notes?.add('skipped headers', line);
+  return line >= firstLine && !isRepeated;
 }
 
-async function* readGroups(texts: AsyncIterable<string>, layout: Layout, onComment: () => void): AsyncGenerator<Row[]> {
+function checkRow(row: Row, layout: Layout, options: LayoutOptions, notes: Notes): void {
+  const isUndecided = layout.separator === noSeparator && options.separator === undefined && !row.isQuoted;
+  const separator = isUndecided && /[,;|\t]/.exec(row.cells[0])?.[0];
+  if (separator && options.wanted.length > 0) throw twoReadings(row.line, separator, 'a value');
+  if (separator) notes.add(`lines with "${separator}" that are read as one URL`, row.line);
+  const doubt = !options.asIs && doubtRow(row, layout, options);
+  if (doubt) throw new ListError(row.line, `${doubt}, or use --as-is to read it as it is.`);
+  if (options.wanted.length > 0 && row.cells.length < layout.width) notes.add('rows with too few cells', row.line);
+}
+
+async function* readGroups(texts: AsyncIterable<string>, layout: Layout, options: LayoutOptions, notes: Notes): AsyncGenerator<Row[]> {
   let [rest, line] = ['', 1];
   function read(text: string, isComplete: boolean): Row[] {
     const parsed = parse(text, layout.separator, line, isComplete);
     if (parsed.broken) throw new ListError(parsed.broken.line, 'a quote is not closed, or text follows it. Write a quote in a cell as "".');
     [rest, line] = [parsed.rest, parsed.nextLine];
     if (rest.length > maxRowLength) throw new ListError(line, 'the row does not end. Check its quotes.');
-    const rows = parsed.rows.filter((row) => isData(row, layout, onComment));
+    const rows = parsed.rows.filter((row) => isData(row, layout, options, notes));
     for (const row of rows) checkWidth(row, layout.width, isComplete);
+    for (const row of rows) checkRow(row, layout, options, notes);
+    if (isComplete && rows.length > 0) notes.add('lines without a line end, which may be cut off', rows[0].line);
     return rows;
   }
   for await (const text of texts) yield read(rest + text, false);

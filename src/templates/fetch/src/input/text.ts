@@ -31,11 +31,12 @@ export class Text {
     for await (const decoded of this.encoding === undefined ? this.#detect(all) : this.#decode(all, this.encoding)) {
       const whole = rest + decoded;
       rest = /\r*$/.exec(whole.slice(-2))![0];
-      // Files that were joined have a byte order mark in the middle.
+      // Files that were joined have a byte order mark in the middle. Old programs end a file with Ctrl+Z.
       const text = whole
         .slice(0, whole.length - rest.length)
         .replace(/\r\r\n|\r\n?/g, '\n')
-        .replaceAll('\ufeff', '');
+        .replaceAll('\ufeff', '')
+        .replaceAll('\x1a', '');
       if (text.includes('\0')) throw new ListError(this.#lineOf(text, text.indexOf('\0')), 'expected text, found binary data.');
       this.#line = this.#lineOf(text, text.length);
       yield text;

@@ -1,8 +1,9 @@
 // Writes results to a file, one batch at a time.
 
-import { createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { extname } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { type Batches, toRecord, withText } from './records.ts';
 
@@ -15,10 +16,15 @@ const formats: Partial<Record<string, (batches: Batches, path: string) => Promis
   '.parquet': async (batches, path) => (await import('./parquet.ts')).writeParquet(batches, path),
 };
 
+/** How each format starts. An export without results can be empty. */
+const earlierExport = /^($|PAR1|"line","url","outcome"|\{"line":\d+,"url":.*"outcome":)/;
+
 /** The extension selects the format. The file appears only when it is complete. */
 export async function exportFile(batches: Batches, path: string): Promise<void> {
   const write = formats[extname(path).toLowerCase()];
   if (write === undefined) throw new Error(`${path}: expected a name that ends with ${Object.keys(formats).join(' or ')}.`);
+  const start = existsSync(path) ? await text(createReadStream(path, { end: 100_000 })) : '';
+  if (!earlierExport.test(start)) throw new Error(`${path} exists and is not an earlier export. Use another name, or delete it.`);
   const partial = `${path}.partial`;
   try {
     await write(batches, partial);

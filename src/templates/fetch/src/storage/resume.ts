@@ -7,9 +7,10 @@ import type { Writer } from './writer.ts';
 
 /** Throws if the input has changed, or if it is not safe to continue. `resend` allows to repeat any request after a crash. */
 export async function* skipDone(ranges: AsyncIterable<Range>, writer: Writer, settings: Settings, resend: boolean): AsyncGenerator<Range> {
-  const { pages, failedPages, nextPages, unconfirmed } = writer.saved;
+  const { pages, failedPages, nextPages, unconfirmed, lacksPages } = writer.saved;
   const [done, failed] = [pages, failedPages].map((saved) => new DoneBits((page) => saved.get(page)));
   if (nextPages.size > 0 && !isPaginated(settings)) throw new Error('An earlier run followed pages. Use --follow-next or --hooks again.');
+  if (lacksPages && isPaginated(settings)) throw new Error('An earlier run did not follow pages, so they are missing. Use another --out.');
 
   function remainderOf(entry: Entry): Entry | [] {
     if (!done.has(entry)) return entry;

@@ -26,6 +26,8 @@ const toPage = (bits: unknown) => new Uint16Array((bits as Uint8Array).slice().b
 export interface Saved {
   readonly runId: string;
   readonly counts: Counts;
+  /** Whether the first successes were stored without a look for their next pages. */
+  readonly lacksPages: boolean;
   readonly pages: Pages;
   /** The done bits of the lines to fetch again. */
   readonly failedPages: Pages;
@@ -55,15 +57,17 @@ export class Store {
   }
 
   /** With `retryFailed`, each failure stays until a new result replaces it, so a wrong input or a stop loses none. */
-  beginRun(retryFailed: boolean): Saved {
+  beginRun(retryFailed: boolean, isPaginated = false): Saved {
     const database = this.#database;
     database.prepare("INSERT OR IGNORE INTO run_facts VALUES ('runId', ?)").run(randomUUID());
+    const counts = this.counts();
+    if (!counts.ok && !counts.unchanged) database.prepare("REPLACE INTO run_facts VALUES ('paginated', ?)").run(String(isPaginated));
     const all = (table: string) => database.prepare(`SELECT * FROM ${table}`).all();
-    const { runId, unconfirmed } = Object.fromEntries(all('run_facts').map(({ name, value }) => [name, value]));
+    const { runId, unconfirmed, paginated } = Object.fromEntries(all('run_facts').map(({ name, value }) => [name, value]));
     const nextPages = new Map(all('next_pages').map(({ line, page }) => [line as number, JSON.parse(page as string) as Page]));
     const failed = new DoneBits(() => undefined);
     if (retryFailed) this.#listFailures((result) => (result.page ? nextPages.set(result.line, result.page) : failed.add(result)));
-    return { runId, unconfirmed, counts: this.counts(), pages: this.donePages(), failedPages: failed.pages, nextPages };
+    return { runId, unconfirmed, counts, lacksPages: paginated === 'false', pages: this.donePages(), failedPages: failed.pages, nextPages };
   }
 
   setUnconfirmed(value: string | undefined): void {

@@ -18,10 +18,10 @@ export class Writer {
   /** Whether the file says that this run sends requests that must not be repeated. */
   isUnconfirmed = false;
 
-  static async open(path: string, retryFailed: boolean): Promise<Writer> {
+  static async open(path: string, retryFailed: boolean, isPaginated = false): Promise<Writer> {
     // Frequent garbage collections free the buffers of committed batches early.
     const resourceLimits = { maxYoungGenerationSizeMb: 6 };
-    const workerData = { path, retryFailed };
+    const workerData = { path, retryFailed, isPaginated };
     const thread = new Worker(new URL('writerThread.ts', import.meta.url), { name: 'writer', resourceLimits, workerData });
     const [saved] = (await once(thread, 'message')) as [Saved];
     return new Writer(thread, saved);

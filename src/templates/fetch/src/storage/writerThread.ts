@@ -5,10 +5,10 @@ import { measure } from '../marks.ts';
 import { Store } from './store.ts';
 import type { Change } from './writer.ts';
 
-const { path, retryFailed } = workerData as { path: string; retryFailed: boolean };
+const { path, retryFailed, isPaginated } = workerData as { path: string; retryFailed: boolean; isPaginated: boolean };
 const port = parentPort!;
 const store = new Store(path);
-port.postMessage(store.beginRun(retryFailed));
+port.postMessage(store.beginRun(retryFailed, isPaginated));
 port.on('message', (message: Change | 'close') => (message === 'close' ? close() : commit(message)));
 
 function commit(change: Change): void {
