@@ -75,6 +75,7 @@ const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
   'an open quote': [`url,name\n${a},"Ann\n${b},Bob\n`, /line 2: a quote is not closed/],
   'a last row that is cut off': [`url,name\n${a},Ann\n${a},Bob\nhttps://x.te`, /line 4: .* cut off/],
   'a JSON array that is cut off': [`["${a}", "${b}`, /line 2: .* cut off/],
+  'several JSON arrays': [`["${a}"]\n["${b}"]\n`, /text follows the JSON array/],
   'a broken line of JSON': [`{"url":"${a}"}\n{"url":\n`, /line 2: this is not valid JSON/],
   'methods that were not asked for': [`{"url":"${a}","method":"DELETE"}\n`, /line 1: the method is DELETE. Use --requests/],
   'gzip that is cut off': [gzipSync(many).subarray(0, 50), /gzip data is cut off/],

@@ -28,7 +28,7 @@ export async function changeCluster(replica: Replica, change: ClusterChange, tim
 function refuse(node: RaftState, change: ClusterChange): FailureCode | null {
   const { members } = node.log.lastMembers;
   if (change.kind === 'transferLeadership') return isMember(node, change.to) ? null : 'unknownMember';
-  if (!isMember(node, change.id)) return null;
+  if (!isMember(node, change.id)) return change.kind === 'addServer' ? null : 'unknownMember';
   if (change.kind === 'addServer') return members[change.id] === change.address ? null : 'knownMember';
   return Object.keys(members).length === 1 ? 'lastMember' : null;
 }

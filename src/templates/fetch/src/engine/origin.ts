@@ -39,6 +39,7 @@ export class Origin {
   #remainingAtMs = 0;
   #failures = 0;
   #failingSinceMs = 0;
+  #lastFailure = '';
   #pausedSinceMs: number | undefined;
   #lastAnswerMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -82,7 +83,7 @@ export class Origin {
     return this.#isFailing ? this.waiting.takeRandom() : this.waiting.shift();
   }
 
-  record({ outcome, status, headers }: Answer, startMs: number, nowMs: number): void {
+  record({ outcome, status, error, headers }: Answer, startMs: number, nowMs: number): void {
     const inFlight = this.#inFlight--;
     this.#lastAnswerMs = nowMs;
     const { isTransient } = outcomes[outcome];
@@ -102,6 +103,7 @@ export class Origin {
       this.#failures = 0;
       return;
     }
+    this.#lastFailure = error ?? `status ${status}`;
     // All refusals that lead to one pause count as one failure.
     if (!(isRefusal && wasPaused && this.#failures > 0) && this.#failures++ === 0) this.#failingSinceMs = startMs;
     if (askedMs === 0 && this.#isFailing) this.#pause(nowMs, Math.min(maxProbePauseMs, (nowMs - this.#failingSinceMs) / 2));
@@ -120,7 +122,8 @@ export class Origin {
 
   notice(nowMs: number): string | undefined {
     if (this.waiting.length === 0) return undefined;
-    if (this.#isFailing) return `${this.name} has been failing for ${Math.round((nowMs - this.#failingSinceMs) / 1000)} s`;
+    if (this.#isFailing)
+      return `${this.name} has been failing for ${Math.round((nowMs - this.#failingSinceMs) / 1000)} s (${this.#lastFailure})`;
     const pauseMs = this.#pace.pausedUntilMs - nowMs;
     if (pauseMs > 0) return `${this.name} is paused for ${Math.ceil(pauseMs / 1000)} s`;
     const ceiling = this.#ceiling.limitAt(nowMs);

@@ -42,6 +42,7 @@ async function* readArray(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
     try {
       tokenizer.write(text);
     } catch {
+      if (parser.isEnded) throw new Error('text follows the JSON array. Expected one array, or one object on each line.');
       throw new ListError(count + 1, 'the array is not valid JSON at this item. Expected one array, without comments or a last comma.');
     }
     yield rows.splice(0);

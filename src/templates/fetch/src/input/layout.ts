@@ -67,7 +67,7 @@ function toLayout({ separator, rows }: Table, header: Row | undefined, first = r
 function layoutOfUrls(tables: readonly Table[], options: LayoutOptions): Layout {
   const readings = tables.filter(({ rows }) => rows.some(hasUrl)).map((table) => readUrls(table, options));
   if (readings.length === 0) {
-    const hint = "For IDs, add a pattern such as 'https://example.com/items/{id}'.";
+    const hint = "For IDs, add a pattern such as 'https://example.com/items/{id}'. Save a table that is aligned with spaces as CSV.";
     throw new ListError(tables.at(-1)!.rows[0]?.line ?? 1, `no value here or in the next lines starts with https:// or http://. ${hint}`);
   }
   if (tables.length === 1) return readings[0].layout;
@@ -90,7 +90,8 @@ function readUrls(table: Table, { column, isNamedCsv }: LayoutOptions): { layout
   const data = rows.filter(hasUrl);
   const index = data[0].cells.findIndex(isUrl);
   // A mistyped URL in the first row is not a title.
-  const address = separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))|https?:\/\//i : /^\S*(:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
+  const address =
+    separator === noSeparator ? /^\S*(:\/|\w:\d|\.[a-z]{2,}(\/|$))|https?:\/\//i : /^\S*(ht+ps?:|:\/|www\.|\.[a-z]{2,}\/|:\d+\/)/i;
   const first = rows.find((row) => hasUrl(row) || address.test(row.cells[index] ?? ''))!;
   const header = findHeader(rows.slice(0, rows.indexOf(first)), index, column);
   if (separator === noSeparator) {

@@ -44,15 +44,30 @@ type Decoder = (value: unknown, name: string) => unknown;
 const decodeBranch = (list: unknown) => listOf(list).map(decodeRequest);
 const keyRange = { key: decodeBytes, rangeEnd: (value: unknown, name: string) => decodeBytes(value, name) || undefined };
 
+/** Clients often send a field with its default, which means the same as no field. */
+const onlyDefault =
+  (...defaults: unknown[]): Decoder =>
+  (value, name) =>
+    defaults.includes(value) ? undefined : refuse('unsupported', `The field ${name} is not supported`);
+
+/** etcd also knows the target LEASE, and accepts numbers instead of names. */
+function decodeName(table: Readonly<Record<string, string>>): Decoder {
+  return (value, name) => {
+    if (typeof value === 'number' || (table === targets && value === 'LEASE'))
+      refuse('unsupported', `The ${name} ${value} is not supported`);
+    return lookUp(table, value) ?? refuse('invalid', `The ${name} ${value} is unknown`);
+  };
+}
+
 /** The supported fields of each message. To ignore others could lose data. */
 const messages = {
-  put: { key: decodeBytes, value: decodeBytes },
-  delete: keyRange,
+  put: { key: decodeBytes, value: decodeBytes, lease: onlyDefault(0, '0'), prevKv: onlyDefault(false) },
+  delete: { ...keyRange, prevKv: onlyDefault(false) },
   range: { ...keyRange, limit: decodeCount },
   comparison: {
     ...keyRange,
-    target: (name: unknown) => lookUp(targets, name) ?? refuse('invalid', `The target ${name} is unknown`),
-    result: (name: unknown) => lookUp(results, name) ?? refuse('invalid', `The result ${name} is unknown`),
+    target: decodeName(targets),
+    result: decodeName(results),
     value: decodeBytes,
     version: decodeCount,
     createRevision: decodeCount,

@@ -65,7 +65,7 @@ function readId(value: unknown): string {
 
 function readAddress(urls: unknown): string {
   const url: unknown = Array.isArray(urls) && urls.length === 1 ? urls[0] : undefined;
-  if (typeof url === 'string' && URL.canParse(url)) return new URL(url).host;
+  if (typeof url === 'string' && URL.parse(url)?.host) return new URL(url).host;
   throw new RequestError('invalid', 'The request needs the address of the server, such as "peerURLs": ["http://127.0.0.1:7004"]');
 }
 
