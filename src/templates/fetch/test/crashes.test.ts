@@ -56,7 +56,7 @@ test('after a crash, a POST is sent again only with its key or with permission',
     [...bare, '--resend'],
     [...keyed, key],
   ])
-    assert.match((await startCommand(...args).exited).stderr, /has 1 results/);
+    assert.match((await startCommand(...args).exited).stderr, /has 1 result\./);
 });
 
 test('after a stop, a run with POST continues without permission', needsUnix, async () => {
