@@ -7,7 +7,7 @@ import type { Call } from './call.ts';
 import type { Answer } from './exchange.ts';
 import type { Headers } from './headers.ts';
 
-/** Only what is sent tells pages apart, so the fragment does not. */
+/** The fragment is not sent, so it does not make another page. */
 function keyOf(url: string, body: string | undefined): string {
   const { origin, pathname, search } = new URL(url);
   return `${origin}${pathname}${search} ${body}`;
