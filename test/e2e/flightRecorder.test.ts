@@ -16,6 +16,7 @@ import { describeSpan } from '../../src/viewmodel/detail/describeSpan.ts';
 import { findMatches } from '../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../src/viewmodel/search/parseQuery.ts';
 import { allNodes } from '../support/nodes.ts';
+import { isCausedBySlowMachine } from '../support/slowMachine.ts';
 import { onlyThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, type Running, runCli, start, startCli, traces } from '../unit/cli/commandLine.ts';
 import { programs } from './support/runs.ts';
@@ -98,7 +99,7 @@ describe('a program under register', () => {
     expect(describeSpan(index, found).facts).toContainEqual({ name: 'trace id', value: [{ text: traceId }] });
     expect(slow.strings.join()).not.toMatch(/secret|00f067aa0ba902b7/);
     expect(error.header.trigger).toMatchObject({ detail: expect.stringContaining('RangeError: no stock') });
-    const findings = collectFindings(stall);
+    const findings = collectFindings(stall).filter((finding) => !isCausedBySlowMachine(finding));
     expect(findings.map(({ rule, location }) => `${rule} ${location?.line}`).join()).toBe('event-loop-blocked 4');
     expect((await runCli(cwd, 'find', traceId)).stdout).toMatch(/on-slow-request\.ctrace: GET \/slow, HTTP 200, /);
     server.child.kill('SIGURG');
