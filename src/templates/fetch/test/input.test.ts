@@ -83,7 +83,7 @@ const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
   'the content of a workbook': ['PK\x03\x04', /Save the list as CSV/],
   'a comment that can be a row': [`name,url\nb,${b}\n# of users,${a}\n`, /line 3: this can be a comment or a row/],
   'a stray quote': [`n\turl\n"big\t${a}\nb\t${b}\n5"\t${a}\n`, /line 2: a quote joins lines/],
-  'a URL in its title': [`Source:,${a}\n\nname,url\nb,${b}\n`, /line 3: "url" looks like the header/],
+  'a URL in its title': [`Source:,${a}\n\nname,url\nb,${b}\n`, /line 3: this looks like the header/],
   'nested URLs': [JSON.stringify({ self: a, items: [{ url: b }] }), /line 1: nested values have URLs/],
   'a shortened URL': [`${a}\n${b}...\n`, /line 2: .* cut off/],
   'an invisible character': [`${a}\u200b\n`, /line 1: .* invisible/],
@@ -160,6 +160,9 @@ test('a table of values that can be read in two ways is refused', async () => {
     ['1', '1,2,3\n', /line 1: .* one row or a list/],
     ['id', `id\n${'1\n'.repeat(40_000)}2,b\n`, /line 40002: "," can separate/],
     ['id', 'name,id,age\na,1,30\n2,40\n', /line 3: expected 3 cells, found 2/],
+    ['1', 'A100\n200\n300\n', /line 1: this can be a header or a row/],
+    ['id', 'order,id\n#1001,7\n# 1002,8\n', /line 3: this can be a comment or a row/],
+    ['id', 'id,name\n1,a\n\norder,sum\n900,7\n', /line 4: .* another table/],
     ['id', 'id,age\n1,30\nage,id\n40,2\n', /line 3: .* another table/],
     ['id', '[{"id":{"$oid":"ab"}}]', /line 1: .* nested JSON/],
     ['id', 'sku2\nA1\nB2\n', /line 1: expected a header/],
@@ -169,6 +172,15 @@ test('a table of values that can be read in two ways is refused', async () => {
   for (const [column, content, message] of cases) await assert.rejects(fill(`http://a/{${column}}`, content), message);
   assert.deepEqual(await urlsOf(await fill('http://a/{id}', 'id\n#1\nnull\n', { asIs: true })), ['http://a/%231', 'http://a/null']);
   assert.deepEqual(await urlsOf(await fill('http://a/{id}', ' id\n----\n  1\n"2,3"\n(2 rows)\n')), ['http://a/1', 'http://a/2%2C3']);
+});
+
+test('ordinary values are not taken for mistakes', async () => {
+  const idsOf = async (content: string) => (await urlsOf(await fill('https://x.test/{id}', content))).map((url) => url.slice(15));
+  assert.deepEqual(await idsOf('Name,ID,Country\nBudi,2,ID\n\nAna,3,BR\n'), ['2', '3']);
+  assert.deepEqual(await idsOf('id\n1.0\n1.10\n2.0.1\n'), ['1.0', '1.10', '2.0.1']);
+  const records = [a, b].map((url) => `${JSON.stringify({ url, owner: { avatar: accented } })}\n`).join('');
+  assert.deepEqual(await urlsOf(await openText(records)), [a, b]);
+  assert.deepEqual(await urlsOf(await openText(`url\tnotes\n${a}\t"one\ttwo\nthree"\n`)), [a]);
 });
 
 test('what is unusual is named with its first line', async () => {

@@ -28,17 +28,27 @@ export function checkValue(value: string, isWholeUrl: boolean): void {
 }
 
 /** Returns why a row of a table may not be one record. */
-export function doubtRow({ cells }: Row, { separator, width, header }: Layout, { wanted }: LayoutOptions): string | undefined {
-  const isRow = (parts: string[]) => (separator === '\t' ? parts.length > 1 : width > 1 && parts.length === width && parts.some(isUrl));
-  if (cells.some((cell) => cell.includes('\n') && cell.split('\n').some((line) => isRow(line.split(separator))))) {
-    return 'a quote joins lines that look like rows. Remove it';
-  }
+export function doubtRow(row: Row, before: Row | undefined, { separator, width, header }: Layout, { wanted }: LayoutOptions) {
+  const { cells } = row;
+  const isRow = (parts: string[]) => parts.length > 1 && (parts.some(isUrl) || (separator === '\t' && wanted.length > 0));
+  const joinsRows = (cell: string) => cell.includes('\n') && cell.split('\n').some((line) => isRow(line.split(separator)));
+  if (cells.some(joinsRows)) return 'a quote joins lines that look like rows. Remove it';
   if (wanted.length === 0 && (width === 1 || cells.some(isUrl))) return undefined;
-  const names = wanted.length === 0 ? ['url', 'link'] : wanted.filter((name) => !Number(name));
-  const name = cells.find((cell) => names.some((other) => other.toLowerCase() === cell.toLowerCase()));
-  if (name) return `"${name}" looks like the header of another table. Keep one table in the file`;
+  if (startsTable(row, before, header?.cells ?? [], wanted)) return 'this looks like the header of another table. Keep only one';
   // Nothing shows which cell is missing, so only the first one is certain.
   const needed = header ? header.cells.findLastIndex(Boolean) + 1 : width;
   if (cells.length >= needed || wanted.every((column) => findColumn(header?.cells ?? [], column) <= 0)) return undefined;
   return `expected ${needed} cells, found ${cells.length}. Add the separators of its empty cells`;
+}
+
+const isNamed = (cell: string, name: string) => name !== '' && !Number(name) && cell.toLowerCase() === name.toLowerCase();
+
+/** One cell that equals the name of a column can be a value, such as the country ID. */
+function startsTable({ line, cells }: Row, before: Row | undefined, names: readonly string[], wanted: readonly string[]): boolean {
+  const count = (among: readonly string[], row = cells) => among.filter((name) => row.some((cell) => isNamed(cell, name))).length;
+  if (wanted.length === 0) return count(['url', 'link']) > 0;
+  const index = Math.max(0, findColumn(names, wanted[0]));
+  if (count(names) > 1 || count(wanted, cells.slice(index, index + 1)) > 0) return true;
+  const followsGap = before !== undefined && line > before.line + before.cells.join().split('\n').length;
+  return followsGap && (count(wanted) > 0 || (/\d/.test(before.cells[index] ?? '') && !/\d/.test(cells[index] ?? '')));
 }

@@ -52,7 +52,7 @@ export function findLayout(start: string, options: LayoutOptions, parse: (separa
     return { separator, rows: rows.filter((row) => !isComment(row, width)) };
   });
   if (tables.every(({ rows }) => rows.length === 0)) throw new Error('the list is empty.');
-  return options.wanted.length > 0 ? layoutOfValues(tables, options.wanted, start) : layoutOfUrls(tables, options);
+  return options.wanted.length > 0 ? layoutOfValues(tables, options, start) : layoutOfUrls(tables, options);
 }
 
 interface Table {
@@ -147,7 +147,7 @@ function startsWithIds(rows: readonly Row[]): boolean {
   return !standsOut && [first, others[0] ?? first].every((shape) => /^[^\s,;|]*0[^\s,;|]*$/.test(shape));
 }
 
-function layoutOfValues(tables: readonly Table[], wanted: readonly string[], start: string): Layout {
+function layoutOfValues(tables: readonly Table[], { wanted, asIs }: LayoutOptions, start: string): Layout {
   const names = wanted.filter((name) => !/^\d+$/.test(name));
   const isHeader = ({ cells }: Row) => names.length > 0 && names.every((name) => findColumn(cells, name) !== -1);
   const headed = tables.flatMap((table) =>
@@ -167,7 +167,10 @@ function layoutOfValues(tables: readonly Table[], wanted: readonly string[], sta
     throw new ListError(first.line, `this can be one row or a list. Put each value on its own line, or name the --separator of the row.`);
   }
   const isNumber = ({ cells }: Row) => /^\d+$/.test(cells[(Number(wanted[0]) || 1) - 1]);
-  if (names.length === 0 && others.length > 0 && !isNumber(first) && others.every(isNumber)) return toLayout(table, first);
+  if (names.length === 0 && others.length > 0 && !isNumber(first) && others.every(isNumber)) {
+    if (!/\d/.test(first.cells.join())) return toLayout(table, first);
+    if (!asIs) throw new ListError(first.line, 'this can be a header or a row. Remove it, or use --as-is to read it as a row.');
+  }
   // A list of IDs needs no header, but a header with another name must not be taken for an ID.
   if (names.length === 0 || (wanted.length === 1 && startsWithIds(table.rows))) return toLayout(table, undefined);
   throw new ListError(first.line, `expected a header with ${names.join(' and ')}. Without a header, {1} is the first column.`);

@@ -24,7 +24,11 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
   const index = pattern === undefined ? findUrlColumn(rows, options.column) : -1;
   const fill = createFiller(rows, [...(pattern?.columns ?? []), ...columnsIn(options.body ?? '')], pattern?.columns.length === 1);
   const describe = planDetails(rows, index, options, fill);
-  const encode = (value: string, name: string) => encodeForUrl(value, name, options);
+  // Beside 1.1, the value 1.0 is a version.
+  const valuesOf = (name: string) => rows.sample.map(({ cells }) => cells[Math.max(0, findColumn(names, name))] ?? '');
+  const versions = pattern?.columns.filter((name) => valuesOf(name).some((value) => /^\d+\.(?!0$)\d/.test(value))) ?? [];
+  const encode = (value: string, name: string) =>
+    versions.includes(name) && /^\d+\.0$/.test(value) ? value : encodeForUrl(value, name, options);
 
   function addEntries(row: Row, entries: Entry[]): void {
     try {
@@ -58,7 +62,8 @@ function findUrlColumn(rows: Rows, column: string | undefined): number {
   // In a saved answer of an API, the only plain URL is often its own address.
   const isNested = (cell: string, index: number) => /^[[{].*"https?:\/\//.test(cell) && !/^(body|headers)$/i.test(rows.names[index]);
   const nested = rows.sample.find(({ cells }) => cells.some(isNested));
-  if (nested) throw new ListError(nested.line, 'nested values have URLs, and are not read. Extract them, or choose a field with --column.');
+  const areRecords = rows.sample.length > 1 && /^url$/i.test(rows.names[indexes[0]] ?? '');
+  if (nested && !areRecords) throw new ListError(nested.line, 'nested values have URLs. Extract them, or choose a field with --column.');
   if (indexes.length === 1) return indexes[0];
   const line = rows.sample.find(({ cells }) => isUrl(cells[indexes[1]] ?? ''))?.line ?? rows.sample[0]?.line ?? 1;
   if (indexes.length === 0) throw new ListError(line, `no item or field of ${rows.format} is a URL. For IDs, add a pattern.`);

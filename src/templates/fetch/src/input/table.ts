@@ -46,7 +46,9 @@ function isData(row: Row, { firstLine, width, header }: Layout, { wanted, asIs }
   if (line <= (header?.line ?? 0) || !cells.some(Boolean)) return false;
   if (isComment(row, width)) {
     const hasUrl = line >= firstLine && !cells[0].includes('://') && cells.some(isUrl);
-    const mayBeRow = hasUrl || (wanted.length > 0 && (line < firstLine ? /^#\d/ : /^#[^\s#]+$/).test(cells[0]));
+    const isFull = width > 1 && cells.length === width && cells[0][0] === '#';
+    const mayBeId = line < firstLine ? /^#\d/.test(cells[0]) : isFull || /^#[^\s#]+$/.test(cells[0]);
+    const mayBeRow = hasUrl || (wanted.length > 0 && mayBeId);
     if (mayBeRow && !asIs) throw new ListError(line, 'this can be a comment or a row. Remove it, or use --as-is to read it as a row.');
     if (!mayBeRow) notes?.add('skipped comments', line);
     return mayBeRow;
@@ -57,18 +59,19 @@ function isData(row: Row, { firstLine, width, header }: Layout, { wanted, asIs }
   return line >= firstLine && !isRepeated;
 }
 
-function checkRow(row: Row, layout: Layout, options: LayoutOptions, notes: Notes): void {
+function checkRow(row: Row, before: Row | undefined, layout: Layout, options: LayoutOptions, notes: Notes): void {
   const isUndecided = layout.separator === noSeparator && options.separator === undefined && !row.isQuoted;
   const separator = isUndecided && /[,;|\t]/.exec(row.cells[0])?.[0];
   if (separator && options.wanted.length > 0) throw twoReadings(row.line, separator, 'a value');
   if (separator) notes.add(`lines with "${separator}" that are read as one URL`, row.line);
-  const doubt = !options.asIs && doubtRow(row, layout, options);
+  const doubt = !options.asIs && doubtRow(row, before, layout, options);
   if (doubt) throw new ListError(row.line, `${doubt}, or use --as-is to read it as it is.`);
   if (options.wanted.length > 0 && row.cells.length < layout.width) notes.add('rows with too few cells', row.line);
 }
 
 async function* readGroups(texts: AsyncIterable<string>, layout: Layout, options: LayoutOptions, notes: Notes): AsyncGenerator<Row[]> {
   let [rest, line] = ['', 1];
+  let before: Row | undefined;
   function read(text: string, isComplete: boolean): Row[] {
     const parsed = parse(text, layout.separator, line, isComplete);
     if (parsed.broken) throw new ListError(parsed.broken.line, 'a quote is not closed, or text follows it. Write a quote in a cell as "".');
@@ -76,7 +79,8 @@ async function* readGroups(texts: AsyncIterable<string>, layout: Layout, options
     if (rest.length > maxRowLength) throw new ListError(line, 'the row does not end. Check its quotes.');
     const rows = parsed.rows.filter((row) => isData(row, layout, options, notes));
     for (const row of rows) checkWidth(row, layout.width, isComplete);
-    for (const row of rows) checkRow(row, layout, options, notes);
+    for (const [at, row] of rows.entries()) checkRow(row, rows[at - 1] ?? before, layout, options, notes);
+    before = rows.at(-1) ?? before;
     if (isComplete && rows.length > 0) notes.add('lines without a line end, which may be cut off', rows[0].line);
     return rows;
   }
