@@ -96,7 +96,8 @@ child.on('exit', (code, signal) => {
   clearInterval(outputPoll);
   report({ code, signal });
   if (isClosing || !process.stdin.isTTY) process.exit(0);
-  void printEnd(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m`);
+  // A terminal can be narrow for a moment when it is first shown. That cuts off the line of the cursor, and only wraps the others.
+  void printEnd(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m\r\n`);
   process.stdin.setRawMode(true);
   process.stdin.once('data', close);
   process.stdin.once('end', close);

@@ -45,6 +45,8 @@ export class Requests {
   /** To be called before the last record of the thread. */
   end(): void {
     this.#omitted.record();
+    // On a busy machine, no check may have run since they arrived.
+    Connection.forEachOldest((open) => this.#recordIfSlow(open, this.#recorder.clock.time - open.startNs));
   }
 
   /** To be called when the handle of a socket is closed. */
@@ -80,7 +82,7 @@ export class Requests {
 
   #checkAge(open: OpenRequest, ageNs: number): void {
     const recorder = this.#recorder;
-    if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(recorder.clock.time)) open.activity = this.#startLate(open);
+    this.#recordIfSlow(open, ageNs);
     const { response } = open.exchange;
     if (dataProperty(response, '_header')) {
       // A stream of events or a download.
@@ -93,6 +95,11 @@ export class Requests {
       recorder.triggers.onOpenRequest(ageNs, this.#nameOf(open));
       open.isExplained = true;
     }
+  }
+
+  #recordIfSlow(open: OpenRequest, ageNs: number): void {
+    if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(this.#recorder.clock.time))
+      open.activity = this.#startLate(open);
   }
 
   #startLate(open: OpenRequest, name: string = this.#nameOf(open)): Activity {

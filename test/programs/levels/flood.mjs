@@ -7,7 +7,9 @@ const [answered, connections] = [12_000, 16];
 let received = 0;
 const server = http.createServer((_request, response) => {
   if (++received <= answered) response.end();
-  else if (received === answered + connections) setTimeout(process.exit, 1000);
+  else if (received < answered + connections) return;
+  else if (process.argv[2] === 'blocked') process.exit(void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200));
+  else setTimeout(process.exit, 1000);
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 for (let count = 0; count < connections; count++) {
