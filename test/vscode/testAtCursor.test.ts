@@ -21,6 +21,8 @@ it('Run Test at Cursor with Timeline reports a hanging test, and its problem ope
   await workbench.page.locator('.view-line', { hasText: "describe('shop'" }).click();
   await workbench.command('Trace Concurrency: Run Test at Cursor with Timeline');
   const timeline = await workbench.timeline();
+  // The terminal opens at the first output, and would replace the Problems panel.
+  await workbench.page.locator('.terminal-wrapper.active .xterm-rows').waitFor();
   await workbench.command('Problems: Focus on Problems View');
   const problem = workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'Test "shop › hangs" failed' });
   await problem.locator('a', { hasText: 'Show in Timeline' }).click();
