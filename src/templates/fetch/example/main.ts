@@ -60,7 +60,8 @@ async function killAndResume(): Promise<void> {
     '--quiet',
   ]);
   const exited = once(victim, 'exit');
-  while (victim.exitCode === null && readResults(out).length < count / 4) await sleep(200);
+  // Two processes can't create the file at the same time. Its log exists when the first one has.
+  while (victim.exitCode === null && (!existsSync(`${out}-wal`) || readResults(out).length < count / 4)) await sleep(200);
   victim.kill('SIGKILL');
   await exited;
   console.log(`It had stored ${readResults(out).length} results.`);
