@@ -19,6 +19,10 @@ export function readRunUntilNow(path: string): RecordedRun {
   const present = valueOrNull(() => (liveWriters(path).length > 0 ? readPresent(path, readManifest(path)) : null));
   const run = readRecordedRun(path);
   if (present === null || run.manifest.ended !== undefined) return run;
-  // A running thread has written more while its file was read. That is not an incomplete frame.
-  return { ...run, manifest: { ...run.manifest, ...present }, threads: run.threads.map((thread) => ({ ...thread, cutBytes: 0 })) };
+  return { ...run, manifest: { ...run.manifest, ...present }, threads: withoutCuts(run.threads) };
+}
+
+/** A running thread has written more while its file was read. That is not an incomplete frame. */
+export function withoutCuts(threads: RecordedRun['threads']): RecordedRun['threads'] {
+  return threads.map((thread) => ({ ...thread, cutBytes: 0 }));
 }

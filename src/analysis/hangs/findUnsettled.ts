@@ -16,7 +16,10 @@ import { NodeSet, reachable, waitingBehind } from './reachable.ts';
 import { waitGraphOf } from './waitGraph.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
-/** How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was stopped. `running`: the wait may still end. `idle`: the same, but the program continues without it. */
+/**
+ * How a wait that never ended mattered: its thread ran out of work, or did so during a top-level await, a test timed out, or the run was
+ * stopped. In a running program, the wait may still end: `running` if the program needs it, and `idle` if it continues without it.
+ */
 type Ending = 'finished' | 'exitedEarly' | 'timedOut' | 'stopped' | 'running' | 'idle';
 
 /** Calls of a function that wait at the same place. */
@@ -41,7 +44,7 @@ export const findUnsettled: (trace: Trace) => readonly Unsettled[] = oncePerTrac
   findWithIdle(trace).filter(({ ending }) => ending !== 'idle'),
 );
 
-/** Like {@link findUnsettled}. */
+/** Like {@link findUnsettled}, and also the waits that a running program continues without. */
 export const findWithIdle: (trace: Trace) => readonly Unsettled[] = oncePerTrace((trace) => {
   const graph = waitGraphOf(trace);
   if (graph.size === 0) return [];

@@ -6,6 +6,7 @@ import type { Trigger } from '../../model/triggers.ts';
 import { writePrivateFile } from '../atomicFile.ts';
 import { readCurrentStalls } from '../endlessStalls.ts';
 import { packRun } from '../packRun.ts';
+import { withoutCuts } from '../present.ts';
 import { readThreads } from '../readRecordedRun.ts';
 import { groupByThread, type ListedSegment, listSegments } from '../runFolder.ts';
 import { chooseTracePath, fileVersion } from '../tracePath.ts';
@@ -27,8 +28,7 @@ export function saveSnapshot(folder: string, manifest: RunManifest, file: string
   try {
     for (const segment of listSegments(folder)) segments.push(...openSegment(segment));
     const run = readThreads(manifest, groupByThread(segments));
-    // A running thread has written more while its file was read. That is not an incomplete frame.
-    const threads = manifest.ended === undefined ? run.threads.map((thread) => ({ ...thread, cutBytes: 0 })) : run.threads;
+    const threads = manifest.ended === undefined ? withoutCuts(run.threads) : run.threads;
     return writePrivateFile(file, packRun({ ...run, threads }, onProgress), () => chooseTracePath(file, previous));
   } finally {
     for (const { descriptor } of segments) closeSync(descriptor);
