@@ -9,7 +9,7 @@ import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { loadTrace } from '../../src/host/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
-import { byEffort } from '../support/thorough.ts';
+import { byEffort, isThorough } from '../support/thorough.ts';
 import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';
 
 async function startProgram(options = ['--inspect-port=0'], node = process.execPath): Promise<Running> {
@@ -109,9 +109,10 @@ describe('attach', () => {
     await expectRefusal(await startProgram([`--inspect-port=${(await listen()).port}`]), 'another process uses port');
   });
 
-  it('reports an inspector that has opened on an address which the title of the process hides', async () => {
-    await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
-  });
+  if (isThorough)
+    it('reports an inspector that has opened on an address which the title of the process hides', async () => {
+      await expectRefusal(await startProgram(['--title=server', '--inspect-port=127.0.0.2:0']), 'stays open');
+    });
 
   it.each([
     ['--inspect-port=192.0.2.1:0', 'would listen on 192.0.2.1'],

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { conformancePrograms, withConformanceProgram } from '../support/scheduledRuns.ts';
-import { byEffort, onlyThorough } from '../support/thorough.ts';
+import { byEffort, isThorough, onlyThorough } from '../support/thorough.ts';
 
 /** These use the internals that differ most between versions. */
 const onAllNodes = ['phases.mjs', ...onlyThorough('filePromises.mjs', 'tcpStreams.mjs')];
@@ -16,12 +16,13 @@ it.concurrent.each(cases)('$name keeps its promises on Node $version while many 
   expect(schedule.threads.flatMap(({ steps }) => steps)).not.toEqual([]);
 });
 
-it('random delays add up to less than two seconds, however many operations a run has', async () => {
-  const plan = { seed: 1, delays: {}, random: { share: 0.5, minMs: 1, maxMs: 100 } };
-  const { schedule } = await withConformanceProgram('manySteps.mjs', process.execPath, (command) => command.run(plan, false));
-  const sumMs = Object.values(schedule.threads[0].delays).reduce((sum, ms) => sum + ms, 0);
-  expect([sumMs > 1000, sumMs < 2000]).toEqual([true, true]);
-});
+if (isThorough)
+  it('random delays add up to less than two seconds, however many operations a run has', async () => {
+    const plan = { seed: 1, delays: {}, random: { share: 0.5, minMs: 1, maxMs: 100 } };
+    const { schedule } = await withConformanceProgram('manySteps.mjs', process.execPath, (command) => command.run(plan, false));
+    const sumMs = Object.values(schedule.threads[0].delays).reduce((sum, ms) => sum + ms, 0);
+    expect([sumMs > 1000, sumMs < 2000]).toEqual([true, true]);
+  });
 
 it('a replay repeats what a child process and a worker say, and when', async () => {
   await withConformanceProgram('parts/answers.mjs', process.execPath, async (command) => {

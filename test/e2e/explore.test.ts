@@ -7,7 +7,7 @@ import { isRunning } from '../../src/host/writers.ts';
 import type { ExplorationReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { bankFiles, bankStory } from '../support/flakyBank.ts';
-import { byEffort } from '../support/thorough.ts';
+import { byEffort, isThorough } from '../support/thorough.ts';
 import { commandLine, makeFolder, runCli, start } from '../unit/cli/commandLine.ts';
 import { exportLines } from './support/runs.ts';
 
@@ -51,31 +51,33 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
   });
 });
 
-it('finds a test that fails without delays and passes with one', async () => {
-  const folder = makeFolder({
-    'app.mjs': `import { stat } from 'node:fs/promises';
+if (isThorough)
+  it('finds a test that fails without delays and passes with one', async () => {
+    const folder = makeFolder({
+      'app.mjs': `import { stat } from 'node:fs/promises';
 let isReady = false;
 setTimeout(() => { isReady = true; }, 2);
 await stat('.');
 if (!isReady) throw new Error('not ready');`,
+    });
+    const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
+    expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
   });
-  const { stdout } = await runCli(folder, 'explore', '--no-timeline', 'app.mjs');
-  expect(stdout).toContain('It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.');
-});
 
 it('blames Math.random, and not the order, if that decides', async () => {
   const folder = makeFolder({ 'app.mjs': 'if (Math.random() < 0.5) throw new Error("unlucky");' });
   expect((await runCli(folder, 'explore', '--no-timeline', 'app.mjs')).stdout).toContain('the numbers that Math.random returns');
 });
 
-it('says so if a command fails in every order, for example by running into the time limit', async () => {
-  const folder = makeFolder({ 'app.mjs': 'if (process.env.NODE_OPTIONS) for (;;);' });
-  const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs').ended;
-  expect([code, stdout]).toEqual([
-    1,
-    expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
-  ]);
-});
+if (isThorough)
+  it('says so if a command fails in every order, for example by running into the time limit', async () => {
+    const folder = makeFolder({ 'app.mjs': 'if (process.env.NODE_OPTIONS) for (;;);' });
+    const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs').ended;
+    expect([code, stdout]).toEqual([
+      1,
+      expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
+    ]);
+  });
 
 it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached', async () => {
   const pids = join(makeFolder(), 'pids');

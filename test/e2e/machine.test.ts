@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
-import { onlyThorough } from '../support/thorough.ts';
+import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { commandLine, exportLines, type Line, makeFolder, run } from './support/runs.ts';
 
@@ -73,17 +73,18 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
     }
   });
 
-  it('the trace has the size of the thread pool and the versions of Node, V8 and libuv', async () => {
-    const { trace } = await record(['machine/pool.mjs'], { node: path, env: { ...process.env, UV_THREADPOOL_SIZE: '8' } });
-    const lines = exportLines(trace);
-    expect([maxOf(lines, 'libuv pool', 'poolBusy'), maxOf(lines, 'libuv pool', 'poolQueued')]).toEqual([8, 0]);
-    const info = JSON.parse((await run(process.execPath, [commandLine, 'info', trace, '--json'])).stdout) as Record<string, unknown>;
-    const version = (await run(path, ['-p', 'JSON.stringify([process.versions.node, process.versions.v8, process.versions.uv])'])).stdout;
-    const [node, v8, uv] = JSON.parse(version) as string[];
-    expect(info.processes).toEqual([{ pid: expect.any(Number), node, v8, uv, threadPoolSize: 8, heapLimitBytes: expect.any(Number) }]);
-    expect(info.machines).toEqual([expect.objectContaining({ availableParallelism: expect.any(Number), cpus: expect.any(Number) })]);
-    expect(info.sampler).toEqual({ everyMs: 50, end: { passes: expect.any(Number), costNs: expect.any(Number), unsampledThreads: 0 } });
-  });
+  if (isThorough)
+    it('the trace has the size of the thread pool and the versions of Node, V8 and libuv', async () => {
+      const { trace } = await record(['machine/pool.mjs'], { node: path, env: { ...process.env, UV_THREADPOOL_SIZE: '8' } });
+      const lines = exportLines(trace);
+      expect([maxOf(lines, 'libuv pool', 'poolBusy'), maxOf(lines, 'libuv pool', 'poolQueued')]).toEqual([8, 0]);
+      const info = JSON.parse((await run(process.execPath, [commandLine, 'info', trace, '--json'])).stdout) as Record<string, unknown>;
+      const version = (await run(path, ['-p', 'JSON.stringify([process.versions.node, process.versions.v8, process.versions.uv])'])).stdout;
+      const [node, v8, uv] = JSON.parse(version) as string[];
+      expect(info.processes).toEqual([{ pid: expect.any(Number), node, v8, uv, threadPoolSize: 8, heapLimitBytes: expect.any(Number) }]);
+      expect(info.machines).toEqual([expect.objectContaining({ availableParallelism: expect.any(Number), cpus: expect.any(Number) })]);
+      expect(info.sampler).toEqual({ everyMs: 50, end: { passes: expect.any(Number), costNs: expect.any(Number), unsampledThreads: 0 } });
+    });
 });
 
 it.each<readonly [string, string]>([['full', 'mapped'], ['watch', 'buffered'], ...onlyThorough(['full', 'buffered'], ['watch', 'mapped'])])(

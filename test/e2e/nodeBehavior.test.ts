@@ -4,8 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../support/nodes.ts';
+import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
 import { programs, run, runTraced } from './support/runs.ts';
+import { without } from './support/variants.ts';
 
 const folder = join(programs, 'nodeBehavior');
 
@@ -17,8 +19,16 @@ function optionsOf(name: string): readonly string[] {
 /** These look at what the program inherits from the command line. */
 const withCommandLine = ['processItself.mjs', 'standardStreams.cjs', 'abortOnUncaught.cjs'];
 
+/** Areas that start many processes, and that other tests touch as well. */
+const soakOnly = byEffort(
+  ['coverage.mjs', 'worker.mjs', 'childProcess.mjs', 'optionsBehindShell.cjs', 'transformedTypes.cjs', 'rethrown.mjs'],
+  [],
+);
+
+const names = readdirSync(folder).filter((name) => /\.[cm]?[jt]s$/.test(name));
+
 describe.each(nodes)('behavior of Node under Node $version', ({ path }) => {
-  it.each(readdirSync(folder).filter((name) => /\.[cm]?[jt]s$/.test(name)))('%s behaves the same when traced', async (name) => {
+  it.each(without(names, soakOnly))('%s behaves the same when traced', async (name) => {
     const programArguments = [...optionsOf(name), name];
     const untraced = await run(path, programArguments, { cwd: folder });
     const start = withCommandLine.includes(name) ? runTraced : record;

@@ -12,7 +12,20 @@ import { exportLines, programs } from './support/runs.ts';
 import { without } from './support/variants.ts';
 
 /** Further programs for transports that have another one. */
-const soakOnly = byEffort(['unixMany.mjs', 'fetchBodies.mjs', 'clusterSockets.mjs', 'movedPorts.mjs'], []);
+const soakOnly = byEffort(
+  [
+    'unixMany.mjs',
+    'fetchBodies.mjs',
+    'clusterSockets.mjs',
+    'movedPorts.mjs',
+    'ipc.mjs advanced',
+    'tunnels.mjs',
+    'sharedServers.mjs',
+    'loader.mjs',
+    'clusterHttp.mjs',
+  ],
+  [],
+);
 
 /** Level `watch` records only the messages of ports, IPC channels and HTTP/1. */
 const watchPrograms = ['ports.mjs', 'ipc.mjs', 'http.mjs', ...onlyThorough('ipc.mjs advanced')];

@@ -25,7 +25,7 @@ beforeEach(async ({ task }) => {
   await resetWorkbench(workbench);
 });
 
-it('Make This Test Fail explains a race, shows both runs, debugs and replays the failure, and confirms the fix', async () => {
+it('Make This Test Fail explains a race, shows both runs, replays the failure, and confirms the fix', async () => {
   const { page } = workbench;
   const folder = join(workspace, 'bank');
   cpSync(join(programs, 'flakyBank'), folder, { recursive: true });
@@ -66,15 +66,17 @@ it('Make This Test Fail explains a race, shows both runs, debugs and replays the
     expect(stdout).toContain('The same failure, in the same order');
   } else await offer.getByRole('button', { name: 'Install' }).waitFor();
 
-  await result.getByText('Debug This Failure').click();
-  await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
-  await workbench.takeScreenshot('explore-debugging');
-  // Each of the two deposits stops at both lines.
-  await waitFor(async () => {
-    if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
-    await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
-    return false;
-  }, 'the failure in the debug console');
+  if (isThorough) {
+    await result.getByText('Debug This Failure').click();
+    await page.locator('.debug-call-stack .monaco-list-row', { hasText: 'deposit' }).first().waitFor();
+    await workbench.takeScreenshot('explore-debugging');
+    // Each of the two deposits stops at both lines.
+    await waitFor(async () => {
+      if (await page.locator('.repl').getByText('The same failure, in the same order').isVisible()) return true;
+      await page.locator('.debug-toolbar').getByRole('button', { name: 'Continue' }).click({ timeout: 2000 });
+      return false;
+    }, 'the failure in the debug console');
+  }
 
   const test = join(folder, 'bank.test.js');
   writeFileSync(test, readFileSync(test, 'utf8').replace('await setTimeout(20)', 'await first'));

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/container.ts';
 import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/encodeContainer.ts';
 import { testManifest } from '../../support/recordStream.ts';
-import { byEffort } from '../../support/thorough.ts';
+import { byEffort, isThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 
 const work = 'async function step(n) { await null; return n }\nfor (let i = 0; i < 4000; i++) await step(i);\nsetTimeout(() => {}, 30)';
@@ -97,18 +97,19 @@ describe('info and export, with a damaged trace', () => {
     expect(readFileSync(join(folder, 'out'), 'utf8')).toMatch(/^{"type":"trace".*}\n({.*}\n)+$/);
   });
 
-  it('print no stack trace, wherever the file is truncated', async () => {
-    const folder = makeFolder();
-    for (let part = 1; part < 12; part += byEffort(5, 1)) {
-      writeFileSync(
-        join(folder, 'x'),
-        validTrace.subarray(0, containerHeaderBytes + Math.floor(((validTrace.length - containerHeaderBytes) * part) / 12)),
-      );
-      const { code, stderr } = await runCli(folder, 'info', 'x');
-      expect(stderr).not.toContain('    at ');
-      expect([0, 3]).toContain(code);
-    }
-  });
+  if (isThorough)
+    it('print no stack trace, wherever the file is truncated', async () => {
+      const folder = makeFolder();
+      for (let part = 1; part < 12; part += byEffort(5, 1)) {
+        writeFileSync(
+          join(folder, 'x'),
+          validTrace.subarray(0, containerHeaderBytes + Math.floor(((validTrace.length - containerHeaderBytes) * part) / 12)),
+        );
+        const { code, stderr } = await runCli(folder, 'info', 'x');
+        expect(stderr).not.toContain('    at ');
+        expect([0, 3]).toContain(code);
+      }
+    });
 });
 
 describe('export', () => {

@@ -5,8 +5,10 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { withCompileCache } from '../../support/compileCache.ts';
 import { nodes } from '../../support/nodes.ts';
+import { byEffort } from '../../support/thorough.ts';
 import { record } from '../support/record.ts';
 import { type Ending, run } from '../support/runs.ts';
+import { without } from '../support/variants.ts';
 import { type Form, forms } from './forms.ts';
 import { check, hang, markedLine, tsc, tsNode, tsx, writeProject } from './project.ts';
 
@@ -28,8 +30,21 @@ async function runOwnTool({ tool, entry = 'app.ts', files }: Form, node: string)
   return run(node, ['--enable-source-maps', join('dist', basename(entry).replace(/ts$/, 'js'))], { cwd });
 }
 
+/** Forms that differ from another one only in the kind of module, or in the target. */
+const soakOnly = byEffort(
+  [
+    'decorators with metadata in ES modules',
+    'CommonJS with subpath imports',
+    'the target ES5 of a project that tsc only checks',
+    'class fields of an old target, in a referenced project',
+    'no "type", written for Node.js',
+    'ES modules that export the types of other files, with imports of the output folder',
+  ],
+  [],
+);
+
 describe.each(nodes)('under Node $version', ({ path: node }) => {
-  it.each(Object.entries(forms))('run executes %s like its own tool, and finds its hang', async (_name, form) => {
+  it.each(without(Object.entries(forms), soakOnly))('run executes %s like its own tool, and finds its hang', async (_name, form) => {
     const own = await runOwnTool(form, node);
     expect(own).toMatchObject({ stdout: expect.stringContaining(`${form.output}\n`), code: 0 });
     // The tracer needs no compiler of the project.

@@ -10,7 +10,7 @@ import { threadRecord, traceBytes } from '../../support/fuzz/traceBytes.ts';
 import { byEffort } from '../../support/thorough.ts';
 
 /** `npm test` reads smaller traces, in less time. */
-const scaled = (count: number): number => count / byEffort(5, 1);
+const scaled = (count: number): number => count / byEffort(10, 1);
 
 /** At least four times the CPU time that any of these traces needs. */
 const reader = new LimitedReader({ cpuMs: byEffort(3000, 10_000), mb: 1500 });
