@@ -1,8 +1,8 @@
 // Selects observations by kind.
 
-import type { ObservationIndex } from '../model/indexes.ts';
+import type { ObservationIndex } from '../model/trace/indexes.ts';
 import { type ObservationKind, observationKinds } from '../model/kinds/observationKinds.ts';
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 /** Those of one thread are in order of time. O(observations). */
 export function observationsOf({ observations }: Trace, ...kinds: readonly ObservationKind[]): readonly ObservationIndex[] {

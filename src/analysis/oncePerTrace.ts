@@ -1,6 +1,6 @@
 // Shares a result between the rules that need it.
 
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 /** Each snapshot of a live trace is another trace. */
 export function oncePerTrace<Result extends object, Tables extends object = Trace>(

@@ -1,9 +1,9 @@
 // Relates the tests of a trace to what else happened on their threads.
 
-import { countBefore } from '../model/binarySearch.ts';
-import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../model/sourceLocation.ts';
-import type { Trace } from '../model/trace.ts';
+import { countBefore } from '../model/columns/binarySearch.ts';
+import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { codeOf, spanKinds, taskCodesOf } from '../model/vocabulary.ts';
 

@@ -1,7 +1,7 @@
 // The names of threads in the timeline, in findings and in the summary, and the families of threads that run the same code.
 
-import type { ThreadIndex } from '../model/indexes.ts';
-import type { RunTotals } from '../model/runTotals.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
+import type { RunTotals } from '../model/trace/runTotals.ts';
 import { oncePerTrace } from './oncePerTrace.ts';
 
 type ThreadTables = Pick<RunTotals, 'header' | 'lanes' | 'threads'>;

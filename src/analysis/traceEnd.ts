@@ -1,7 +1,7 @@
 // What is known about the last moment of a trace: the program has ended there, or is still running.
 
-import type { ThreadIndex } from '../model/indexes.ts';
-import type { Trace } from '../model/trace.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 /** False for an earlier part of a run: what is open at its end says nothing about a hang. */

@@ -1,12 +1,12 @@
 // Says where a thread was at level `watch`, and where it was throttled.
 
-import { countBefore } from '../model/binarySearch.ts';
-import type { SpanIndex, ThreadIndex } from '../model/indexes.ts';
-import { throttledName } from '../model/levels.ts';
-import type { Trace } from '../model/trace.ts';
+import { countBefore } from '../model/columns/binarySearch.ts';
+import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { throttledName } from '../model/contract/levels.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { activityOutcomes } from '../model/vocabulary.ts';
-import { spansByThread } from './spansByThread.ts';
+import { spansByThread } from './time/spansByThread.ts';
 
 const watchSpansOf = spansByThread('watch');
 

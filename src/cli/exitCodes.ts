@@ -1,9 +1,9 @@
 // Maps errors to the exit code and the message of the command line.
 
 import { type HostCode, HostError } from '../host/errors.ts';
-import { nodeRange } from '../host/nodeVersion.ts';
+import { nodeRange } from '../host/nodes/nodeVersion.ts';
 import { TraceFormatError } from '../model/errors.ts';
-import { UsageError } from './usageError.ts';
+import { UsageError } from './arguments/usageError.ts';
 
 export const exitCodes = {
   foundError: 1,

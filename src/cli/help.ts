@@ -1,9 +1,9 @@
 // The help texts of the command line, at most 80 columns wide.
 
 import { noDownloadVariable } from '../host/nodes/downloadNode.ts';
-import { nodeRange } from '../host/nodeVersion.ts';
+import { nodeRange } from '../host/nodes/nodeVersion.ts';
 import { exportFormats } from '../interchange/exportFormats.ts';
-import { recorderSignal } from '../model/triggers.ts';
+import { recorderSignal } from '../model/contract/triggers.ts';
 import { agentTools, toolNames } from '../protocol/agentTools.ts';
 
 const explainTrace = `TRACE is a .ctrace file, or the folder of a run that is in progress or was

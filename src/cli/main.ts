@@ -1,13 +1,13 @@
 // Entry point of the command line: selects the subcommand and maps errors to exit codes.
 // A Node.js that is too old also runs it, up to the point where the subcommand would start.
 
-import { canBeTraced } from '../host/nodeVersion.ts';
+import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
 import { failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { installationIn } from './installation.ts';
-import { parseOptions } from './options.ts';
-import { printable } from './printable.ts';
+import { parseOptions } from './arguments/options.ts';
+import { printable } from './terminal/printable.ts';
 import type { Subcommand } from './subcommand.ts';
 import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
@@ -24,9 +24,9 @@ import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
 import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
-import { suggest } from './suggest.ts';
-import { continueWithSupportedNode, takeOverFromOldNode } from './switchNode.ts';
-import { UsageError } from './usageError.ts';
+import { suggest } from './arguments/suggest.ts';
+import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
+import { UsageError } from './arguments/usageError.ts';
 
 const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['run', runSubcommand],

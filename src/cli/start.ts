@@ -1,7 +1,7 @@
 // Loads the command line with Node's cache of compiled code, because compiling it takes longer than most commands.
 
 import { join } from 'node:path';
-import { launcherCacheName, openCacheFolder, openPrivateFolder } from '../host/cacheFolder.ts';
+import { launcherCacheName, openCacheFolder, openPrivateFolder } from '../host/files/cacheFolder.ts';
 
 const cache = openCacheFolder(process.env);
 const folder = cache === null ? null : openPrivateFolder(join(cache, launcherCacheName));

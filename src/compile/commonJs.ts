@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript6';
-import type { CompileRequest } from '../model/typeScript.ts';
+import type { CompileRequest } from '../model/source/typeScript.ts';
 
 const { factory } = ts;
 

@@ -1,7 +1,7 @@
 // Compiles one file with the options of its project. The entry point of the compiler's bundle.
 
 import ts from 'typescript6';
-import type { Compiled, CompileRequest } from '../model/typeScript.ts';
+import type { Compiled, CompileRequest } from '../model/source/typeScript.ts';
 import { commonJsTransformers } from './commonJs.ts';
 import { compileWithTypes } from './compileWithTypes.ts';
 

@@ -3,7 +3,7 @@
 import { globSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import ts from 'typescript6';
-import type { Compiled, CompileRequest } from '../model/typeScript.ts';
+import type { Compiled, CompileRequest } from '../model/source/typeScript.ts';
 
 interface Compilation {
   /** The options and the tsconfig.json. */

@@ -3,8 +3,8 @@
 import type { StoryEvent } from '../model/schedule/report.ts';
 import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
-import { type SourceLocation, shortLocation } from '../model/sourceLocation.ts';
-import { type TranslatableText, translatableText } from '../model/translatableText.ts';
+import { type SourceLocation, shortLocation } from '../model/trace/sourceLocation.ts';
+import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
 export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): StoryEvent {

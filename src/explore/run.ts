@@ -1,6 +1,6 @@
 // One run of a command under the scheduler, and how it failed.
 
-import { cleanText } from '../model/cleanText.ts';
+import { cleanText } from '../model/texts/cleanText.ts';
 import type { Plan } from '../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
 

@@ -2,7 +2,7 @@
 
 import type { FailureStory, StoryEvent } from '../model/schedule/report.ts';
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
-import { translatableText } from '../model/translatableText.ts';
+import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
 import { describeAlike, describeOperation, describeStep, eventOf } from './describeStep.ts';
 import type { Run } from './run.ts';

@@ -1,7 +1,7 @@
 // Entry point of the extension: registers its commands, views and editors.
 
 import * as vscode from 'vscode';
-import { cleanText } from '../model/cleanText.ts';
+import { cleanText } from '../model/texts/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
 import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { commandHandlers } from './commands.ts';

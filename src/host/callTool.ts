@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { describeSystemError } from './errors.ts';
-import { lifelineVariable } from './lifeline.ts';
+import { lifelineVariable } from './launch/lifeline.ts';
 
 export interface ToolLaunch {
   readonly node: string;

@@ -1,6 +1,6 @@
 // Errors about programs that can't be started and files that can't be read or written.
 
-import { cleanText } from '../model/cleanText.ts';
+import { cleanText } from '../model/texts/cleanText.ts';
 
 export type HostCode =
   | 'NODE_NOT_USABLE'

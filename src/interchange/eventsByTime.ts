@@ -1,10 +1,10 @@
 // All events of a trace in order of time, each with its vector clock as text.
 
-import { visitClocks } from '../analysis/allClocks.ts';
-import { type CrossThreadEdges, findCrossThreadEdges } from '../analysis/crossThreadEdges.ts';
-import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
-import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import { visitClocks } from '../analysis/clocks/allClocks.ts';
+import { type CrossThreadEdges, findCrossThreadEdges } from '../analysis/clocks/crossThreadEdges.ts';
+import type { EventIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 export interface TimedEvent {
   readonly event: EventIndex;

@@ -1,8 +1,8 @@
 // The ids of the rows that prove a finding, as in the NDJSON export.
 
-import type { Evidence } from '../analysis/finding.ts';
-import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import type { Evidence } from '../analysis/findings/finding.ts';
+import { sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 /** The id of a task, wait or event. For a span, the id of the task that ran, if it is known. */
 export function evidenceId(trace: Trace, { kind, index }: Evidence): string {

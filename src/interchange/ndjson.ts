@@ -1,10 +1,10 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
-import { formatVersion } from '../model/container.ts';
+import { formatVersion } from '../model/stored/container.ts';
 import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
-import type { EventIndex } from '../model/indexes.ts';
+import type { EventIndex } from '../model/trace/indexes.ts';
 import { observationKinds } from '../model/kinds/observationKinds.ts';
-import type { Trace, TraceHeader } from '../model/trace.ts';
+import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import {
   activityOutcomes,
   aggregateModes,

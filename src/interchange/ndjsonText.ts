@@ -1,8 +1,8 @@
 // Formats a trace's ids, names, locations and times as JSON. Caches strings and locations.
 
-import type { EventIndex, ThreadIndex } from '../model/indexes.ts';
-import { sequenceOfEvent, threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import type { EventIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 export class NdjsonText {
   readonly #trace: Trace;

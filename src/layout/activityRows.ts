@@ -1,8 +1,8 @@
 // Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
 
 import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
-import type { LaneIndex, SpanIndex } from '../model/indexes.ts';
-import type { Trace } from '../model/trace.ts';
+import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../model/vocabulary.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';

@@ -1,6 +1,6 @@
 // Growable numeric columns for building a tile.
 
-import type { IntegerColumn } from '../model/integerColumn.ts';
+import type { IntegerColumn } from '../model/columns/integerColumn.ts';
 
 /** A growable column of numbers, returned as Float32. */
 export class FloatColumn {

@@ -1,6 +1,6 @@
 // Rows and tiles, the output of layout and the input of drawing. Horizontal units are trace time, vertical units are rows.
 
-import type { LaneIndex, TaskIndex } from '../model/indexes.ts';
+import type { LaneIndex, TaskIndex } from '../model/trace/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
 import type { MessageLines, ThreadStrip } from './threads/threadGeometry.ts';
 

@@ -1,6 +1,6 @@
 // Finds the item of a tile at a given point.
 
-import type { LaneIndex } from '../model/indexes.ts';
+import type { LaneIndex } from '../model/trace/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Tile } from './geometry.ts';
 import { isLevel } from './spanName.ts';

@@ -2,8 +2,8 @@
 
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { familyKey } from '../analysis/threadNames.ts';
-import type { ThreadIndex } from '../model/indexes.ts';
-import type { Trace } from '../model/trace.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
 
 /** The color of code of Node.js and libraries. All lower hues are for threads. */
 export const grayHue = 6;

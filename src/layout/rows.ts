@@ -1,6 +1,6 @@
 // Builds the row list, section by section, and finds the rows of tasks and threads.
 
-import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import type { Grouping } from './calls/taskGroup.ts';
 import { addActivityRows } from './rows/addActivityRows.ts';
 import { addCounterRows, addFullHeapRows } from './rows/addCounterRows.ts';

@@ -1,8 +1,8 @@
 // The index from which rows and tiles are built: the rows of a trace by lane, in the order in which they are drawn.
 
-import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
-import { threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import type { EventIndex, LaneIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import { isUserLane } from '../model/userCode.ts';
 import { codeOf, eventKinds, outcomes } from '../model/vocabulary.ts';
 import { type ActivityRows, arrangeActivities } from './activityRows.ts';

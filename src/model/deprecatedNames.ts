@@ -1,7 +1,7 @@
 // The names of earlier releases that still work, each with the name that replaces it. docs/compatibility.md lists them.
 
-import { isLevelOption, type LevelOption } from './levels.ts';
-import type { TraceHeader } from './trace.ts';
+import { isLevelOption, type LevelOption } from './contract/levels.ts';
+import type { TraceHeader } from './trace/trace.ts';
 import type { SpanKind } from './vocabulary.ts';
 
 /** The current name by deprecated name. */

@@ -1,6 +1,6 @@
 // The error class for malformed traces.
 
-import { cleanText } from './cleanText.ts';
+import { cleanText } from './texts/cleanText.ts';
 
 export type TraceFormatCode =
   | 'TRACE_EMPTY'

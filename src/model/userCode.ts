@@ -1,7 +1,7 @@
 // Defines user code: the top-level code of a thread, and everything with a source location outside of `node_modules`.
 
-import type { SourceIndex, TaskIndex } from './indexes.ts';
-import type { Lane, Trace } from './trace.ts';
+import type { SourceIndex, TaskIndex } from './trace/indexes.ts';
+import type { Lane, Trace } from './trace/trace.ts';
 import { codeOf, taskKinds } from './vocabulary.ts';
 
 /** The name of the task of kind `root`, and of its lane. */

@@ -28,7 +28,7 @@ void *bind_v8(void);
 /** From any thread: makes the isolate call back at its next function call or loop iteration. The callback must not run JavaScript. */
 void request_interrupt(void *isolate, void (*callback)(void *isolate, void *data));
 
-/** In an interrupt: writes the fields that describe the current stack (see model/stackSamples.ts), and returns their length. */
+/** In an interrupt: writes the fields that describe the current stack (see model/contract/stackSamples.ts), and returns their length. */
 size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, char *text, size_t size);
 
 napi_value count_turns(napi_env env, napi_callback_info info);

@@ -1,7 +1,7 @@
 // What a view shows about the causes and effects of an item, and about its order with other events.
 
-import type { LaneIndex } from '../model/indexes.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { LaneIndex } from '../model/trace/indexes.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Selection } from './selection.ts';
 

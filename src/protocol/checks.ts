@@ -1,6 +1,6 @@
 // Building blocks for validating messages, typed so that the compiler reports a field or parameter without a check.
 
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 
 export type Check<Value> = (value: unknown) => value is Value;
 

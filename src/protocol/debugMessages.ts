@@ -1,7 +1,7 @@
 // What a timeline and the debugger exchange: the stopped threads, commands for them, and breakpoints.
 
-import type { DebugPosition } from '../model/debugging.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { DebugPosition } from '../model/contract/debugging.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { type Check, isLocation, nullOr, oneOf, shape, text } from './checks.ts';
 
 /** A thread that the debugger holds. */

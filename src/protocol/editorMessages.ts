@@ -1,6 +1,6 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Bookmark } from './bookmark.ts';
 import { type Check, integer, isIndex, isLocation, isRecord, listOf, oneOf, shape, text } from './checks.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';

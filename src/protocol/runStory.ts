@@ -1,9 +1,9 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
-import type { Finding } from '../analysis/finding.ts';
+import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
-import type { TimeRange } from '../model/excerpt.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { TimeRange } from '../model/trace/excerpt.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 export interface RangeStory {

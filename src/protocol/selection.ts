@@ -1,7 +1,7 @@
 // Identifies an item of the timeline, in requests and in links.
 
-import type { IndexOf, LaneIndex } from '../model/indexes.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { IndexOf, LaneIndex } from '../model/trace/indexes.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Check, isIndex, isNumber, oneOf, shape } from './checks.ts';
 

@@ -1,6 +1,6 @@
 // The times of an async function or of an await, as shown in its source code.
 
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 export interface SiteTiming {

@@ -4,16 +4,16 @@
 // Every call settles: a promise may reject with an Error that describes the problem, but never hangs.
 
 import type { Comparison } from '../analysis/diff/difference.ts';
-import type { Finding } from '../analysis/finding.ts';
+import type { Finding } from '../analysis/findings/finding.ts';
 import type { Row, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions } from '../layout/rows/rowLayout.ts';
-import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
-import type { LaneIndex, MessageIndex } from '../model/indexes.ts';
-import type { RunExcerpt } from '../model/launch.ts';
-import type { TraceLevel } from '../model/levels.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
-import type { Standstill } from '../model/standstills.ts';
-import type { Trigger } from '../model/triggers.ts';
+import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
+import type { LaneIndex, MessageIndex } from '../model/trace/indexes.ts';
+import type { RunExcerpt } from '../model/contract/launch.ts';
+import type { TraceLevel } from '../model/contract/levels.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Standstill } from '../model/trace/standstills.ts';
+import type { Trigger } from '../model/contract/triggers.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';

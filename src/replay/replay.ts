@@ -1,11 +1,11 @@
 // Replays the records of a complete run into a trace.
 
-import type { RunManifest } from '../model/launch.ts';
-import type { Frame } from '../model/segment.ts';
-import type { Trace } from '../model/trace.ts';
-import { replayUntilDamage } from './replayUntilDamage.ts';
-import { RowBudget } from './rowBudget.ts';
-import type { SegmentReplay } from './segmentReplay.ts';
+import type { RunManifest } from '../model/contract/launch.ts';
+import type { Frame } from '../model/stored/segment.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { replayUntilDamage } from './thread/replayUntilDamage.ts';
+import { RowBudget } from './rows/rowBudget.ts';
+import type { SegmentReplay } from './thread/segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
 export interface SegmentInput {

@@ -1,12 +1,12 @@
 // Replays a run step by step, and assembles the trace of the part that was read so far.
 
-import type { RunManifest } from '../model/launch.ts';
-import type { Frame } from '../model/segment.ts';
-import type { Trace } from '../model/trace.ts';
-import { compactTrace } from './compactTrace.ts';
-import { replayUntilDamage } from './replayUntilDamage.ts';
-import { RowBudget } from './rowBudget.ts';
-import type { SegmentReplay } from './segmentReplay.ts';
+import type { RunManifest } from '../model/contract/launch.ts';
+import type { Frame } from '../model/stored/segment.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { compactTrace } from './rows/compactTrace.ts';
+import { replayUntilDamage } from './thread/replayUntilDamage.ts';
+import { RowBudget } from './rows/rowBudget.ts';
+import type { SegmentReplay } from './thread/segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 
 export interface RecordedSegment {

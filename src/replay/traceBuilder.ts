@@ -1,28 +1,28 @@
 // Builds a trace from segments, and takes snapshots of it while it grows.
 
-import type { RunManifest } from '../model/launch.ts';
-import { eventAt } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
-import type { AssembledCounters } from './assembleCounters.ts';
-import { assembleCounters } from './assembleCounters.ts';
-import { assembleMessages } from './assembleMessages.ts';
-import type { RunMetadata, RunState, ThreadPart } from './assembleMetadata.ts';
-import { assembleMetadata } from './assembleMetadata.ts';
-import { assemblePendingPromises } from './assemblePendingPromises.ts';
-import { assemblePromises } from './assemblePromises.ts';
-import { assembleSpans } from './assembleSpans.ts';
-import { blameStalls } from './blameStalls.ts';
+import type { RunManifest } from '../model/contract/launch.ts';
+import { eventAt } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { AssembledCounters } from './counters/assembleCounters.ts';
+import { assembleCounters } from './counters/assembleCounters.ts';
+import { assembleMessages } from './assemble/assembleMessages.ts';
+import type { RunMetadata, RunState, ThreadPart } from './assemble/assembleMetadata.ts';
+import { assembleMetadata } from './assemble/assembleMetadata.ts';
+import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
+import { assemblePromises } from './assemble/assemblePromises.ts';
+import { assembleSpans } from './assemble/assembleSpans.ts';
+import { blameStalls } from './stalls/blameStalls.ts';
 import { eventCode } from './codes.ts';
-import { activityOf } from './derivedCounters.ts';
-import { LaneList } from './laneList.ts';
-import { RowBudget } from './rowBudget.ts';
+import { activityOf } from './counters/derivedCounters.ts';
+import { LaneList } from './assemble/laneList.ts';
+import { RowBudget } from './rows/rowBudget.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { GroupColumns } from './rows/groupColumns.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
 import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
 import { viewTables } from './rows/viewTables.ts';
-import { SegmentReplay } from './segmentReplay.ts';
+import { SegmentReplay } from './thread/segmentReplay.ts';
 import { ProgramClock } from './standstills/programClock.ts';
 import { assembleAggregates } from './synchronization/assembleAggregates.ts';
 

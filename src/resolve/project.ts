@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve } from 'node:path';
 import { createFilesMatcher, getTsconfig, parseTsconfig, type TsConfigResult } from 'get-tsconfig';
-import type { CompilerOptions, Project } from '../model/typeScript.ts';
+import type { CompilerOptions, Project } from '../model/source/typeScript.ts';
 import { dependsOn, installedPackage, nearestPackage } from './packages.ts';
 
 /** The section of a tsconfig.json that only ts-node reads. */

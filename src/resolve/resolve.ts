@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { createPathsMatcher } from 'get-tsconfig';
-import { type ImportTarget, isTypeScriptFile, type ModuleFormat } from '../model/typeScript.ts';
+import { type ImportTarget, isTypeScriptFile, type ModuleFormat } from '../model/source/typeScript.ts';
 import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
 import { configOf } from './project.ts';
 

@@ -3,7 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { HostError } from '../host/errors.ts';
-import { runNpm } from '../host/runNpm.ts';
+import { runNpm } from '../host/nodes/runNpm.ts';
 
 /**
  * Runs `npm install` in `folder`. If it fails or `signal` aborts, removes the partially installed packages; the project stays complete otherwise.

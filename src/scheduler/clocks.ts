@@ -5,7 +5,7 @@ import type { Random } from '../model/schedule/random.ts';
 import type { Internals } from './internals.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
-import { wrapMethod } from './wrapMethod.ts';
+import { wrapMethod } from './proxyMethod.ts';
 
 const realDateNow = Date.now;
 

@@ -5,11 +5,11 @@ import type { Debugger, Session } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SourceLocation } from '../model/sourceLocation.ts';
-import { findVitestMap } from '../model/vitestSourceMap.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import { findVitestMap } from '../model/source/vitestSourceMap.ts';
 import { openSession, request } from './inspect.ts';
 import { isPackage, type Project } from './project.ts';
-import { wrapMethod } from './wrapMethod.ts';
+import { wrapMethod } from './proxyMethod.ts';
 
 interface MappedScript {
   readonly url: string;

@@ -3,7 +3,7 @@
 import { basename, dirname, isAbsolute } from 'node:path';
 import { hashText } from '../model/schedule/random.ts';
 import type { OperationSite } from '../model/schedule/schedule.ts';
-import type { SourceLocation } from '../model/sourceLocation.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Internals } from './internals.ts';
 import { isPackage, isTestRunner, type Project } from './project.ts';
 import type { Scripts } from './scripts.ts';

@@ -14,7 +14,7 @@ import type { Internals } from './internals.ts';
 import { NativeLoop } from './loop/nativeLoop.ts';
 import { type LoopParts, Phases } from './loop/phases.ts';
 import { PoolWait } from './loop/poolWait.ts';
-import { Replay } from './loop/replay.ts';
+import { Replay } from './loop/followSchedule.ts';
 import { Timers } from './loop/timers.ts';
 import { Operations } from './operations.ts';
 import type { Project } from './project.ts';

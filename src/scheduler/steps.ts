@@ -2,7 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { crc32 } from '../model/crc32.ts';
+import { crc32 } from '../model/stored/crc32.ts';
 import { maxSteps, type Step } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';

@@ -1,7 +1,7 @@
 // Says why a trace was saved.
 
 import { assertUnreachable } from '../model/assertUnreachable.ts';
-import { recorderSignal, type Trigger } from '../model/triggers.ts';
+import { recorderSignal, type Trigger } from '../model/contract/triggers.ts';
 import { formatDuration } from './format.ts';
 import { t } from './translate.ts';
 

@@ -1,6 +1,6 @@
 // Translates texts to the display language. As in `vscode.l10n`, the English text is the key.
 
-import type { TextValue, TranslatableText } from '../model/translatableText.ts';
+import type { TextValue, TranslatableText } from '../model/texts/translatableText.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 import { setNumberFormat } from './numberFormat.ts';
 

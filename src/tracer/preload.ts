@@ -1,11 +1,11 @@
 // The preload: loads the tracer, and starts it before the first line of the program runs.
 
 import { join } from 'node:path';
-import type { CachedBundle, Preload } from '../model/launch.ts';
+import type { CachedBundle, Preload } from '../model/contract/launch.ts';
 import { loadCachedBundle } from './loading/codeCache.ts';
 import { moduleScope } from './loading/moduleScope.ts';
 import { loadTracerBundle } from './loading/tracerBundle.ts';
-import { takeLaunch } from './takeLaunch.ts';
+import { takeLaunch } from './process/takeLaunch.ts';
 
 export const preload: Preload = { start, loadBundle };
 start();

@@ -1,8 +1,8 @@
 // Records the events of one thread into its segment files.
 
-import type { LaunchContract, RecordingLimits } from '../model/launch.ts';
-import type { LookReason } from '../model/levels.ts';
-import { maskUrls } from '../model/secrets.ts';
+import type { LaunchContract, RecordingLimits } from '../model/contract/launch.ts';
+import type { LookReason } from '../model/contract/levels.ts';
+import { maskUrls } from '../model/texts/secrets.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
@@ -10,7 +10,7 @@ import type { Clock } from './clock.ts';
 import type { Mapping } from './recording/mapping.ts';
 import { type SegmentLocation, SegmentWriter } from './recording/segmentWriter.ts';
 import type { WorkerSegment } from './recording/workerSegment.ts';
-import { requireStack } from './stackOverflow.ts';
+import { requireStack } from './patching/stackOverflow.ts';
 import { TaskRecorder } from './taskRecorder.ts';
 import { Triggers } from './triggers.ts';
 

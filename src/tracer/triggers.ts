@@ -2,8 +2,8 @@
 
 import { closeSync, openSync, symlinkSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { type RecordingLimits, textLimit } from '../model/launch.ts';
-import { type Trigger, type TriggerKind, triggerFileName } from '../model/triggers.ts';
+import { type RecordingLimits, textLimit } from '../model/contract/launch.ts';
+import { type Trigger, type TriggerKind, triggerFileName } from '../model/contract/triggers.ts';
 import type { Clock } from './clock.ts';
 
 // Captured at startup, because the program may replace them.

@@ -1,6 +1,6 @@
 // Probes of calls that create a task, combine promises, or use `Atomics`: they report the call's site just before the call runs.
 
-import { debugProbe } from '../model/probeSyntax.ts';
+import { debugProbe } from '../model/source/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { planListenerProbe } from './listeners.ts';

@@ -4,8 +4,8 @@
 //   async function f(x) {                   …  return X;         …            }
 //                        var c=e(site);        return u(c,0,X);     ;u(c,0)
 
-import { taskVariable as c } from '../model/debugging.ts';
-import { debugProbe, debugSyntax as probes, withoutStop } from '../model/probeSyntax.ts';
+import { taskVariable as c } from '../model/contract/debugging.ts';
+import { debugProbe, debugSyntax as probes, withoutStop } from '../model/source/probeSyntax.ts';
 import { beginCleanup } from './cleanups.ts';
 import { hasAwaitUsing, hasUsing } from './disposal.ts';
 import { type FunctionParts, forEachChild, is, isFunction, type Node, type NodeOf } from './syntax.ts';

@@ -6,7 +6,7 @@
 // The inserted resource is declared last, so it is disposed first: it runs the suspend probe before the disposal of `a` is
 // awaited, no matter how the block exits.
 
-import { runtimeGlobal as G } from '../model/launch.ts';
+import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import { is, type Node, type NodeOf } from './syntax.ts';
 import type { Scope, Walk } from './walk.ts';
 

@@ -1,6 +1,6 @@
 // Collects the edits and sites of one file during the walk.
 
-import type { Edit, Instrumentation, SkippedFunction } from '../model/edits.ts';
+import type { Edit, Instrumentation, SkippedFunction } from '../model/source/edits.ts';
 import { codeOf, type SiteKind, siteKinds } from '../model/vocabulary.ts';
 import type { Site } from '../model/wire/records.ts';
 import { is, type Node } from './syntax.ts';

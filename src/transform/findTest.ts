@@ -1,6 +1,6 @@
 // Finds the test at a line of a source file.
 
-import type { FindTest, TestLocation } from '../model/testLocation.ts';
+import type { FindTest, TestLocation } from '../model/source/testLocation.ts';
 import { lastSegment } from './names.ts';
 import { parse } from './parse.ts';
 import { forEachChild, is, type Node } from './syntax.ts';

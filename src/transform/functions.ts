@@ -3,8 +3,8 @@
 //   async function f(x) {                        body                                                   }
 //                        const task=e(site);try{      }catch(error){c(task);throw error}finally{x(task)}
 
-import { taskVariable as c } from '../model/debugging.ts';
-import { runtimeGlobal as G } from '../model/launch.ts';
+import { taskVariable as c } from '../model/contract/debugging.ts';
+import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import { planEmitProbe } from './awaitedEvents.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';

@@ -1,6 +1,6 @@
 // Finds the syntax of a file that decides its module format, and whether it needs a compiler.
 
-import type { ModuleFacts } from '../model/typeScript.ts';
+import type { ModuleFacts } from '../model/source/typeScript.ts';
 import { boundNames, declarationOf, declaredNames } from './declarations.ts';
 import { parse } from './parse.ts';
 import { existsAtRuntime } from './structure.ts';

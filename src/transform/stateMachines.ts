@@ -3,8 +3,8 @@
 //   return         __generator(this, function (state) { case 0: return [4,          get(id) ]; case 1: return [2]; })           ;
 //          (c=>D(c,                                                       s(c,site,       )                          ))(e(site))
 
-import { taskVariable as c } from '../model/debugging.ts';
-import { runtimeGlobal as G } from '../model/launch.ts';
+import { taskVariable as c } from '../model/contract/debugging.ts';
+import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import { lastSegment } from './names.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { plainScope, type Walk } from './walk.ts';

@@ -1,8 +1,8 @@
 // Parses a source file and returns the edits that instrument it. The entry point of the transformer's bundle.
 
-import type { Instrumentation } from '../model/edits.ts';
-import { needsTransform } from '../model/needsTransform.ts';
-import { callSyntax, debugSyntax } from '../model/probeSyntax.ts';
+import type { Instrumentation } from '../model/source/edits.ts';
+import { needsTransform } from '../model/source/needsTransform.ts';
+import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';

@@ -1,9 +1,9 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
-import { taskVariable } from '../model/debugging.ts';
+import { taskVariable } from '../model/contract/debugging.ts';
 import type { ObservationKind } from '../model/kinds/observationKinds.ts';
-import { runtimeGlobal as G } from '../model/launch.ts';
-import type { ProbeSyntax } from '../model/probeSyntax.ts';
+import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
 import type { SiteKind } from '../model/vocabulary.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';

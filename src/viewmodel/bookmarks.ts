@@ -3,9 +3,9 @@
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { laneOfKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
-import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
-import { threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Bookmark, RowsBookmark } from '../protocol/bookmark.ts';
 import type { Selection } from '../protocol/timelineSource.ts';

@@ -1,10 +1,10 @@
 // Generates the breakpoints that fit an item of the timeline: for its task, its function and its message.
 
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { anotherCallWaitsCondition, inTaskCondition, receivedCondition } from '../model/debugging.ts';
-import type { MessageIndex, TaskIndex } from '../model/indexes.ts';
-import { sourceLocation } from '../model/sourceLocation.ts';
-import type { Trace } from '../model/trace.ts';
+import { anotherCallWaitsCondition, inTaskCondition, receivedCondition } from '../model/contract/debugging.ts';
+import type { MessageIndex, TaskIndex } from '../model/trace/indexes.ts';
+import { sourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import { isListener } from '../model/userCode.ts';
 import { outcomes, transports } from '../model/vocabulary.ts';
 import type { BreakpointOffer } from '../protocol/debugMessages.ts';

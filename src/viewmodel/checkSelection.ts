@@ -1,6 +1,6 @@
 // Validates that a selection exists in the trace.
 
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 
 /** Returns the selection itself. @throws Error if the trace has no such item */

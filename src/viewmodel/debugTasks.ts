@@ -1,12 +1,12 @@
 // Connects a debugger with the trace: finds the task at a stop, and continues its call stack beyond `await`.
 
 import { pointOfThread } from '../analysis/path/blocks.ts';
-import type { DebugPosition, TaskAddress } from '../model/debugging.ts';
-import type { Column, LaneIndex, SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../model/indexes.ts';
-import { sourceLocation } from '../model/sourceLocation.ts';
-import { traceTime } from '../model/standstills.ts';
-import { aggregateOfWait, historyOf, waitsOf } from '../model/taskHistory.ts';
-import type { Trace } from '../model/trace.ts';
+import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
+import type { Column, LaneIndex, SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../model/trace/indexes.ts';
+import { sourceLocation } from '../model/trace/sourceLocation.ts';
+import { traceTime } from '../model/trace/standstills.ts';
+import { aggregateOfWait, historyOf, waitsOf } from '../model/trace/taskHistory.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, spanKinds, waitReasons } from '../model/vocabulary.ts';
 import type { AsyncFrame, Selection } from '../protocol/timelineSource.ts';
 import { displayName } from '../text/displayName.ts';

@@ -1,6 +1,6 @@
 // Finds the tasks and waits at a source location, to navigate from a line in an editor to the timeline.
 
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Selection, SourceMatches, SourceRange } from '../protocol/timelineSource.ts';
 import { BoundedHeap } from './search/boundedHeap.ts';
 

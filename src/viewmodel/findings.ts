@@ -1,10 +1,10 @@
 // The findings of a trace: as a list and by timeline item.
 
-import { EvidenceMap } from '../analysis/evidenceMap.ts';
-import type { Finding } from '../analysis/finding.ts';
-import { applyRules } from '../analysis/findings.ts';
+import { EvidenceMap } from '../analysis/findings/evidenceMap.ts';
+import type { Finding } from '../analysis/findings/finding.ts';
+import { applyRules } from '../analysis/findings/collectFindings.ts';
 import type { Pausable } from '../analysis/pausable.ts';
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 
 /** Maximum number of rows returned as evidence of a finding: more than users step through. */

@@ -2,11 +2,11 @@
 
 import { threadName } from '../analysis/threadNames.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/indexes.ts';
+import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
-import { shortLocation, sourceLocation } from '../model/sourceLocation.ts';
-import { threadOfEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import { shortLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
+import { threadOfEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import { nameOf, transports } from '../model/vocabulary.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
 import { displayName } from '../text/displayName.ts';

@@ -5,9 +5,9 @@ import { endOfSpan } from '../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { endOf } from '../layout/tracks/track.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
-import type { EventIndex, LaneIndex, MessageIndex, TaskIndex } from '../model/indexes.ts';
-import { taskEnd } from '../model/taskHistory.ts';
-import { threadOfEvent } from '../model/threadEvents.ts';
+import type { EventIndex, LaneIndex, MessageIndex, TaskIndex } from '../model/trace/indexes.ts';
+import { taskEnd } from '../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Selection, TimelinePosition } from '../protocol/timelineSource.ts';
 

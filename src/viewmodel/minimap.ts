@@ -3,7 +3,7 @@
 import { busyTimeBetween } from '../layout/threads/busyTime.ts';
 import { lifeOf } from '../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import { runDuration } from '../model/excerpt.ts';
+import { runDuration } from '../model/trace/excerpt.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
 import { workStartOf } from './run/workStart.ts';
 

@@ -1,10 +1,10 @@
 // Keyboard navigation from an item to the next or previous one of its task.
 
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import type { EventIndex, LaneIndex } from '../model/indexes.ts';
-import { historyOf, lastSliceBy, type TaskStep } from '../model/taskHistory.ts';
-import { adjacentEvent } from '../model/threadEvents.ts';
-import type { Trace } from '../model/trace.ts';
+import type { EventIndex, LaneIndex } from '../model/trace/indexes.ts';
+import { historyOf, lastSliceBy, type TaskStep } from '../model/trace/taskHistory.ts';
+import { adjacentEvent } from '../model/trace/threadEvents.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 import { taskOf } from './locate.ts';
 

@@ -1,6 +1,6 @@
 // Opens the bytes of a trace file.
 
-import { readRun } from '../model/recordedRun.ts';
+import { readRun } from '../model/stored/recordedRun.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { type CompressedStream, gunzip } from './gunzip.ts';
 import { openRun } from './openRun.ts';

@@ -1,10 +1,10 @@
 // A trace that views show: its index, and what is computed from it on the first request. All its views share them.
 
-import type { ClockIndex } from '../analysis/clocks.ts';
-import { indexClocks } from '../analysis/clocks.ts';
+import type { ClockIndex } from '../analysis/clocks/clocks.ts';
+import { indexClocks } from '../analysis/clocks/clocks.ts';
 import { Computation } from '../analysis/pausable.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
-import type { Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace/trace.ts';
 import type { Findings } from './findings.ts';
 import { createFindings } from './findings.ts';
 import type { TraceOrigin } from './overview.ts';

@@ -1,8 +1,8 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
-import { isDetached, unknownSignal } from '../model/launch.ts';
-import { baseName } from '../model/sourceLocation.ts';
-import type { Trace, TraceHeader } from '../model/trace.ts';
+import { isDetached, unknownSignal } from '../model/contract/launch.ts';
+import { baseName } from '../model/trace/sourceLocation.ts';
+import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { Overview } from '../protocol/timelineSource.ts';

@@ -1,7 +1,7 @@
 // The timeline source of one view of a recorded run. Changes to the whole trace when it is loaded, and to other excerpts of a long run.
 
 import { defaultRowOptions } from '../layout/rows.ts';
-import type { TimeRange } from '../model/excerpt.ts';
+import type { TimeRange } from '../model/trace/excerpt.ts';
 
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { bookmarkRows, findRows } from './bookmarks.ts';

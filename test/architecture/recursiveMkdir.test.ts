@@ -1,4 +1,4 @@
-// The `recursive` option of `mkdir` can loop forever: see src/host/createFolders.ts.
+// The `recursive` option of `mkdir` can loop forever: see src/host/files/createFolders.ts.
 
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

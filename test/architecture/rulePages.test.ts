@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Rule } from '../../src/analysis/rule.ts';
-import { rules } from '../../src/analysis/rules.ts';
-import { ignoreComment } from '../../src/model/ignoreComments.ts';
+import type { Rule } from '../../src/analysis/findings/rule.ts';
+import { rules } from '../../src/analysis/rules/allRules.ts';
+import { ignoreComment } from '../../src/model/source/ignoreComments.ts';
 import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 
 const folder = join(import.meta.dirname, '../../docs/findings');

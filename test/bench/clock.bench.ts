@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readRun } from '../../src/model/recordedRun.ts';
+import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { codeOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { RecordReader } from '../../src/model/wire/readRecords.ts';
 import type { Records } from '../../src/model/wire/records.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';

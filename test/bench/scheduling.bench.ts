@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { prepareLogs } from '../../src/host/explore/runLogs.ts';
-import { withPreload } from '../../src/model/nodeOptions.ts';
+import { withPreload } from '../../src/model/contract/nodeOptions.ts';
 import { schedulerVariable } from '../../src/model/schedule/contract.ts';
 import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
 import { measure } from './cpuTime.ts';

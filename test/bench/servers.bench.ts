@@ -9,11 +9,11 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { lookCloser } from '../../src/host/lookCloser.ts';
-import { prepareRun } from '../../src/host/prepareRun.ts';
-import { programEnvironment } from '../../src/host/programEnvironment.ts';
-import { launchVariable } from '../../src/model/launch.ts';
-import type { LevelOption } from '../../src/model/levels.ts';
+import { lookCloser } from '../../src/host/runFolder/lookCloser.ts';
+import { prepareRun } from '../../src/host/launch/prepareRun.ts';
+import { programEnvironment } from '../../src/host/launch/programEnvironment.ts';
+import { launchVariable } from '../../src/model/contract/launch.ts';
+import type { LevelOption } from '../../src/model/contract/levels.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { type Client, startServer, type Usage, type WarmServer } from './warmServer.ts';
 

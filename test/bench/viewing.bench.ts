@@ -1,9 +1,9 @@
 // Indexing time and query times of the timeline source, with one million and ten million events.
 
-import { clockOf, indexClocks } from '../../src/analysis/clocks.ts';
+import { clockOf, indexClocks } from '../../src/analysis/clocks/clocks.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../support/syntheticTrace.ts';

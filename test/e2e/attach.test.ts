@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
 import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { allNodes, nodes } from '../support/nodes.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
 import { makeFolder, type Running, runCli, start, startCli } from '../unit/cli/commandLine.ts';

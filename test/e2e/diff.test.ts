@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createDiffReport, type DiffReport } from '../../src/cli/diffReport.ts';
-import { diffMarkdown } from '../../src/cli/diffText.ts';
+import { createDiffReport, type DiffReport } from '../../src/cli/diff/diffReport.ts';
+import { diffMarkdown } from '../../src/cli/diff/diffText.ts';
 import { rankOfCause } from '../support/flakyTests.ts';
 import { makeFolder, runCli } from '../unit/cli/commandLine.ts';
 

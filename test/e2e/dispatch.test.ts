@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readRun } from '../../src/model/recordedRun.ts';
+import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';

@@ -1,10 +1,10 @@
 // The timeline shows an error at the call that threw it, and what its rejection led to.
 
 import { beforeAll, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings.ts';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { rowKey } from '../../src/layout/rows/rowKey.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { numberFindings } from '../../src/viewmodel/run/numberFindings.ts';
 import { allTime } from '../../src/viewmodel/statistics/laneTimes.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isRunning } from '../../src/host/writers.ts';
+import { isRunning } from '../../src/host/runFolder/writers.ts';
 import type { ExplorationReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { bankFiles, bankStory } from '../support/flakyBank.ts';

@@ -1,7 +1,7 @@
 // Programs that can only partly be traced, for example with coverage: they behave the same when traced, and the trace lists its gaps.
 
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { record } from './support/record.ts';
 import { type Ending, exportLines, programs, run, type TracedEnding } from './support/runs.ts';

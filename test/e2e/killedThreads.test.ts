@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readRecordedRun } from '../../src/host/readRecordedRun.ts';
-import { excerptOf } from '../../src/model/excerpt.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
+import { excerptOf } from '../../src/model/trace/excerpt.ts';
 import { replay } from '../../src/replay/replay.ts';
 import { exportLines, makeFolder, runTraced } from './support/runs.ts';
 

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { RecordCount } from '../../src/host/countRecords.ts';
+import { RecordCount } from '../../src/host/runFolder/countRecords.ts';
 import { nodes } from '../support/nodes.ts';
 import { record } from './support/record.ts';
 import { commandLine, exportLinesOf, type Line, makeFolder, run } from './support/runs.ts';

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readRecordedRun } from '../../src/host/readRecordedRun.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { checkStableIndexes } from '../support/checkStableIndexes.ts';
 import { compareLiveIndex } from '../support/compareLiveIndex.ts';
 import { LiveRun } from '../support/liveRun.ts';

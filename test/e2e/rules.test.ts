@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings.ts';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkProgram, corpus } from '../support/ruleCorpus.ts';
 import { isCausedBySlowMachine } from '../support/slowMachine.ts';

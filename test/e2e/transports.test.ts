@@ -1,7 +1,7 @@
 // Messages of every transport: compares those in a trace with those that the traced programs print.
 
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { countActivities, countRequests } from '../../src/viewmodel/run/activityCounts.ts';
 import { nodes } from '../support/nodes.ts';
 import { isThorough, onlyThorough } from '../support/thorough.ts';

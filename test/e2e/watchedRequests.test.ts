@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { collectFindings } from '../../src/analysis/findings.ts';
+import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
 import { handlerCalls } from '../../src/analysis/requests/handlerCalls.ts';
-import { slowAwait } from '../../src/analysis/rules/slowAwait.ts';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { slowAwait } from '../../src/analysis/rules/slow-await/rule.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { anchorOf } from '../../src/viewmodel/causes/anchor.ts';
 import { record } from './support/record.ts';

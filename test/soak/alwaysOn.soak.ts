@@ -7,8 +7,8 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listProcesses } from '../../src/host/processes.ts';
-import { parseSegmentFileName } from '../../src/model/launch.ts';
+import { listProcesses } from '../../src/host/system/processes.ts';
+import { parseSegmentFileName } from '../../src/model/contract/launch.ts';
 import { commandLine, median, memoryOf, type SoakResult, workloads } from './soak.ts';
 
 const autocannon = createRequire(import.meta.url)('autocannon') as (options: object) => Promise<{ readonly errors: number }>;

@@ -3,8 +3,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { descendantsOf } from '../../src/host/processTree.ts';
-import { readRecordedRun } from '../../src/host/readRecordedRun.ts';
+import { descendantsOf } from '../../src/host/system/processTree.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { RecordReader } from '../../src/model/wire/readRecords.ts';
 import type { Records } from '../../src/model/wire/records.ts';
 import { commandLine, type SoakResult, watchRun, workloads } from './soak.ts';

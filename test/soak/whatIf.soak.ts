@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lastPointOfRun } from '../../src/analysis/path/criticalPath.ts';
 import { savingIfHalved, waitsAtLine } from '../../src/analysis/path/whatIf.ts';
-import { loadTrace } from '../../src/host/loadTrace.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { commandLine, type Soak, type SoakResult, watchRun } from './soak.ts';
 import { prelude, programs, unpredictablePrograms } from './whatIfPrograms.ts';
 

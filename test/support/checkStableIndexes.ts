@@ -1,8 +1,8 @@
 // Invariant of live traces: an index refers to the same item after the trace has grown.
 
-import { indexes } from '../../src/analysis/orderByTime.ts';
-import { sequenceOfEvent, threadOfEvent } from '../../src/model/threadEvents.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 
 const tables = {
   task: (trace: Trace) => trace.tasks.count,

@@ -1,8 +1,8 @@
 // Checks a trace's vector clocks against the rules that ShiViz requires.
 
-import { allClocks } from '../../src/analysis/allClocks.ts';
-import { eventAt } from '../../src/model/threadEvents.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { allClocks } from '../../src/analysis/clocks/allClocks.ts';
+import { eventAt } from '../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 
 /**
  * Returns one sentence for each violation; empty if ShiViz would accept all clocks.

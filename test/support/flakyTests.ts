@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createDiffReport } from '../../src/cli/diffReport.ts';
+import { createDiffReport } from '../../src/cli/diff/diffReport.ts';
 import { programs, root, runTraced } from '../e2e/support/runs.ts';
 
 const folder = join(programs, 'flaky');

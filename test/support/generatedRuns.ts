@@ -1,6 +1,6 @@
 // Recorded runs of any length, for tests of how they are loaded.
 
-import type { RecordedRun, RecordedThread } from '../../src/model/recordedRun.ts';
+import type { RecordedRun, RecordedThread } from '../../src/model/stored/recordedRun.ts';
 import { recordedBytes, site, testManifest } from './recordStream.ts';
 
 /** A recording in which each frame contains a thousand calls of `f`, with two records per call. */

@@ -1,11 +1,11 @@
 // A growing run, with the snapshots and the index that a live view would get.
 
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
-import type { RunManifest } from '../../src/model/launch.ts';
-import type { Frame } from '../../src/model/segment.ts';
-import type { Trace } from '../../src/model/trace.ts';
-import type { RunState } from '../../src/replay/assembleMetadata.ts';
-import { compactTrace } from '../../src/replay/compactTrace.ts';
+import type { RunManifest } from '../../src/model/contract/launch.ts';
+import type { Frame } from '../../src/model/stored/segment.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+import type { RunState } from '../../src/replay/assemble/assembleMetadata.ts';
+import { compactTrace } from '../../src/replay/rows/compactTrace.ts';
 import { TraceBuilder } from '../../src/replay/traceBuilder.ts';
 import { LiveSegments } from '../../src/viewmodel/live/liveSegments.ts';
 

@@ -1,7 +1,7 @@
 // Random runs of four threads, delivered frame by frame in random order.
 
 import fc from 'fast-check';
-import type { ThreadHeader } from '../../src/model/launch.ts';
+import type { ThreadHeader } from '../../src/model/contract/launch.ts';
 import { type RandomRecord, randomRecords, writeRandomRecords } from './randomRecords.ts';
 import { recordedBytes } from './recordStream.ts';
 

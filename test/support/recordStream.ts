@@ -1,6 +1,6 @@
 // Creates segments for tests: a manifest, thread headers, and frames with the given records.
 
-import type { RunManifest, ThreadHeader } from '../../src/model/launch.ts';
+import type { RunManifest, ThreadHeader } from '../../src/model/contract/launch.ts';
 import { codeOf, type SiteKind, siteKinds } from '../../src/model/vocabulary.ts';
 import type { Site } from '../../src/model/wire/records.ts';
 import { RecordWriter } from '../../src/model/wire/recordWriter.ts';

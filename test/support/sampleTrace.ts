@@ -3,8 +3,8 @@
 // ./node <repository>/dist/cli.cjs run --out <repository>/test/fixtures/sample.ctrace crawler.ts
 
 import { readFileSync } from 'node:fs';
-import { readRun } from '../../src/model/recordedRun.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { readRun } from '../../src/model/stored/recordedRun.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { replay } from '../../src/replay/replay.ts';
 
 export function sampleTrace(): Trace {

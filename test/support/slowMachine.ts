@@ -1,6 +1,6 @@
 // The findings that are true of any program if the machine is slow enough. `npm run soak -- rules` allows none of them.
 
-import type { Finding } from '../../src/analysis/finding.ts';
+import type { Finding } from '../../src/analysis/findings/finding.ts';
 
 /** By rule. All other rules are judged in every program. */
 const exceptions: Readonly<Record<string, (finding: Finding) => boolean>> = {

@@ -1,6 +1,6 @@
 // A timeline source for a trace in memory.
 
-import type { Trace } from '../../src/model/trace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { createTimelineSource } from '../../src/viewmodel/createTimelineSource.ts';
 import { OpenTrace } from '../../src/viewmodel/openTrace.ts';

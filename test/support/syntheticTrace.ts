@@ -1,9 +1,9 @@
 // Synthetic traces of any size, deterministic for a given seed.
 
-import { indexes } from '../../src/analysis/orderByTime.ts';
-import { noCounters } from '../../src/model/counters.ts';
-import { Times } from '../../src/model/times.ts';
-import type { AggregateTable, Lane, Thread, Trace } from '../../src/model/trace.ts';
+import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { noCounters } from '../../src/model/trace/counters.ts';
+import { Times } from '../../src/model/trace/times.ts';
+import type { AggregateTable, Lane, Thread, Trace } from '../../src/model/trace/trace.ts';
 import {
   codeOf,
   eventKinds,

@@ -14,8 +14,8 @@
 //   init(t,Timeout) creates async resource t             before(t) after(t)    a callback of t
 //   cancel(t)       cancels t                            call(then)        user code creates the next promise or resource
 
-import type { RunManifest } from '../../src/model/launch.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import type { RunManifest } from '../../src/model/contract/launch.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { codeOf, markKinds, transports } from '../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../src/replay/replay.ts';

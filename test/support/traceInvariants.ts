@@ -1,10 +1,10 @@
 // Invariants of every trace, whatever was recorded.
 
-import { indexes } from '../../src/analysis/orderByTime.ts';
-import { selfTimes } from '../../src/analysis/selfTime.ts';
-import { slicesOf, waitsOf } from '../../src/model/taskHistory.ts';
-import { adjacentEvent, threadOfEvent } from '../../src/model/threadEvents.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { selfTimes } from '../../src/analysis/time/selfTime.ts';
+import { slicesOf, waitsOf } from '../../src/model/trace/taskHistory.ts';
+import { adjacentEvent, threadOfEvent } from '../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { clockProblems } from './clockProblems.ts';
 
 /** Returns a message for each violated invariant. */

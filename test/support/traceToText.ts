@@ -1,10 +1,10 @@
 // Formats traces as text for golden comparisons. Times are in microseconds.
 
-import { indexes } from '../../src/analysis/orderByTime.ts';
-import { tasksByLane } from '../../src/analysis/totalsOfTrace.ts';
-import { slicesOf, waitsOf } from '../../src/model/taskHistory.ts';
-import { sequenceOfEvent, threadOfEvent, visitEvents } from '../../src/model/threadEvents.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { tasksByLane } from '../../src/analysis/summary/totalsOfTrace.ts';
+import { slicesOf, waitsOf } from '../../src/model/trace/taskHistory.ts';
+import { sequenceOfEvent, threadOfEvent, visitEvents } from '../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { eventKinds, outcomes, taskKinds, waitReasons } from '../../src/model/vocabulary.ts';
 
 export interface TextOptions {

@@ -1,8 +1,8 @@
 // Formats the waker of a wait as text, for example `timer of chain`, `second` or `itself`.
 
-import { wakerOf } from '../../src/analysis/waits.ts';
-import { waitsOf } from '../../src/model/taskHistory.ts';
-import type { Trace } from '../../src/model/trace.ts';
+import { wakerOf } from '../../src/analysis/causes/waits.ts';
+import { waitsOf } from '../../src/model/trace/taskHistory.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
 import { taskKinds } from '../../src/model/vocabulary.ts';
 
 /** Returns the waker of each wait at this line. Callbacks are named together with the function that created them. */

@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { htmlParts } from '../../src/cli/htmlExport.ts';
+import { htmlParts } from '../../src/cli/output/htmlExport.ts';
 import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 import { openRunPage, sampleRun } from './support/openRunPage.ts';

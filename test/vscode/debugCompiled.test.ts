@@ -3,7 +3,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { loadTrace } from '../../src/host/loadTrace.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { toggleBreakpoint } from '../support/vscode/debugging.ts';
 import { useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../support/vscode/waitFor.ts';

@@ -3,7 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { isRunning } from '../../src/host/writers.ts';
+import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { isThorough } from '../support/thorough.ts';
 import { findProcesses } from '../support/vscode/processes.ts';
 import { closeEditors, useSharedWorkbench, workspace } from '../support/vscode/sharedWorkbench.ts';

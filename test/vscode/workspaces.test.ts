@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { readRun } from '../../src/model/recordedRun.ts';
+import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { isThorough } from '../support/thorough.ts';
 import { root } from '../support/vscode/server.ts';
 import { closeEditors, useSharedWorkbench } from '../support/vscode/sharedWorkbench.ts';

@@ -1,6 +1,6 @@
 // The bar above a debugged timeline: the stopped task with its call stack beyond `await`, and the button that adds a breakpoint.
 
-import { shortLocation } from '../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { AsyncFrame, Phrase } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';

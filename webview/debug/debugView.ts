@@ -1,6 +1,6 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
-import { traceTime } from '../../src/model/standstills.ts';
+import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';

@@ -1,6 +1,6 @@
 // Follows the debugger on the timeline: selects the task of its stack frame, and moves the time of the stop into view.
 
-import { traceTime } from '../../src/model/standstills.ts';
+import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { DebugFocus } from '../../src/protocol/debugMessages.ts';
 import type { ViewParts } from '../view/showTrace.ts';

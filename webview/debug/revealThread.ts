@@ -1,6 +1,6 @@
 // Gives a stopped thread a row of its own, on which its controls have room.
 
-import type { TaskAddress } from '../../src/model/debugging.ts';
+import type { TaskAddress } from '../../src/model/contract/debugging.ts';
 import type { ViewContext } from '../view/viewContext.ts';
 
 /** Expands the band of the thread. Returns its lane; null if the thread is not in the trace yet. Calls must not overlap. */

@@ -1,6 +1,6 @@
 // The buttons beside the name of each stopped thread: continue, step, and go to its line.
 
-import { shortLocation } from '../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { type DebugStop, type StepAction, stepActions } from '../../src/protocol/debugMessages.ts';
 import type { DebugRequest } from '../../src/protocol/editorMessages.ts';
 import { t, translatable } from '../../src/text/translate.ts';

@@ -4,7 +4,7 @@
 //   x:     0 ───────────────── width
 
 import type { Row } from '../../src/layout/geometry.ts';
-import { countBefore } from '../../src/model/binarySearch.ts';
+import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 
 type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'> & Partial<Pick<Row, 'kind' | 'hue'>>;

@@ -1,7 +1,7 @@
 // Finds the intervals of a tile that are on screen, which are a small part of all.
 
 import type { Tile } from '../../src/layout/geometry.ts';
-import { countBefore } from '../../src/model/binarySearch.ts';
+import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import { isRowVisible, type Scale } from './scale.ts';
 
 type Bars = Tile['calls'];

@@ -1,6 +1,6 @@
 // Converts phrases to DOM nodes: plain text, links to source locations and links to timeline items.
 
-import type { SourceLocation } from '../../src/model/sourceLocation.ts';
+import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { Phrase, Selection } from '../../src/protocol/timelineSource.ts';
 import { button, element } from '../dom/element.ts';
 

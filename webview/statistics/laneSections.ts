@@ -1,6 +1,6 @@
 // What the page of a selected function, activity or thread says about all its calls.
 
-import type { LaneIndex } from '../../src/model/indexes.ts';
+import type { LaneIndex } from '../../src/model/trace/indexes.ts';
 import type { Bucket, LaneSummary } from '../../src/protocol/statistics.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Child } from '../dom/element.ts';

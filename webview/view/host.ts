@@ -1,7 +1,7 @@
 // The interface between a view and the page or editor that embeds it.
 
 import type { RowOptions } from '../../src/layout/rows.ts';
-import type { SourceLocation } from '../../src/model/sourceLocation.ts';
+import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { Overview, Selection } from '../../src/protocol/timelineSource.ts';

@@ -1,7 +1,7 @@
 // Puts the data of a trace on the page: when it has been opened, when the rest of it has been read, and after each live update.
 
 import type { RowOptions } from '../../src/layout/rows.ts';
-import { runDuration } from '../../src/model/excerpt.ts';
+import { runDuration } from '../../src/model/trace/excerpt.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';

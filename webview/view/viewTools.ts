@@ -1,6 +1,6 @@
 // The tools of an open view: measuring, notes, sharing, comparing and Look Closer.
 
-import { defaultLookNs } from '../../src/model/levels.ts';
+import { defaultLookNs } from '../../src/model/contract/levels.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { Measuring } from '../measure/measuring.ts';

@@ -1,8 +1,8 @@
 // Measures for how long a thread had nothing to do.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

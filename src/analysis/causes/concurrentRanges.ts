@@ -1,9 +1,9 @@
 // Divides the events of each thread into those before an event, those concurrent with it, and those after it.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { eventAt, sequenceOfEvent, threadOfEvent } from '../../model/threadEvents.ts';
-import { type ClockIndex, clockOf, happensBefore } from '../clocks.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { eventAt, sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { type ClockIndex, clockOf, happensBefore } from '../clocks/clocks.ts';
 
 /** Numbers of events of one thread, which follow each other in this order. The event itself is not counted. */
 export interface ConcurrentRange {

@@ -1,8 +1,8 @@
 // Follows the causes of a moment back in time, and reports why the chain ends.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { SliceIndex, SpanIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { arrivalsIn } from '../path/arrivals.ts';

@@ -1,11 +1,11 @@
 // Explains why one event happened before another: by a chain of causes, or only by the order in which threads ran their callbacks.
 
-import type { EventIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
-import type { ClockIndex } from '../clocks.ts';
-import { edgesUpTo } from '../crossThreadEdges.ts';
+import type { ClockIndex } from '../clocks/clocks.ts';
+import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
 import { blocksOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
 import { type Hop, hopsInto } from './hops.ts';
 import { arrivalStep, type Step } from './step.ts';

@@ -1,14 +1,14 @@
 // Finds what code led to: its messages, threads and marks, and the user code that ran because of it.
 
-import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
-import { firstSliceAfter, lastSliceBy } from '../../model/taskHistory.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
-import { actorOf } from '../waits.ts';
+import { actorOf } from './waits.ts';
 import { hopsInto } from './hops.ts';
 import { eventStep, resumeStep, type Step } from './step.ts';
 

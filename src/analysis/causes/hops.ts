@@ -1,6 +1,6 @@
 // Hops: the edges of the graph of waits that lead to a moment within a block.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { arrivalsIn } from '../path/arrivals.ts';
 import { type Point, pointOfEvent } from '../path/blocks.ts';

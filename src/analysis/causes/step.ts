@@ -1,8 +1,8 @@
 // A step in a chain of causes, and the steps that single rows of a trace make.
 
-import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Point, threadOfSlice } from '../path/blocks.ts';
 

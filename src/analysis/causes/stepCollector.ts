@@ -1,14 +1,14 @@
 // Condenses hops to the steps that users care about: messages, new threads, timers, wake-ups, and whatever took long.
 
-import type { SliceIndex, WaitIndex } from '../../model/indexes.ts';
-import { lastSliceBy } from '../../model/taskHistory.ts';
-import { eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { lastSliceBy } from '../../model/trace/taskHistory.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import { type Point, threadOfSlice, waitBefore } from '../path/blocks.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
-import { wakerOf } from '../waits.ts';
+import { wakerOf } from './waits.ts';
 import type { Hop } from './hops.ts';
 import { arrivalStep, momentOfPoint, type Step } from './step.ts';
 

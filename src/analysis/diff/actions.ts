@@ -1,8 +1,8 @@
 // Decides which events are steps, and what they do. The tasks of libraries and the messages of test runners are not steps.
 
-import type { EventIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { markKinds, taskCodesOf, taskKinds, transports, waitReasons } from '../../model/vocabulary.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
 import type { Step } from './step.ts';

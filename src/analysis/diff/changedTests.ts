@@ -1,6 +1,6 @@
 // Finds the tests that passed in one run and not in the other, and the steps that happened during them.
 
-import type { SpanIndex } from '../../model/indexes.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type ActivityOutcome, activityOutcomes } from '../../model/vocabulary.ts';
 import { testsOf } from '../tests.ts';

@@ -1,10 +1,10 @@
 // Reduces the events of a run to its steps, and links each step to its cause, through any tasks of libraries between them.
 
-import type { EventIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, outcomes } from '../../model/vocabulary.ts';
-import { actorOf } from '../waits.ts';
+import { actorOf } from '../causes/waits.ts';
 import { type Action, actionOfCreate, actionOfMark, actionOfReceive, actionOfWait } from './actions.ts';
 import { identifyThreads } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';

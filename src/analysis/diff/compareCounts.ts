@@ -1,6 +1,6 @@
 // Reports what happened in only one run, or more often in one.
 
-import { translatableText } from '../../model/translatableText.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import { describeStep, placeOf } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type Run, type Step } from './step.ts';
 

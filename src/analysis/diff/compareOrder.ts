@@ -1,6 +1,6 @@
 // Reports steps that swapped their order, once for each pair of source lines.
 
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeStep, nameOf, placeOf } from './describeStep.ts';
 import { findSwaps, type Swap } from './findSwaps.ts';
 import type { Divergence, Run, Step } from './step.ts';

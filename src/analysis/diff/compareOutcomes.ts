@@ -1,6 +1,6 @@
 // Reports calls that threw in only one run, and HTTP responses with another status.
 
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import { parseResponse } from './actions.ts';
 import { lineOf, nameOf, placeOf } from './describeStep.ts';

@@ -1,7 +1,7 @@
 // Reports calls of `Promise.race` and `Promise.any` that had another winner.
 
-import { aggregateOfWait } from '../../model/taskHistory.ts';
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { describeStep, lineOf, placeOf } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type Run, type Step } from './step.ts';

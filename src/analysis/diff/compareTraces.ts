@@ -1,6 +1,6 @@
 // Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
 
-import { type TextValue, type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { type ChangedTest, findChangedTests } from './changedTests.ts';
 import { collectSteps, maxSteps } from './collectSteps.ts';
 import { compareFindings } from './compareFindings.ts';

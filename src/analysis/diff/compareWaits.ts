@@ -1,6 +1,6 @@
 // Reports the awaits that took much longer in one run.
 
-import { translatableText } from '../../model/translatableText.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { lineOf, nameOf, placeOf } from './describeStep.ts';
 import type { Difference } from './difference.ts';

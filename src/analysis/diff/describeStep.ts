@@ -1,9 +1,9 @@
 // Describes a step in words, and as a place that leads to its source line and its evidence.
 
-import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import { type TextValue, type TranslatableText, translatableText } from '../../model/translatableText.ts';
-import type { Evidence } from '../finding.ts';
-import { functionName } from '../rule.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Evidence } from '../findings/finding.ts';
+import { functionName } from '../findings/rule.ts';
 import type { Place } from './difference.ts';
 import type { Step, StepKind } from './step.ts';
 

@@ -1,8 +1,8 @@
 // Identifies threads by their creator and their script, and recognizes those of a test runner.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import { eventAt } from '../../model/threadEvents.ts';
-import type { Thread, Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Thread, Trace } from '../../model/trace/trace.ts';
 import { testsOf } from '../tests.ts';
 import { type Identities, withoutIds } from './identities.ts';
 

@@ -1,6 +1,6 @@
 // Numbers for things in two runs that are equal if the things correspond, whatever their process ids, ports and timestamps.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 
 export class Identities {
   /** By kind, then by name. For first occurrences: by label, then by owner. */

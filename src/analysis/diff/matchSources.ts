@@ -1,8 +1,8 @@
 // Matches the source locations of two runs, also if the project is in another folder or an edit has moved lines.
 
-import type { SourceIndex } from '../../model/indexes.ts';
-import { baseName } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
+import { baseName } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { siteKinds } from '../../model/vocabulary.ts';
 import { withoutIds } from './identities.ts';
 

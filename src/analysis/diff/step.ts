@@ -1,7 +1,7 @@
 // Steps: the moments at which user code starts or continues, or gets a message. They are the unit in which runs are compared.
 
-import type { EventIndex, SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Difference, RunName } from './difference.ts';
 
 export type StepKind = 'call' | 'resume' | 'reaction' | 'callback' | 'interval' | 'request' | 'response' | 'message' | 'output';

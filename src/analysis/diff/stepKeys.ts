@@ -1,6 +1,6 @@
 // Identifies a step by its ancestry and not by its time: "the second resume at this await, in the first call of save by this test".
 
-import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isListener } from '../../model/userCode.ts';
 import { createTestFinder } from '../tests.ts';

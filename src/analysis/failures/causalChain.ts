@@ -1,14 +1,14 @@
 // Follows an error back to the code that led to it: along its stack, which includes emitters, and then across timers, ticks and calls.
 
-import type { EventIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
-import type { Finding } from '../finding.ts';
+import type { Finding } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { functionName } from '../rule.ts';
+import { functionName } from '../findings/rule.ts';
 
 const functionCodes = taskCodesOf('function');
 const maxAncestors = 200;

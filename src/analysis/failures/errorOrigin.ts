@@ -1,8 +1,8 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
-import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
 import { findThrower, simpleName } from './findThrower.ts';
 

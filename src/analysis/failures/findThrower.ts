@@ -1,8 +1,8 @@
 // Finds the call in which an error was created, if it came through `Promise.all` or `finally`, or from a synchronous function.
 
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { aggregateOfWait, waitsOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, outcomes } from '../../model/vocabulary.ts';
 import { callersOf } from './causalChain.ts';
 

@@ -1,7 +1,7 @@
 // Follows the errors of workers to their creators, where Node.js throws them again unless the event `error` has a listener.
 
-import type { EventIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
 

@@ -1,7 +1,7 @@
 // Recognizes servers: threads that listen for connections at the end of a trace.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { handlesOpenDuring } from './openHandles.ts';
 

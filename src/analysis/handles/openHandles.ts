@@ -1,13 +1,13 @@
 // Finds the handles that kept a thread running at a given time.
 
-import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { ObservationIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import { awaitBehind } from '../awaitBehind.ts';
+import { awaitBehind } from '../causes/awaitBehind.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { watchCallBehind } from './watchCalls.ts';

@@ -1,7 +1,7 @@
 // Finds the processes that were still running when the run was stopped from outside, and the handles that they had.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Thread, Trace, TraceHeader } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Thread, Trace, TraceHeader } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
 import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';

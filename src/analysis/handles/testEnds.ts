@@ -1,7 +1,7 @@
 // Finds when each thread had finished its tests.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, codeOf } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

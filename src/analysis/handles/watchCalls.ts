@@ -1,9 +1,9 @@
 // Finds the call of `watch` in user code for which a library has created a file watcher.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { waitsOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

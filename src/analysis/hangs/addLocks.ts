@@ -1,6 +1,6 @@
 // Adds locks to the wait-for graph: a waiter needs the lock, and the lock needs any of its holders.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { nameOfSource } from './describeWaits.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';

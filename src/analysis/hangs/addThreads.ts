@@ -1,7 +1,7 @@
 // Adds waits between threads and processes to the wait-for graph: a blocked thread needs any of the threads that could wake it.
 
-import type { ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { awaitedEventOf, isLooping } from './describeWaits.ts';

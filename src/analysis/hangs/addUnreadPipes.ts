@@ -1,8 +1,8 @@
 // Adds to the wait-for graph a parent that waits for the end of a child process, which can't write because the parent does not read.
 
-import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { awaitedEventOf, nameOfTask } from './describeWaits.ts';

@@ -1,14 +1,14 @@
 // Says why a wait could not end, if the trace shows it: its event came too early, or the worker that was to answer has ended.
 
-import type { EventIndex, ThreadIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { type Transport, transports } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { relatedAt } from '../relatedAt.ts';
-import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { relatedAt } from '../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { sameEndNs } from './addThreads.ts';
 import { isLooping, nameOfSource } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';

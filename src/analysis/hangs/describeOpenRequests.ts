@@ -1,17 +1,17 @@
 // Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: it was saved while the
 // program ran, or records are missing since their start.
 
-import type { SpanIndex, WaitIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import { openWaitOf } from '../../model/taskHistory.ts';
-import type { ThreadGap, Trace } from '../../model/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/translatableText.ts';
+import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { openWaitOf } from '../../model/trace/taskHistory.ts';
+import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
-import { findingId } from '../finding.ts';
-import { relatedAt } from '../relatedAt.ts';
+import { findingId } from '../findings/finding.ts';
+import { relatedAt } from '../findings/relatedAt.ts';
 import { tasksAfterArrival } from '../requests/handlerCalls.ts';
-import { capitalizedFunctionName, type Found } from '../rule.ts';
+import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 

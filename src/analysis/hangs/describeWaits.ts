@@ -1,14 +1,14 @@
 // Describes the nodes of the wait-for graph: where they wait, for what, and who waits behind them.
 
-import type { PendingPromiseIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import { waitsOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
-import { translatableText } from '../../model/translatableText.ts';
+import type { PendingPromiseIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import { siteKinds, waitReasons } from '../../model/vocabulary.ts';
-import { type Evidence, type Finding, findingId } from '../finding.ts';
-import { relatedAt } from '../relatedAt.ts';
-import { capitalizedFunctionName, type Found, functionName } from '../rule.ts';
+import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
+import { relatedAt } from '../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
 export type Related = Finding['related'];

@@ -1,6 +1,6 @@
 // The edges of a directed graph whose nodes are numbers, without an object for each node.
 
-import { IntegerColumn } from '../../model/integerColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 
 /** For each node, a list of nodes. */
 export class Edges {

@@ -1,7 +1,7 @@
 // Finds out until when a thread made progress, apart from the functions that were still pending at its end.
 
-import type { TaskIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
 

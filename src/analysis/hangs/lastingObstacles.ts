@@ -1,13 +1,13 @@
 // Finds the obstacles that lasted until the end of the run, or until their victim gave up.
 
-import type { ObservationIndex, SourceIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { ObservationIndex, SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { idleTime } from '../awaits/idleTime.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { isProvokedByTest } from '../provoked.ts';
+import { isProvokedByTest } from '../findings/provoked.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from './overdue.ts';
 

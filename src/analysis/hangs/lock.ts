@@ -1,6 +1,6 @@
 // A lock and its uses. Semaphores, pools and limiters count as locks.
 
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 export interface Lock {

@@ -1,10 +1,10 @@
 // Facts about a lock that follow from its uses.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { namesMutex, namesSharedLock } from '../../model/lockNames.ts';
-import { openWaitOf, waitsOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { nameOfSource } from './describeWaits.ts';
 import { type Lock, type LockUse, never } from './lock.ts';

@@ -1,8 +1,8 @@
 // Reconstructs from observations who requested, held and released each lock.
 
-import type { ObservationIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { ObservationIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';

@@ -1,12 +1,12 @@
 // A wait in a running program that has lasted long enough to be listed.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
-import type { TranslatableText } from '../../model/translatableText.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import type { Evidence } from '../finding.ts';
-import { unheldTime } from '../heldTime.ts';
+import type { Evidence } from '../findings/finding.ts';
+import { unheldTime } from '../time/heldTime.ts';
 import { isStillRunning, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from './overdue.ts';
 

@@ -1,15 +1,15 @@
 // Finds the calls and requests of a running program that have waited unusually long, and says what they wait for.
 
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
-import { type TextValue, translatableText } from '../../model/translatableText.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { siteKinds } from '../../model/vocabulary.ts';
-import type { Evidence } from '../finding.ts';
+import type { Evidence } from '../findings/finding.ts';
 import { isListening } from '../handles/listening.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { capitalizedFunctionName, functionName } from '../rule.ts';
+import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { causeOf } from './describeCause.ts';
 import { obstaclesByVictim } from './describeObstacles.ts';
 import { describeAwaited } from './describeUnsettled.ts';

@@ -1,8 +1,8 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
 import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { isLooping } from './describeWaits.ts';
 import { lastProgress } from './lastProgress.ts';

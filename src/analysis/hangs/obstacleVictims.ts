@@ -1,7 +1,7 @@
 // Decides whether an obstacle did harm, and finds the calls that wait because of it. Each function returns null if it did not.
 
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
 import { awaitedEventOf, placeOf, sourceOfWait } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';

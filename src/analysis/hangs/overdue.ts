@@ -1,8 +1,8 @@
 // Decides whether a wait at the end of a trace had lasted too long to be merely in progress.
 
-import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
-import { eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

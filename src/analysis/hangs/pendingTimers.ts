@@ -1,9 +1,9 @@
 // Finds the timers that had not fired when the run ended.
 
-import type { TaskIndex } from '../../model/indexes.ts';
-import type { PendingPromise } from '../../model/pendingPromise.ts';
-import { adjacentEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
+import { adjacentEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, outcomes, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 

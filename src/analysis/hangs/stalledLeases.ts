@@ -1,8 +1,8 @@
 // Finds the locks and pools that have stopped granting requests, among those whose releases are not recorded.
 
-import type { ObservationIndex, ThreadIndex } from '../../model/indexes.ts';
-import { findPendingPromise } from '../../model/pendingPromise.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ObservationIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { reachesEnd } from '../traceEnd.ts';
 import { findUnsettled } from './findUnsettled.ts';

@@ -1,9 +1,9 @@
 // Finds out what could still wake each thread at the end of a run.
 
-import type { TaskIndex, WaitIndex } from '../../model/indexes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';

@@ -1,7 +1,7 @@
 // Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
-import { openWaitOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import { openWaitOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, outcomes, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';

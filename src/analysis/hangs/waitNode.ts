@@ -1,9 +1,9 @@
 // The nodes of the wait-for graph: what had not ended when the run did, and what each needs to go on.
 
-import type { IndexOf, PendingPromiseIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
-import { findPendingPromise } from '../../model/pendingPromise.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { IndexOf, PendingPromiseIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { Edges } from './edges.ts';
 import type { LockUse } from './lock.ts';
 

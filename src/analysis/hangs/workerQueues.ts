@@ -1,7 +1,7 @@
 // Treats a queue as a lock if its worker function waits for jobs of the same queue. Each call of that function holds a slot.
 
-import type { ObservationIndex, TaskIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ObservationIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { type Lock, type LockUse, never } from './lock.ts';

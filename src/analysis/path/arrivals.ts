@@ -1,8 +1,8 @@
 // Arrivals: the events at which a thread receives a message, accepts a connection of a known client, or learns that another thread has ended.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

@@ -1,6 +1,6 @@
 // A priority queue of blocks, as a binary heap.
 
-import type { SliceIndex } from '../../model/indexes.ts';
+import type { SliceIndex } from '../../model/trace/indexes.ts';
 
 export class BlockQueue {
   readonly #heap: SliceIndex[] = [];

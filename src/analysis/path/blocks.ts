@@ -1,13 +1,13 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { lastSliceBy, lastWaitEndedBy } from '../../model/taskHistory.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { lastSliceBy, lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { actorOf } from '../waits.ts';
+import { actorOf } from '../causes/waits.ts';
 
 /** A moment within a block. */
 export interface Point {

@@ -1,8 +1,8 @@
 // The critical path: the steps that determined when a run, a task, a request or a test ended.
 
-import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { openWaitOf, taskEnd } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { openWaitOf, taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';

@@ -1,9 +1,9 @@
 // The edges of the graph of waits: what had to happen before a block could start.
 
-import type { EventIndex, SliceIndex, WaitIndex } from '../../model/indexes.ts';
-import { aggregateOfWait } from '../../model/taskHistory.ts';
-import { eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { isWatchedBetween } from '../watchedTime.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';

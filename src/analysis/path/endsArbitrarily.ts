@@ -1,7 +1,7 @@
 // Recognizes traces whose critical path says nothing.
 
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
 import { hasListeningThread } from '../handles/listening.ts';
 import { isStop } from '../handles/stoppedProcesses.ts';

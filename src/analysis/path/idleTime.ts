@@ -1,10 +1,10 @@
 // Distinguishes a slow operation from one whose thread was unable to take its result.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
-import { findSeries, integralOf } from '../counterTimes.ts';
+import { findSeries, integralOf } from '../time/counterTimes.ts';
 import { busyTime } from './blocks.ts';
 
 /** Whether, for most of the time, the thread neither ran nor waited for a CPU. False if the run has a pause or gap there. O(spans + samples). */

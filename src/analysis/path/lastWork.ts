@@ -1,8 +1,8 @@
 // Finds the code that matters among the last blocks of a thread.
 
-import type { SliceIndex, TaskIndex } from '../../model/indexes.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, endOfBlock, type Point, threadOfSlice } from './blocks.ts';

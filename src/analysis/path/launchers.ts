@@ -1,7 +1,7 @@
 // A launcher, such as npm or a test runner, has no user code. If it is stopped, the run was waiting for its child.
 
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { blocksOf } from './blocks.ts';

@@ -1,11 +1,11 @@
 // Searches a critical path backwards: from each block to its latest dependency.
 
-import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
-import { lastHoldBefore } from '../heldTime.ts';
+import { lastHoldBefore } from '../time/heldTime.ts';
 import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';

@@ -1,8 +1,8 @@
 // The steps of a critical path, named after the code that users know.
 
-import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';

@@ -1,7 +1,7 @@
 // Periodic work, such as a heartbeat, runs whatever the rest of the program does. That it ran just before something proves nothing.
 
-import type { SliceIndex, TaskIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

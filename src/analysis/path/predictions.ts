@@ -1,7 +1,7 @@
 // What halving the waits at a line would save, as reports show it.
 
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { longestParts, type PathPart } from './pathParts.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from './whatIf.ts';

@@ -1,10 +1,10 @@
 // Presumes what led to a block whose cause is not recorded, such as the callback of a socket to a database.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
-import { eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

@@ -1,14 +1,14 @@
 // Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
 
-import type { SliceIndex, WaitIndex } from '../../model/indexes.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { BlockQueue } from './blockQueue.ts';
 import { blocksOf, type Point, pointOfTask, threadOfSlice } from './blocks.ts';
-import { waitGraphOf } from './waitGraph.ts';
+import { waitGraphOf } from './blockGraph.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
 interface Speedup {

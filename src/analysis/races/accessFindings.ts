@@ -1,11 +1,11 @@
 // Builds one finding for all occurrences of a problem at one access.
 
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
-import type { TranslatableText } from '../../model/translatableText.ts';
-import { findingId, type Severity } from '../finding.ts';
-import type { Found } from '../rule.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import { findingId, type Severity } from '../findings/finding.ts';
+import type { Found } from '../findings/rule.ts';
 
 export interface Occurrence extends Pick<Found, 'message' | 'suggestion'> {
   readonly source: SourceIndex;

@@ -1,9 +1,9 @@
 // Reads the recorded pairs of accesses to shared state, with the write that came between them.
 
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type AccessKind, accessKinds } from '../../model/kinds/accessKinds.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { slicesAt } from './slicesAt.ts';

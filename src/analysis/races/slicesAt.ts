@@ -1,7 +1,7 @@
 // Finds the slices that were running at given moments.
 
-import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 
 export interface Moment {
   readonly thread: ThreadIndex;

@@ -1,11 +1,11 @@
 // What lies next to a request in time: events, calls and other requests. No record connects them.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
-import { adjacentEvent, countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { adjacentEvent, countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
-import { spansByThread } from '../spansByThread.ts';
+import { spansByThread } from '../time/spansByThread.ts';
 
 const functionCodes = taskCodesOf('function');
 const maxSearchedEvents = 500;

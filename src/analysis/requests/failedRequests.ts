@@ -1,6 +1,6 @@
 // Counts the requests that a server answered with an error, by route.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { omittedRequests } from './omittedRequests.ts';
 

@@ -1,8 +1,8 @@
 // Finds the calls that handled a request at level `watch`, where no record connects them. See docs/decisions/0034-level-watch.md.
 
-import type { EventIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
-import { adjacentEvent, countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { adjacentEvent, countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, spanKinds } from '../../model/vocabulary.ts';
 import { isThrottled } from '../watchedTime.ts';

@@ -1,6 +1,6 @@
 // Counts the answered requests that have no span, because their server was under load.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 

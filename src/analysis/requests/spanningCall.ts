@@ -1,9 +1,9 @@
 // Finds the call that handled a slow request of a throttled thread, where the short calls before and after it are missing.
 
-import type { SpanIndex, TaskIndex } from '../../model/indexes.ts';
-import { throttledCallNs } from '../../model/levels.ts';
-import { taskEnd } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { throttledCallNs } from '../../model/contract/levels.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { isThrottled } from '../watchedTime.ts';
 import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';

@@ -1,8 +1,8 @@
 // Finds where the work on a request without a response stopped. What its thread ran later belongs to other work.
 
-import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { chainOf, waitOfHandler } from '../hangs/describeOpenRequests.ts';

@@ -1,8 +1,8 @@
 // Names synchronous user code, which has no task, from the stacks that were sampled during stalls.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { SpanIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';

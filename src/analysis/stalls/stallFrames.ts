@@ -1,8 +1,8 @@
 // Finds the stack that the tracer sampled during a stall.
 
-import type { SpanIndex } from '../../model/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 
 export interface StallFrame {

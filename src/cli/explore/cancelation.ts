@@ -1,6 +1,6 @@
 // Turns signals, and the end of the process that has started the command line, into one abort signal.
 
-import { takeLifeline } from '../../host/lifeline.ts';
+import { takeLifeline } from '../../host/launch/lifeline.ts';
 
 /** Afterwards, these signals no longer end this process, so that it can end its runs and delete their folders. */
 export async function watchCancelation(): Promise<AbortSignal> {

@@ -1,12 +1,12 @@
 // Formats the result of an exploration, for a terminal or as Markdown.
 
 import type { ExplorationReport, FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
-import { joinBlocks, markdownCode, markdownPlace, markdownText } from '../markdownText.ts';
-import { printable } from '../printable.ts';
-import { formatLocation, indent, showPath, type TextStyle, wrap } from '../style.ts';
+import { joinBlocks, markdownCode, markdownPlace, markdownText } from '../output/markdownText.ts';
+import { printable } from '../terminal/printable.ts';
+import { formatLocation, indent, showPath, type TextStyle, wrap } from '../terminal/style.ts';
 import { quoteForShell } from './quoteForShell.ts';
 
 /** A sentence, which may end with a place or with something to type. */

@@ -1,8 +1,8 @@
 // Reads the options that `explore` and `replay` have in common.
 
-import { parseCount, parseDuration } from '../../model/quantities.ts';
-import type { ParsedOptions } from '../options.ts';
-import { readQuantity } from '../recordingOptions.ts';
+import { parseCount, parseDuration } from '../../model/texts/quantities.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { readQuantity } from '../arguments/recordingOptions.ts';
 
 /** Timers can't wait longer. */
 const maxMs = 2 ** 31 - 1;

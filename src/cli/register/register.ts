@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { continueInWorker, findScript } from '../../host/auto/ownProcess.ts';
 import { kindOfProcess } from '../../host/auto/processKind.ts';
-import { openCacheFolder } from '../../host/cacheFolder.ts';
+import { openCacheFolder } from '../../host/files/cacheFolder.ts';
 import { describeSystemError } from '../../host/errors.ts';
-import { chooseNode } from '../../host/nodeVersion.ts';
-import { launchVariable, type Preload, runtimeGlobal } from '../../model/launch.ts';
+import { chooseNode } from '../../host/nodes/nodeVersion.ts';
+import { launchVariable, type Preload, runtimeGlobal } from '../../model/contract/launch.ts';
 import { warn } from './warn.ts';
 
 try {

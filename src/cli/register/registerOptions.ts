@@ -1,10 +1,10 @@
 // The options of `trace-concurrency/register`, from its environment variable.
 
 import { resolve } from 'node:path';
-import { tracesFolderName } from '../../model/launch.ts';
-import { parseOptions } from '../options.ts';
-import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
-import { UsageError } from '../usageError.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { parseOptions } from '../arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const optionsVariable = 'TRACE_CONCURRENCY_OPTIONS';
 

@@ -4,12 +4,12 @@ import { createOwnRun } from '../../host/auto/createOwnRun.ts';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { handleRecorderSignal } from '../../host/flight/recorderSignal.ts';
 import { startHelper } from '../../host/flight/startHelper.ts';
-import { describeHardware } from '../../host/machine.ts';
-import { runTimeNs } from '../../host/runFolder.ts';
-import { makeTracesFolder } from '../../host/tracesFolder.ts';
-import type { LaunchContract } from '../../model/launch.ts';
-import { recorderSignal } from '../../model/triggers.ts';
-import { UsageError } from '../usageError.ts';
+import { describeHardware } from '../../host/system/machine.ts';
+import { runTimeNs } from '../../host/runFolder/runFolder.ts';
+import { makeTracesFolder } from '../../host/traces/tracesFolder.ts';
+import type { LaunchContract } from '../../model/contract/launch.ts';
+import { recorderSignal } from '../../model/contract/triggers.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { optionsVariable, type RegisterOptions, readRegisterOptions } from './registerOptions.ts';
 import { warn } from './warn.ts';
 

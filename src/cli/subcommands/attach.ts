@@ -1,17 +1,17 @@
 // `trace-concurrency attach`: records a running process until it ends or this command is interrupted.
 
 import { attachRun } from '../../host/attach/attachRun.ts';
-import { takeLifeline } from '../../host/lifeline.ts';
+import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { attachHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printable } from '../printable.ts';
-import { readRecordingOptions, recordingOptions } from '../recordingOptions.ts';
-import { hasTrace, reportRun } from '../runReport.ts';
-import { printSaves } from '../savedText.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printable } from '../terminal/printable.ts';
+import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { hasTrace, reportRun } from '../summary/runReport.ts';
+import { printSaves } from '../summary/savedText.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const attachSubcommand: Subcommand = {
   help: attachHelp,

@@ -1,14 +1,14 @@
 // `trace-concurrency diff`: reports how two runs of a program differ.
 
-import { createDiffReport, type DiffReport } from '../diffReport.ts';
-import { diffLines, diffMarkdown } from '../diffText.ts';
+import { createDiffReport, type DiffReport } from '../diff/diffReport.ts';
+import { diffLines, diffMarkdown } from '../diff/diffText.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { diffHelp } from '../help.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printableJson } from '../printable.ts';
-import { styleFor } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printableJson } from '../terminal/printable.ts';
+import { styleFor } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const diffSubcommand: Subcommand = {
   help: diffHelp,

@@ -1,11 +1,11 @@
 // `trace-concurrency explain`: lists the rules, or describes one.
 
-import type { Rule } from '../../analysis/rule.ts';
-import { rules } from '../../analysis/rules.ts';
-import { ignoreComment } from '../../model/ignoreComments.ts';
+import type { Rule } from '../../analysis/findings/rule.ts';
+import { rules } from '../../analysis/rules/allRules.ts';
+import { ignoreComment } from '../../model/source/ignoreComments.ts';
 import { explainHelp } from '../help.ts';
-import { ruleNamed } from '../ruleNamed.ts';
-import { styleFor, wrap } from '../style.ts';
+import { ruleNamed } from '../arguments/ruleNamed.ts';
+import { styleFor, wrap } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
 
 export const explainSubcommand: Subcommand = {

@@ -9,13 +9,13 @@ import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.t
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printableJson } from '../printable.ts';
-import { readProgram } from '../readProgram.ts';
-import { readQuantity } from '../recordingOptions.ts';
-import { styleFor } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printableJson } from '../terminal/printable.ts';
+import { readProgram } from '../arguments/readProgram.ts';
+import { readQuantity } from '../arguments/recordingOptions.ts';
+import { styleFor } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const exploreSubcommand: Subcommand = {
   help: exploreHelp,

@@ -1,25 +1,25 @@
 // `trace-concurrency export`: converts a trace to another format.
 
-import { loadTrace } from '../../host/loadTrace.ts';
-import { readRecordedRun } from '../../host/readRecordedRun.ts';
+import { loadTrace } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
-import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/excerpt.ts';
-import { countRecords } from '../../model/recordedRun.ts';
-import type { Trace } from '../../model/trace.ts';
+import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
+import { countRecords } from '../../model/stored/recordedRun.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount } from '../../text/format.ts';
 import { exportHelp } from '../help.ts';
-import { timelinePage } from '../htmlExport.ts';
+import { timelinePage } from '../output/htmlExport.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../options.ts';
-import { blocksOf, writeOutput } from '../output.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { blocksOf, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { suggest } from '../suggest.ts';
-import { parseTimeRange, timeRangeOptions } from '../timeRange.ts';
-import { traceArgument } from '../traceArgument.ts';
-import { UsageError } from '../usageError.ts';
-import { warnOfDamage, warnOfUnreadRecords } from '../warnings.ts';
+import { suggest } from '../arguments/suggest.ts';
+import { parseTimeRange, timeRangeOptions } from '../arguments/timeRange.ts';
+import { traceArgument } from '../arguments/traceArgument.ts';
+import { UsageError } from '../arguments/usageError.ts';
+import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
 
 export const exportSubcommand: Subcommand = {
   help: exportHelp,

@@ -3,21 +3,21 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeSystemError, HostError } from '../../host/errors.ts';
-import { replayRun } from '../../host/loadTrace.ts';
-import { readRecordedRun } from '../../host/readRecordedRun.ts';
-import { excerptOf, type TimeRange } from '../../model/excerpt.ts';
-import { manifestFileName, tracesFolderName } from '../../model/launch.ts';
-import type { RecordedRun } from '../../model/recordedRun.ts';
-import type { Trace } from '../../model/trace.ts';
-import { isTraceId } from '../../model/traceId.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { excerptOf, type TimeRange } from '../../model/trace/excerpt.ts';
+import { manifestFileName, tracesFolderName } from '../../model/contract/launch.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isTraceId } from '../../model/contract/traceId.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { findHelp } from '../help.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printable } from '../printable.ts';
-import { showPath } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printable } from '../terminal/printable.ts';
+import { showPath } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const findSubcommand: Subcommand = { help: findHelp, options: {}, stopsAtPositional: false, run: find };
 

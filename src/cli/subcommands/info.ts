@@ -1,23 +1,23 @@
 // `trace-concurrency info`: shows what a trace contains.
 
-import { type Summary, summarize } from '../../analysis/summary.ts';
-import { totalsOfTrace } from '../../analysis/totalsOfTrace.ts';
-import { loadTotals } from '../../host/loadTrace.ts';
-import { formatVersion } from '../../model/container.ts';
+import { type Summary, summarize } from '../../analysis/summary/summary.ts';
+import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
+import { loadTotals } from '../../host/traces/loadTrace.ts';
+import { formatVersion } from '../../model/stored/container.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
-import type { RunTotals } from '../../model/runTotals.ts';
+import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { infoHelp } from '../help.ts';
-import { machineText, processTexts } from '../machineText.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printable } from '../printable.ts';
-import { styleFor } from '../style.ts';
+import { machineText, processTexts } from '../summary/machineText.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printable } from '../terminal/printable.ts';
+import { styleFor } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { summaryJson } from '../summaryJson.ts';
-import { summaryLines } from '../summaryText.ts';
-import { traceArgument } from '../traceArgument.ts';
-import { warnOfDamage } from '../warnings.ts';
+import { summaryJson } from '../summary/summaryJson.ts';
+import { summaryLines } from '../summary/summaryText.ts';
+import { traceArgument } from '../arguments/traceArgument.ts';
+import { warnOfDamage } from '../terminal/warnings.ts';
 
 export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'flag' }, stopsAtPositional: false, run: info };
 

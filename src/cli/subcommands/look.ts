@@ -1,15 +1,15 @@
 // `trace-concurrency look`: records a running program in full detail for a while.
 
-import { lookCloser } from '../../host/lookCloser.ts';
-import { defaultLookNs } from '../../model/levels.ts';
-import { parseDuration } from '../../model/quantities.ts';
+import { lookCloser } from '../../host/runFolder/lookCloser.ts';
+import { defaultLookNs } from '../../model/contract/levels.ts';
+import { parseDuration } from '../../model/texts/quantities.ts';
 import { formatDuration } from '../../text/format.ts';
 import { lookHelp } from '../help.ts';
-import type { ParsedOptions } from '../options.ts';
-import { changeRun } from '../runArgument.ts';
-import { showPath } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { changeRun } from '../arguments/runArgument.ts';
+import { showPath } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const lookSubcommand: Subcommand = { help: lookHelp, options: { for: 'value' }, stopsAtPositional: false, run: look };
 

@@ -1,18 +1,18 @@
 // `trace-concurrency templates` and `new`: list the templates, and create a project from one.
 
 import { basename, resolve } from 'node:path';
-import { chooseNode } from '../../host/nodeVersion.ts';
+import { chooseNode } from '../../host/nodes/nodeVersion.ts';
 import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem, suggestName } from '../../scaffold/projectName.ts';
 import { newHelp, templatesHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../options.ts';
-import { showPath } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { showPath } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { suggest } from '../suggest.ts';
-import { UsageError } from '../usageError.ts';
+import { suggest } from '../arguments/suggest.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const templatesSubcommand: Subcommand = {
   help: templatesHelp,

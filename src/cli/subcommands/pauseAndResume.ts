@@ -1,9 +1,9 @@
 // `trace-concurrency pause` and `resume`: control the recording of a running program from another terminal.
 
-import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
+import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { pauseFileOf } from '../../model/olderLayouts/convert.ts';
 import { pauseHelp, resumeHelp } from '../help.ts';
-import { changeRun } from '../runArgument.ts';
+import { changeRun } from '../arguments/runArgument.ts';
 import type { Subcommand } from '../subcommand.ts';
 
 export const pauseSubcommand: Subcommand = {

@@ -15,10 +15,10 @@ import { replayHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import { quoteForShell } from '../explore/quoteForShell.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../options.ts';
-import { printable } from '../printable.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { printable } from '../terminal/printable.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../usageError.ts';
+import { UsageError } from '../arguments/usageError.ts';
 
 export const replaySubcommand: Subcommand = {
   help: replayHelp,

@@ -2,9 +2,9 @@
 
 import { saveRun } from '../../host/flight/saveRun.ts';
 import { saveHelp } from '../help.ts';
-import type { ParsedOptions } from '../options.ts';
-import { runArgument } from '../runArgument.ts';
-import { showPath } from '../style.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { runArgument } from '../arguments/runArgument.ts';
+import { showPath } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
 
 export const saveSubcommand: Subcommand = { help: saveHelp, options: { out: 'value' }, stopsAtPositional: false, run: save };

@@ -1,14 +1,14 @@
 // The tool `explain_wait`: what ended a wait, or what it was still waiting for.
 
-import { waitLength } from '../../analysis/selfTime.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
-import { aggregateOfWait, openWaitOf } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait, openWaitOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { historyOfWait } from '../../viewmodel/detail/history.ts';
-import { joinBlocks, section } from '../markdownText.ts';
-import { fitList } from '../tokenBudget.ts';
+import { joinBlocks, section } from '../output/markdownText.ts';
+import { fitList } from '../output/tokenBudget.ts';
 import { phraseText, waitItem } from './phraseText.ts';
 import { filterRows, findWaits } from './target.ts';
 

@@ -1,14 +1,14 @@
 // Explores a program for a coding agent, with a time limit for the whole call.
 
 import { join } from 'node:path';
-import { makeTracesFolder, traceNameOf } from '../../host/tracesFolder.ts';
+import { makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { defaultRuns, type ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { defaultExploreSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown } from '../explore/explorationText.ts';
 import { exploreCommand } from '../explore/exploreCommand.ts';
-import { joinBlocks, section } from '../markdownText.ts';
+import { joinBlocks, section } from '../output/markdownText.ts';
 import { commandOf, outputBlock, type ToolOptions } from './recordProgram.ts';
 
 /** Returns Markdown. @throws HostError if the program can't be started */

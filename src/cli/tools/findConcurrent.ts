@@ -1,19 +1,19 @@
 // The tool `find_concurrent`: the events that have no happens-before order with an event.
 
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
-import { indexClocks } from '../../analysis/clocks.ts';
+import { indexClocks } from '../../analysis/clocks/clocks.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
-import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
 import { formatCount, formatInstant, microsecond } from '../../text/format.ts';
 import { sourceOfEvent } from '../../viewmodel/detail/description.ts';
 import { eventPhrases } from '../../viewmodel/detail/history.ts';
 import { threadPhrase } from '../../viewmodel/labels.ts';
-import { joinBlocks, markdownPlace, section } from '../markdownText.ts';
-import { fitList } from '../tokenBudget.ts';
+import { joinBlocks, markdownPlace, section } from '../output/markdownText.ts';
+import { fitList } from '../output/tokenBudget.ts';
 import { listWaits } from './explainWait.ts';
 import { phraseText } from './phraseText.ts';
 import { filterRows, findEvents } from './target.ts';

@@ -2,11 +2,11 @@
 
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { describeWaitTarget } from '../../viewmodel/detail/waitTarget.ts';
 import { sourcePhrases, taskPhrase } from '../../viewmodel/labels.ts';
-import { markdownPlace, markdownText } from '../markdownText.ts';
+import { markdownPlace, markdownText } from '../output/markdownText.ts';
 
 const maxPhraseTokens = 120;
 

@@ -4,13 +4,13 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { HostError } from '../../host/errors.ts';
-import { takeLifeline, withTimeLimit } from '../../host/lifeline.ts';
-import { type RunRequest, runTraced } from '../../host/runTraced.ts';
-import { maskUrls } from '../../model/secrets.ts';
+import { takeLifeline, withTimeLimit } from '../../host/launch/lifeline.ts';
+import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
 import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
 import type { Installation } from '../installation.ts';
-import { visible } from '../markdownText.ts';
-import { fitList, shorten } from '../tokenBudget.ts';
+import { visible } from '../output/markdownText.ts';
+import { fitList, shorten } from '../output/tokenBudget.ts';
 
 export interface ToolOptions extends Omit<RunRequest, 'kind' | 'command' | 'cwd' | 'environment'> {
   readonly installation: Installation;

@@ -5,7 +5,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { compareTraces } from '../../analysis/diff/compareTraces.ts';
 import type { RunName } from '../../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../../analysis/diff/step.ts';
-import { loadForComparison } from '../../host/loadTrace.ts';
+import { loadForComparison } from '../../host/traces/loadTrace.ts';
 import { bookmarkOf } from '../../viewmodel/bookmarks.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { CompareMessage, CompareRequest } from './shownComparison.ts';

@@ -6,7 +6,7 @@ import { parseEnv } from 'node:util';
 import * as vscode from 'vscode';
 import { autoVariable } from '../../host/auto/autoRecording.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import { isNodeCommand } from '../../model/nodeCommand.ts';
+import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { findNode } from '../programs/findNode.ts';
 import { currentFile } from '../programs/program.ts';

@@ -2,8 +2,8 @@
 
 import { dirname, isAbsolute } from 'node:path';
 import * as vscode from 'vscode';
-import { type DebugPosition, positionExpression } from '../../model/debugging.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import { type DebugPosition, positionExpression } from '../../model/contract/debugging.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { DebugFocus, DebugStop, StepAction } from '../../protocol/debugMessages.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { realPath } from '../workspacePath.ts';

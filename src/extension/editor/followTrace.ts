@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readRecordedRun } from '../../host/readRecordedRun.ts';
-import { manifestFileName } from '../../model/launch.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { manifestFileName } from '../../model/contract/launch.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { openRun } from '../../viewmodel/openRun.ts';

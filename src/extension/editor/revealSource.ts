@@ -2,7 +2,7 @@
 
 import { normalize } from 'node:path';
 import * as vscode from 'vscode';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { findWorkspaceFile, pathOf } from '../findings/workspaceFile.ts';
 import { completeStep } from '../walkthrough.ts';
 import { realPath } from '../workspacePath.ts';

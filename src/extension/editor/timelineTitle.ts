@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import { hasGeneratedName } from '../../host/tracesFolder.ts';
+import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { readRunAt } from '../runs/readRun.ts';
 import { nameOf } from '../runs/runsView.ts';
 

@@ -2,7 +2,7 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import { cleanText } from '../../model/cleanText.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
 import { packNumbers } from '../../protocol/jsonNumbers.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';

@@ -3,7 +3,7 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { runNpm } from '../../host/runNpm.ts';
+import { runNpm } from '../../host/nodes/runNpm.ts';
 
 const archiveFolder = 'vendor';
 

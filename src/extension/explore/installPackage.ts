@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { runNpm } from '../../host/runNpm.ts';
+import { runNpm } from '../../host/nodes/runNpm.ts';
 import { findAddCommand, findPackageFolder, packCommandLine } from './commandLinePackage.ts';
 import type { ExploredProgram } from './exploration.ts';
 

@@ -2,8 +2,8 @@
 
 import type { OperationSite } from '../../model/schedule/schedule.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
-import { maskUrls } from '../../model/secrets.ts';
-import { baseName, type SourceLocation } from '../../model/sourceLocation.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
+import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
 
 /** Another machine may be much slower. */
 const minLimitMs = 60_000;

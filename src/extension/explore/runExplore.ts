@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { lifelineVariable } from '../../host/lifeline.ts';
+import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import type { ExploreOptions } from './exploration.ts';

@@ -1,6 +1,6 @@
 // Reads from a trace without a view: repeatedly while its program runs, and finally for the whole trace.
 
-import type { Finding } from '../../analysis/finding.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { createCostEstimate, pauseAfterAnalysis } from '../../protocol/analysisPause.ts';
 import { connect, type TimelineClient } from '../../protocol/channel.ts';
 import { unpackNumbers } from '../../protocol/jsonNumbers.ts';

@@ -1,7 +1,7 @@
 // Shows the most important finding of the last run in the status bar.
 
 import * as vscode from 'vscode';
-import type { Severity } from '../../analysis/finding.ts';
+import type { Severity } from '../../analysis/findings/finding.ts';
 import type { Problem } from './problem.ts';
 
 const icons: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'lightbulb' };

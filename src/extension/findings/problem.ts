@@ -1,8 +1,8 @@
 // Presents a finding as a diagnostic.
 
 import * as vscode from 'vscode';
-import type { Finding, Severity } from '../../analysis/finding.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { Finding, Severity } from '../../analysis/findings/finding.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translateText } from '../../text/translate.ts';
 import { settingsSection } from '../settings.ts';
 import { workspaceFile } from './workspaceFile.ts';

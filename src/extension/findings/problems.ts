@@ -2,8 +2,8 @@
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import type { Finding } from '../../analysis/finding.ts';
-import { createIgnoreCheck, findIgnoreComments } from '../../model/ignoreComments.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
+import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { followEdits } from './followEdits.ts';
 import { showHeadline } from './headlineItem.ts';

@@ -1,7 +1,7 @@
 // The quick fixes of a finding: show its evidence, explain its rule, or silence it.
 
 import * as vscode from 'vscode';
-import { ignoreComment } from '../../model/ignoreComments.ts';
+import { ignoreComment } from '../../model/source/ignoreComments.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import type { Problem } from './problem.ts';
 import type { Problems } from './problems.ts';

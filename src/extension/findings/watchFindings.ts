@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
-import type { Finding } from '../../analysis/finding.ts';
-import { manifestFileName } from '../../model/launch.ts';
-import { maskCommand } from '../../model/secrets.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
+import { manifestFileName } from '../../model/contract/launch.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import type { Settings } from '../parseSettings.ts';

@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import * as vscode from 'vscode';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';

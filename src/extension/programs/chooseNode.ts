@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { downloadNode, isDownloadForbidden } from '../../host/nodes/downloadNode.ts';
 import { type NodeBuild, nodeBuild } from '../../host/nodes/nodeBuilds.ts';
-import type { NodeInUse } from '../../host/nodeVersion.ts';
+import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { settingsSection } from '../settings.ts';
 import { findNode, type NoNode } from './findNode.ts';
 

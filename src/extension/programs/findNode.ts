@@ -1,7 +1,7 @@
 // Finds the Node.js executable for traced programs: from the settings, else from the `PATH`, else any other one on this machine.
 
 import { findInstalledNode } from '../../host/nodes/installedNodes.ts';
-import { askNodeVersion, canBeTraced, type NodeInUse, nodeRange } from '../../host/nodeVersion.ts';
+import { askNodeVersion, canBeTraced, type NodeInUse, nodeRange } from '../../host/nodes/nodeVersion.ts';
 
 /** No executable is suitable. `tried` has the path and version of each candidate. */
 export interface NoNode {

@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { listNodeProcesses, type NodeProcess } from '../../host/attach/nodeProcess.ts';
-import { cleanText } from '../../model/cleanText.ts';
-import { maskCommand } from '../../model/secrets.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import type { Program } from './program.ts';
 
 /** Returns undefined if there is none, or the user cancels. */

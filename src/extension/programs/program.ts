@@ -2,7 +2,7 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
-import type { RunManifest } from '../../model/launch.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
 import { readSettings } from '../settings.ts';
 
 export interface Program {

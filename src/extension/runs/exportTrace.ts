@@ -4,7 +4,7 @@ import { type ChildProcess, execFile } from 'node:child_process';
 import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
-import { createFolders } from '../../host/createFolders.ts';
+import { createFolders } from '../../host/files/createFolders.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';

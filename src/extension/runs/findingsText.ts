@@ -1,9 +1,9 @@
 // The findings of a run as text for its terminal: short, so that the program's last output stays in view.
 
 import { isAbsolute, relative } from 'node:path';
-import type { Finding, Severity } from '../../analysis/finding.ts';
-import { cleanText } from '../../model/cleanText.ts';
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { Finding, Severity } from '../../analysis/findings/finding.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 

@@ -4,12 +4,12 @@ import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
-import type { NodeInUse } from '../../host/nodeVersion.ts';
-import { pauseRecording, resumeRecording } from '../../host/pauseAndResume.ts';
-import { signalProcess } from '../../host/processes.ts';
-import { isRunning } from '../../host/writers.ts';
-import { manifestFileName } from '../../model/launch.ts';
-import { defaultLevel, type LevelOption } from '../../model/levels.ts';
+import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
+import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
+import { signalProcess } from '../../host/system/processes.ts';
+import { isRunning } from '../../host/runFolder/writers.ts';
+import { manifestFileName } from '../../model/contract/launch.ts';
+import { defaultLevel, type LevelOption } from '../../model/contract/levels.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { Program } from '../programs/program.ts';

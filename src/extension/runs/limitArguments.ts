@@ -1,7 +1,7 @@
 // Converts the settings that limit a recording to numbers or command line arguments.
 
-import { defaultLimits, type RecordingLimits } from '../../model/launch.ts';
-import { parseCount, parseDuration, parseSize } from '../../model/quantities.ts';
+import { defaultLimits, type RecordingLimits } from '../../model/contract/launch.ts';
+import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 
 /** The values of the settings, such as `30s`; empty for no limit. */
 export interface LimitTexts {

@@ -2,9 +2,9 @@
 
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
-import { lookCloser } from '../../host/lookCloser.ts';
-import { readManifest } from '../../host/readRecordedRun.ts';
-import { defaultLookNs } from '../../model/levels.ts';
+import { lookCloser } from '../../host/runFolder/lookCloser.ts';
+import { readManifest } from '../../host/traces/readRecordedRun.ts';
+import { defaultLookNs } from '../../model/contract/levels.ts';
 import { formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 

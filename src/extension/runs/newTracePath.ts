@@ -2,7 +2,7 @@
 
 import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/tracesFolder.ts';
+import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 
 /**
  * Returns an unused path in `folder`, such as `2026-11-21T09-15-30-crawler.ctrace`, in local time. Creates the folder if necessary.

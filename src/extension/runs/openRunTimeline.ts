@@ -1,7 +1,7 @@
 // Opens the timeline of a new run, in place of the timelines of the program's earlier runs.
 
 import * as vscode from 'vscode';
-import { hasGeneratedName } from '../../host/tracesFolder.ts';
+import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { ActiveRun } from './activeRun.ts';

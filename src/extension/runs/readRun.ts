@@ -2,9 +2,9 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { readManifest, readRecordedRun } from '../../host/readRecordedRun.ts';
-import { manifestFileName, type RunManifest } from '../../model/launch.ts';
-import { countRecords } from '../../model/recordedRun.ts';
+import { readManifest, readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { manifestFileName, type RunManifest } from '../../model/contract/launch.ts';
+import { countRecords } from '../../model/stored/recordedRun.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 
 export interface ListedRun {

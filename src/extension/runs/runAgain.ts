@@ -2,10 +2,10 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { openCacheFolder } from '../../host/cacheFolder.ts';
-import { findOwnCommand } from '../../host/runHistory.ts';
-import type { RunManifest } from '../../model/launch.ts';
-import { mask } from '../../model/secrets.ts';
+import { openCacheFolder } from '../../host/files/cacheFolder.ts';
+import { findOwnCommand } from '../../host/traces/runHistory.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import { mask } from '../../model/texts/secrets.ts';
 import { type Program, programOf } from '../programs/program.ts';
 import { maxShownLength, quoteCommand } from './quoteCommand.ts';
 import type { ListedRun } from './readRun.ts';

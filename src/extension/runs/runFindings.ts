@@ -1,7 +1,7 @@
 // Remembers which runs have findings, for the list of runs. Analyzes the small traces that were recorded elsewhere.
 
 import * as vscode from 'vscode';
-import type { Finding } from '../../analysis/finding.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import { readSettings } from '../settings.ts';

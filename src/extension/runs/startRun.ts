@@ -2,10 +2,10 @@
 
 import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
-import type { Finding } from '../../analysis/finding.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeSystemError } from '../../host/errors.ts';
-import { tracesFolderName } from '../../model/launch.ts';
-import { maskCommand } from '../../model/secrets.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTraces.ts';
 import type { Problems } from '../findings/problems.ts';
 import { watchFindings } from '../findings/watchFindings.ts';

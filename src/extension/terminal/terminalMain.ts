@@ -4,9 +4,9 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
-import { lifelineVariable } from '../../host/lifeline.ts';
-import { findProcess } from '../../host/processes.ts';
-import { isRunning } from '../../host/writers.ts';
+import { lifelineVariable } from '../../host/launch/lifeline.ts';
+import { findProcess } from '../../host/system/processes.ts';
+import { isRunning } from '../../host/runFolder/writers.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
 import { watchOutput } from './watchOutput.ts';
 

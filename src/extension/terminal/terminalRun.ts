@@ -1,6 +1,6 @@
 // Data exchanged between the extension and the process in the terminal.
 
-import type { RunningProcess } from '../../host/processes.ts';
+import type { RunningProcess } from '../../host/system/processes.ts';
 
 /** The argument of the process in the terminal, as JSON. */
 export interface TerminalRun {

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { FindTest } from '../../model/testLocation.ts';
+import type { FindTest } from '../../model/source/testLocation.ts';
 import { currentFile, type Program } from '../programs/program.ts';
 import { testCommand } from './testCommand.ts';
 

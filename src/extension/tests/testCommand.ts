@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { TestLocation } from '../../model/testLocation.ts';
+import type { TestLocation } from '../../model/source/testLocation.ts';
 
 export type RunnerName = 'vitest' | 'jest' | 'mocha' | '@playwright/test' | 'node:test';
 

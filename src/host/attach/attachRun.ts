@@ -2,14 +2,14 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { detachFileName, type LaunchContract } from '../../model/launch.ts';
-import { maskCommand } from '../../model/secrets.ts';
-import { adoptRun } from '../adoptRun.ts';
+import { detachFileName, type LaunchContract } from '../../model/contract/launch.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
+import { adoptRun } from '../launch/adoptRun.ts';
 import { describeSystemError } from '../errors.ts';
-import { prepareRun } from '../prepareRun.ts';
-import { makeRunFolder, removeRunFolder } from '../runFolder.ts';
-import type { RunRequest } from '../runTraced.ts';
-import type { PackedRun } from '../superviseRun.ts';
+import { prepareRun } from '../launch/prepareRun.ts';
+import { makeRunFolder, removeRunFolder } from '../runFolder/runFolder.ts';
+import type { RunRequest } from '../launch/runTraced.ts';
+import type { PackedRun } from '../launch/superviseRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { loadTracer } from './loadTracer.ts';
 import { attachError, findNodeProcess } from './nodeProcess.ts';

@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { constants } from 'node:os';
-import type { ProcessIdentity } from '../../model/launch.ts';
-import { isNodeCommand } from '../../model/nodeCommand.ts';
+import type { ProcessIdentity } from '../../model/contract/launch.ts';
+import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { describeSystemError, HostError } from '../errors.ts';
-import { identifyProcess, listProcesses } from '../processes.ts';
+import { identifyProcess, listProcesses } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 export interface NodeProcess {

@@ -1,6 +1,6 @@
 // The contract between the extension and programs that start their own runs, because a terminal or a debugger has launched them.
 
-import type { LaunchContract, ProcessIdentity } from '../../model/launch.ts';
+import type { LaunchContract, ProcessIdentity } from '../../model/contract/launch.ts';
 
 /** Environment variable with an {@link AutoRecording} as JSON. A recorded program removes it. */
 export const autoVariable = 'TRACE_CONCURRENCY_AUTO';

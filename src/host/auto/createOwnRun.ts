@@ -1,11 +1,11 @@
 // Creates the run of this process, which another process will adopt.
 
 import { basename, join } from 'node:path';
-import type { LaunchContract, ProcessIdentity } from '../../model/launch.ts';
-import { maskCommand } from '../../model/secrets.ts';
-import { prepareRun, type RecordingOptions } from '../prepareRun.ts';
-import { identifyProcess } from '../processes.ts';
-import { makeRunFolderIn, type RunPaths, removeRunFolder } from '../runFolder.ts';
+import type { LaunchContract, ProcessIdentity } from '../../model/contract/launch.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
+import { prepareRun, type RecordingOptions } from '../launch/prepareRun.ts';
+import { identifyProcess } from '../system/processes.ts';
+import { makeRunFolderIn, type RunPaths, removeRunFolder } from '../runFolder/runFolder.ts';
 import type { AutoRecording } from './autoRecording.ts';
 
 type OwnRecording = Omit<RecordingOptions, 'command' | 'cwd' | 'environment' | 'preload'> & Pick<AutoRecording, 'dist' | 'traces'>;

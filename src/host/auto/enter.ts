@@ -1,8 +1,8 @@
 // The script that NODE_OPTIONS loads into every Node.js process of a terminal or debug session: decides whether to record it.
 // It must be small and must not fail in any version of Node.js, so it imports no module of Node.js.
 
-import { launchVariable, runtimeGlobal } from '../../model/launch.ts';
-import { findBootloader, withoutPreload } from '../../model/nodeOptions.ts';
+import { launchVariable, runtimeGlobal } from '../../model/contract/launch.ts';
+import { findBootloader, withoutPreload } from '../../model/contract/nodeOptions.ts';
 import { type AutoRecording, autoVariable, type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
 import { continueInWorker, findScript } from './ownProcess.ts';
 import { kindOfProcess } from './processKind.ts';

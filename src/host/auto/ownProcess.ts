@@ -1,6 +1,6 @@
 // What the scripts that load the tracer into their own process have in common. Like `enter.ts`, it imports no module of Node.js.
 
-import { type LaunchContract, launchVariable } from '../../model/launch.ts';
+import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
 
 /** A worker of a recorded program inherits the options of its process, which have another script instead of the preload. */
 export function continueInWorker(): void {

@@ -2,8 +2,8 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LaunchContract } from '../../model/launch.ts';
-import { canBeTraced } from '../nodeVersion.ts';
+import type { LaunchContract } from '../../model/contract/launch.ts';
+import { canBeTraced } from '../nodes/nodeVersion.ts';
 import type { AutoRecording } from './autoRecording.ts';
 import { createOwnRun } from './createOwnRun.ts';
 import { listAnnouncements, writeAnnouncement } from './inbox.ts';

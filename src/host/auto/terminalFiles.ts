@@ -2,8 +2,8 @@
 
 import { readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { writePrivateFile } from '../atomicFile.ts';
-import { createFolders } from '../createFolders.ts';
+import { writePrivateFile } from '../files/atomicFile.ts';
+import { createFolders } from '../files/createFolders.ts';
 import { type TerminalSettings, terminalSettingsName } from './autoRecording.ts';
 
 /**

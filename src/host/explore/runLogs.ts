@@ -12,7 +12,7 @@ import {
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
 import type { OperationSite, Step, ThreadSchedule } from '../../model/schedule/schedule.ts';
-import { createFolders } from '../createFolders.ts';
+import { createFolders } from '../files/createFolders.ts';
 import { HostError } from '../errors.ts';
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */

@@ -2,16 +2,16 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { tracesFolderName } from '../../model/launch.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
 import { parseScheduleFile, type ScheduleFile, scheduleExtension, scheduleFileVersion } from '../../model/schedule/scheduleFile.ts';
-import { maskCommand } from '../../model/secrets.ts';
-import { writePrivateFile } from '../atomicFile.ts';
-import { openCacheFolder } from '../cacheFolder.ts';
-import { createFolders } from '../createFolders.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
+import { writePrivateFile } from '../files/atomicFile.ts';
+import { openCacheFolder } from '../files/cacheFolder.ts';
+import { createFolders } from '../files/createFolders.ts';
 import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
-import { makeRunId } from '../prepareRun.ts';
-import { findOwnCommand, rememberRun } from '../runHistory.ts';
-import { makeTracesFolder, traceNameOf } from '../tracesFolder.ts';
+import { makeRunId } from '../launch/prepareRun.ts';
+import { findOwnCommand, rememberRun } from '../traces/runHistory.ts';
+import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 
 const maxFileBytes = 200e6;
 

@@ -3,12 +3,12 @@
 import { mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
-import { withPreload } from '../../model/nodeOptions.ts';
+import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { describeSystemError, HostError } from '../errors.ts';
-import { lifelineOf, withTimeLimit } from '../lifeline.ts';
-import { commandLine, type RunRequest, runTraced } from '../runTraced.ts';
+import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
+import { commandLine, type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { killLeftovers, runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { ScratchCopy } from './scratchCopy.ts';

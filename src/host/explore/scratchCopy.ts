@@ -14,8 +14,8 @@ import {
   utimesSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { tracesFolderName } from '../../model/launch.ts';
-import { createFolders } from '../createFolders.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { createFolders } from '../files/createFolders.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 
 /** A run must not commit to the user's repository. */

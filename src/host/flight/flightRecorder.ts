@@ -1,12 +1,12 @@
 // Saves a trace when a trigger of a run is reported, and decides which trigger the last trace of the run has.
 
-import { isDetached, type RecordingLimits, type RunManifest } from '../../model/launch.ts';
-import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
-import { readCurrentStalls } from '../endlessStalls.ts';
+import { isDetached, type RecordingLimits, type RunManifest } from '../../model/contract/launch.ts';
+import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
+import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
 import { describeSystemError } from '../errors.ts';
-import type { Pace } from '../pace.ts';
-import { readManifest } from '../readRecordedRun.ts';
-import { runTimeNs } from '../runFolder.ts';
+import type { Pace } from '../launch/pace.ts';
+import { readManifest } from '../traces/readRecordedRun.ts';
+import { runTimeNs } from '../runFolder/runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { handleRecorderSignal } from './recorderSignal.ts';
 import { limitSavedTraces, savedTracePath } from './savedTraces.ts';

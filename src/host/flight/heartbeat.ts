@@ -2,8 +2,8 @@
 
 import { lstatSync, lutimesSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isWritableOnlyBy } from '../../model/fileModes.ts';
-import { belongsToOtherUser } from '../runFolder.ts';
+import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
+import { belongsToOtherUser } from '../runFolder/runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const fileName = 'heartbeat';

@@ -1,8 +1,8 @@
 // What the signal of the flight recorder does, in the process that gets it: a launcher, or the program under `register`.
 
-import type { RecordingLimits } from '../../model/launch.ts';
-import { defaultLookNs } from '../../model/levels.ts';
-import { lookCloser } from '../lookCloser.ts';
+import type { RecordingLimits } from '../../model/contract/launch.ts';
+import { defaultLookNs } from '../../model/contract/levels.ts';
+import { lookCloser } from '../runFolder/lookCloser.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { reportTrigger } from './triggerFiles.ts';
 

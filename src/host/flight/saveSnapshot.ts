@@ -1,15 +1,15 @@
 // Packs what the folder of a run contains at this moment into a trace file, while the program continues. Writes nothing into that folder.
 
 import { closeSync, constants, openSync } from 'node:fs';
-import type { RunManifest } from '../../model/launch.ts';
-import type { Trigger } from '../../model/triggers.ts';
-import { writePrivateFile } from '../atomicFile.ts';
-import { readCurrentStalls } from '../endlessStalls.ts';
-import { packRun } from '../packRun.ts';
-import { withoutCuts } from '../present.ts';
-import { readThreads } from '../readRecordedRun.ts';
-import { groupByThread, type ListedSegment, listSegments } from '../runFolder.ts';
-import { chooseTracePath, fileVersion } from '../tracePath.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { Trigger } from '../../model/contract/triggers.ts';
+import { writePrivateFile } from '../files/atomicFile.ts';
+import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
+import { packRun } from '../traces/packRun.ts';
+import { withoutCuts } from '../runFolder/present.ts';
+import { readThreads } from '../traces/readRecordedRun.ts';
+import { groupByThread, type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
+import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
 
 interface SnapshotOptions {
   /** Whether an existing file is replaced; otherwise the trace gets a number. */

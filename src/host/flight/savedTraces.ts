@@ -2,9 +2,9 @@
 
 import { lstatSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { RecordingLimits } from '../../model/launch.ts';
-import { type TriggerKind, triggerKinds, triggerTraits } from '../../model/triggers.ts';
-import { timePrefix, traceNameOf } from '../tracesFolder.ts';
+import type { RecordingLimits } from '../../model/contract/launch.ts';
+import { type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
+import { timePrefix, traceNameOf } from '../traces/tracesFolder.ts';
 
 const maxTraces = 20;
 /** The saved traces of a folder have at most this many times the size limit of the run. */

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
-import type { RecordingLimits } from '../../model/launch.ts';
+import type { RecordingLimits } from '../../model/contract/launch.ts';
 import { describeSystemError } from '../errors.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { createHeartbeat } from './heartbeat.ts';

@@ -3,11 +3,11 @@
 import { execFile } from 'node:child_process';
 import { linkSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cacheFolder, openCacheFolder, openPrivateFolder } from '../cacheFolder.ts';
+import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { describeSystemError, HostError } from '../errors.ts';
-import { nodeFileName } from '../nodeOnPath.ts';
-import { askNodeVersion, type NodeInUse } from '../nodeVersion.ts';
-import { type NpmRequest, runNpm } from '../runNpm.ts';
+import { nodeFileName } from './nodeOnPath.ts';
+import { askNodeVersion, type NodeInUse } from './nodeVersion.ts';
+import { type NpmRequest, runNpm } from './runNpm.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import type { NodeBuild } from './nodeBuilds.ts';
 

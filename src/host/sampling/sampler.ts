@@ -1,9 +1,9 @@
 // Samples the CPU usage and memory of the processes of a run from the launcher, and writes them to a segment.
 
 import { join } from 'node:path';
-import { samplerPid, segmentFileName } from '../../model/launch.ts';
-import { maxIdleMs, type Pace } from '../pace.ts';
-import { listSegments } from '../runFolder.ts';
+import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
+import { maxIdleMs, type Pace } from '../launch/pace.ts';
+import { listSegments } from '../runFolder/runFolder.ts';
 import { SampledMachine } from './sampledMachine.ts';
 import { SampledProcess } from './sampledProcess.ts';
 import { SeriesLog } from './seriesLog.ts';

@@ -1,6 +1,6 @@
 // Computes which share of a sampling interval a thread spent on a CPU and waiting for one.
 
-import { counterScale } from '../../model/counters.ts';
+import { counterScale } from '../../model/trace/counters.ts';
 
 /** Shares are rounded to this step. Smaller changes are noise, and every change costs a record. */
 const step = 0.001;

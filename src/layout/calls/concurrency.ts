@@ -1,7 +1,7 @@
 // Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
 
-import { sortTimes } from '../../analysis/orderByTime.ts';
-import { countBefore } from '../../model/binarySearch.ts';
+import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Intervals } from '../tracks/track.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';

@@ -1,9 +1,9 @@
 // Collects the moments in a tile at which calls were rejected, however short the calls are.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import { type RowLayout, rowOfLane, rowOfTask } from '../rows.ts';

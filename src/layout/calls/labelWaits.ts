@@ -1,10 +1,10 @@
 // Names the waits of a tile that have room for a label: what was awaited, and for how long.
 
-import { waitLength } from '../../analysis/selfTime.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
-import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import { aggregateOfWait } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

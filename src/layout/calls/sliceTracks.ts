@@ -1,6 +1,6 @@
 // Tracks of a thread that the rows of functions need: its nested slices, and those of Node.js and libraries.
 
-import type { LaneIndex, SliceIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { LaneIndex, SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 import type { Track } from '../tracks/track.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';

@@ -1,9 +1,9 @@
 // The tasks of one function on one thread, arranged in rows. Rows are built when they are first needed, and grow with the trace.
 
-import { orderByTime } from '../../analysis/orderByTime.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import type { TaskIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { orderByTime } from '../../analysis/time/orderByTime.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 import type { Intervals, Track } from '../tracks/track.ts';
 import { Concurrency } from './concurrency.ts';

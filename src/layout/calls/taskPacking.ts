@@ -1,9 +1,9 @@
 // Packs the tasks of a group into few rows, so that only those on the last possible row overlap.
 
-import { indexes, orderByTime } from '../../analysis/orderByTime.ts';
-import type { TaskIndex } from '../../model/indexes.ts';
-import { taskEnd } from '../../model/taskHistory.ts';
-import type { Trace } from '../../model/trace.ts';
+import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { resizeColumn } from '../tracks/trackBuilder.ts';
 
 /** Maximum number of rows of a packed group. The last row shows all tasks that don't fit elsewhere. */

@@ -1,9 +1,9 @@
 // The counters of each lane as stacked layers, with the scale of the row.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent } from '../../text/format.ts';

@@ -1,6 +1,6 @@
 // The steps of a counter, indexed so that the minimum, maximum and mean of any time range take logarithmic time.
 
-import { countBefore } from '../../model/binarySearch.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 export interface Range {

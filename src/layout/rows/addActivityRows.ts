@@ -1,7 +1,7 @@
 // The sections of activities, one for each kind: tests, requests and other named intervals.
 
 import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { activityFacts } from '../activityRows.ts';

@@ -1,6 +1,6 @@
 // The row of one function: its calls on thin tracks, as a chart if there are too many, or each on its own row.
 
-import { shortLocation, sourceLocation } from '../../model/sourceLocation.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';

@@ -1,8 +1,8 @@
 // The row "CPU", which compares the CPU time that the program wanted with what it got. All other counters are below it,
 // except those that show why a process ran out of memory.
 
-import { findFullHeaps } from '../../analysis/fullHeaps.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import { findFullHeaps } from '../../analysis/failures/fullHeaps.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { type CounterTrack, formatCounter } from '../counters/counterTracks.ts';
 import type { TraceIndex } from '../traceIndex.ts';

@@ -1,7 +1,7 @@
 // The section "Your functions": for each thread its top-level code, its call tree, and one row for the code of Node.js and libraries.
 
 import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';

@@ -1,9 +1,9 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
-import { recordedTime } from '../../analysis/recordedTime.ts';
+import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { familyName, threadFile, threadName } from '../../analysis/threadNames.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { busyTimeOf } from '../threads/busyTime.ts';

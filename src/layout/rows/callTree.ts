@@ -1,6 +1,6 @@
 // Arranges the functions of a thread in a tree: each is below the function that calls it most.
 
-import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
+import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 

@@ -1,6 +1,6 @@
 // Removes the rows that a filter hides from a row list.
 
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Row } from '../geometry.ts';
 import type { RowLayout } from './rowLayout.ts';
 

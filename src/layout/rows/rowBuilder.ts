@@ -1,6 +1,6 @@
 // Collects rows from top to bottom, and drops those below a collapsed row.
 
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { displayName } from '../../text/displayName.ts';
 import type { Row } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';

@@ -1,6 +1,6 @@
 // Keys identify rows while the row list changes. A lane can have several rows, each with another role.
 
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 
 const roles = ['own', 'band', 'functions', 'runtime', 'moreFunctions', 'moreThreads', 'moreActivities', 'tracks'] as const;
 const maxLanes = 2 ** 24;

@@ -1,6 +1,6 @@
 // The row list as the layout sees it, and the options from which it is built.
 
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Grouping } from '../calls/taskGroup.ts';
 import type { Row } from '../geometry.ts';
 import type { Callers } from './callTree.ts';

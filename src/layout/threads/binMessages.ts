@@ -1,6 +1,6 @@
 // Reduces the messages of a window to a limited number of lines, without losing their count or the slowest of them.
 
-import type { MessageIndex } from '../../model/indexes.ts';
+import type { MessageIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { TileWindow } from '../tiles/tileWindow.ts';
 import type { MessageLookup } from './messageLookup.ts';

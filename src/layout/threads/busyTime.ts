@@ -1,7 +1,7 @@
 // How long a thread was busy.
 
-import { unrecordedTime } from '../../analysis/unrecordedWork.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
+import { unrecordedTime } from '../../analysis/time/unrecordedWork.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { weightUntil } from '../tracks/track.ts';

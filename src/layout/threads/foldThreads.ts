@@ -2,8 +2,8 @@
 
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation } from '../../analysis/threadNames.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 
 type Band = readonly ThreadIndex[];
 

@@ -1,8 +1,8 @@
 // Collects the lines of messages between the strips of a tile, and labels the slowest.
 
 import { threadName } from '../../analysis/threadNames.ts';
-import type { MessageIndex, ThreadIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';

@@ -2,7 +2,7 @@
 
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadFile } from '../../analysis/threadNames.ts';
-import type { SliceIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';

@@ -1,12 +1,12 @@
 // Indexes messages by sender and receiver thread, in the order of sending and of receipt.
 
-import { indexes, orderByTime } from '../../analysis/orderByTime.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import type { Column, EventIndex, MessageIndex } from '../../model/indexes.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import { Times } from '../../model/times.ts';
-import type { MessageTable, Trace } from '../../model/trace.ts';
+import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Column, EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { Times } from '../../model/trace/times.ts';
+import type { MessageTable, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 /** All messages from one thread to another. A thread is −1 if its endpoint was not traced. */

@@ -1,7 +1,7 @@
 // The messages from one thread to another in order of their start, indexed to find the slowest of any range.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { MessageIndex } from '../../model/indexes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { MessageIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { MessageLookup, MessagePair } from './messageLookup.ts';
 

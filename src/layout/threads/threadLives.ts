@@ -1,8 +1,8 @@
 // The times in which threads existed.
 
-import { sortTimes } from '../../analysis/orderByTime.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Interval } from './threadGeometry.ts';
 
 /** Limited to the part of the run that is loaded. */

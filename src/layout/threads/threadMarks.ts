@@ -1,6 +1,6 @@
 // A thread's marks and aborts in order of time, alarms separately, for binary search.
 
-import type { EventIndex } from '../../model/indexes.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
 

@@ -1,8 +1,8 @@
 // A thread's spans by start time. Spans may nest and overlap.
 
-import { indexes, orderByTime } from '../../analysis/orderByTime.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import type { Trace } from '../../model/trace.ts';
+import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 export class ThreadSpans {

@@ -1,7 +1,7 @@
 // The outermost slices of user code on a thread, and the time in which the thread loaded its modules.
 
-import type { SliceIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SliceIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { GrowingTrack } from '../tracks/growingTrack.ts';
 

@@ -1,6 +1,6 @@
 // Collects the marks of a tile, one per pixel. Alarms are separate, so that other marks don't hide them.
 
-import { IntegerColumn } from '../../model/integerColumn.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';

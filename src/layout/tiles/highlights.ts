@@ -1,8 +1,8 @@
 // The times to highlight on each row, merged to the resolution of a tile.
 
-import { sortTimes } from '../../analysis/orderByTime.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
+import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';

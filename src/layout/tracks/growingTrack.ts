@@ -1,7 +1,7 @@
 // A track to which intervals are added in any order, and whose last intervals may not have ended yet.
 
-import { orderByTime } from '../../analysis/orderByTime.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
+import { orderByTime } from '../../analysis/time/orderByTime.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { Intervals, Track } from './track.ts';
 import { endOf } from './track.ts';
 import { TrackBuilder } from './trackBuilder.ts';

@@ -1,6 +1,6 @@
 // Builds a track and its tree of summaries.
 
-import { firstRows } from '../../model/firstRows.ts';
+import { firstRows } from '../../model/columns/firstRows.ts';
 import { durationOf, endOf, fan, fanBits, type Intervals, type Level, type Track, weightOf } from './track.ts';
 
 /** Builds a track incrementally. Items can be added and removed at its end. */

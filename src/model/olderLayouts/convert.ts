@@ -1,10 +1,10 @@
 // Leads traces and run folders of older layouts through their converters, so that all other code knows only the current layout.
 
-import type { ByteSource } from '../byteSource.ts';
-import type { Checksum } from '../crc32.ts';
-import { type DecodedContainer, decodeContainer, readVersion } from '../decodeContainer.ts';
-import { type OlderLayout, pauseFileName, type RunManifest } from '../launch.ts';
-import type { Frame } from '../segment.ts';
+import type { ByteSource } from '../stored/byteSource.ts';
+import type { Checksum } from '../stored/crc32.ts';
+import { type DecodedContainer, decodeContainer, readVersion } from '../stored/decodeContainer.ts';
+import { type OlderLayout, pauseFileName, type RunManifest } from '../contract/launch.ts';
+import type { Frame } from '../stored/segment.ts';
 import type { Converter, Fields } from './converter.ts';
 import { firstLayout } from './firstLayout.ts';
 

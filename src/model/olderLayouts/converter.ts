@@ -1,8 +1,8 @@
 // What a converter of an older layout provides.
 
-import type { ByteSource } from '../byteSource.ts';
-import type { Checksum } from '../crc32.ts';
-import type { ChunkFinder } from '../decodeContainer.ts';
+import type { ByteSource } from '../stored/byteSource.ts';
+import type { Checksum } from '../stored/crc32.ts';
+import type { ChunkFinder } from '../stored/decodeContainer.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

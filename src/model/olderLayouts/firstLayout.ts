@@ -4,10 +4,10 @@
 // The checksum is the CRC-32 of the chunk without these four bytes.
 
 import { assertUnreachable } from '../assertUnreachable.ts';
-import type { ByteSource } from '../byteSource.ts';
-import { type Chunk, chunkKinds, containerHeaderBytes } from '../container.ts';
-import type { Checksum } from '../crc32.ts';
-import { type ChunkFinder, describeChecksum, describeChunkStart } from '../decodeContainer.ts';
+import type { ByteSource } from '../stored/byteSource.ts';
+import { type Chunk, chunkKinds, containerHeaderBytes } from '../stored/container.ts';
+import type { Checksum } from '../stored/crc32.ts';
+import { type ChunkFinder, describeChecksum, describeChunkStart } from '../stored/decodeContainer.ts';
 import { TraceFormatError } from '../errors.ts';
 import { codeOf, type GapReason, gapReasons } from '../vocabulary.ts';
 import { absoluteTimeOf } from '../wire/absoluteTime.ts';

@@ -1,7 +1,7 @@
 // The result of an exploration, as `explore --json` prints it.
 
-import type { SourceLocation } from '../sourceLocation.ts';
-import type { TranslatableText } from '../translatableText.ts';
+import type { SourceLocation } from '../trace/sourceLocation.ts';
+import type { TranslatableText } from '../texts/translatableText.ts';
 
 export const defaultRuns = 100;
 

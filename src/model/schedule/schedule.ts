@@ -1,6 +1,6 @@
 // Schedules: the order in which the timers, immediates and I/O callbacks of each thread ran. docs/format.md describes their files.
 
-import type { SourceLocation } from '../sourceLocation.ts';
+import type { SourceLocation } from '../trace/sourceLocation.ts';
 import type { StepKind } from './stepKinds.ts';
 
 /**

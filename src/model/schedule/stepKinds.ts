@@ -1,6 +1,6 @@
 // The kinds of steps in a schedule, and what differs between them.
 
-import { type TranslatableText, translatableText } from '../translatableText.ts';
+import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
 
 export type StepKind =
   | 'timer'

@@ -1,6 +1,6 @@
 // Decodes the integers and texts of records.
 
-import { cleanText } from '../cleanText.ts';
+import { cleanText } from '../texts/cleanText.ts';
 import { TraceFormatError } from '../errors.ts';
 import { decodeUtf8 } from './utf8.ts';
 

@@ -1,6 +1,6 @@
 // Encodes integers and texts into a frame, and keeps the frame's header up to date with the number of complete records.
 
-import { frameHeaderBytes, openFrame } from '../segment.ts';
+import { frameHeaderBytes, openFrame } from '../stored/segment.ts';
 import { encodeUtf8 } from './utf8.ts';
 
 /**

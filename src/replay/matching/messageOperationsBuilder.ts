@@ -1,6 +1,6 @@
 // Collects the message records of one thread into the columns that message matching reads.
 
-import { firstRows } from '../../model/firstRows.ts';
+import { firstRows } from '../../model/columns/firstRows.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity } from '../rows/growColumn.ts';
 import {

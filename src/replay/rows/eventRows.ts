@@ -1,7 +1,7 @@
 // The events of a run during replay.
 
-import { IntegerColumn } from '../../model/integerColumn.ts';
-import type { EventRange } from '../../model/trace.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { EventRange } from '../../model/trace/trace.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 

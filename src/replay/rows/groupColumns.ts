@@ -1,6 +1,6 @@
 // The columns of the task table that follow from each task's group, and are known only when the groups have their lanes.
 
-import type { Lane } from '../../model/trace.ts';
+import type { Lane } from '../../model/trace/trace.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
 import type { RunRows } from './runRows.ts';

@@ -1,8 +1,8 @@
 // The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
 
-import type { RowBudget } from '../rowBudget.ts';
-import type { ReplayedGroup } from '../taskGroups.ts';
-import { TraceTexts } from '../traceTexts.ts';
+import type { RowBudget } from './rowBudget.ts';
+import type { ReplayedGroup } from '../thread/taskGroups.ts';
+import { TraceTexts } from '../assemble/traceTexts.ts';
 import { EventRows } from './eventRows.ts';
 import { ObservationRows } from './observationRows.ts';
 import { SliceRows } from './sliceRows.ts';

@@ -1,7 +1,7 @@
 // Presents the rows that replay has written as the tables of a trace, without copying them.
 
-import { Times } from '../../model/times.ts';
-import type { Trace } from '../../model/trace.ts';
+import { Times } from '../../model/trace/times.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { GroupColumns } from './groupColumns.ts';
 import type { GrowableColumns } from './growableColumns.ts';
 import type { TypedArray } from './growColumn.ts';

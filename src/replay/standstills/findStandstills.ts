@@ -1,10 +1,10 @@
 // Finds the times in which a debugger held at least one thread, and no other thread ran on.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { ThreadIndex } from '../../model/indexes.ts';
-import type { Standstill } from '../../model/standstills.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Standstill } from '../../model/trace/standstills.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 /** By thread, in order of time. */

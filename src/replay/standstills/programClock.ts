@@ -1,9 +1,9 @@
 // Removes the standstills from each snapshot of a trace.
 
-import type { Standstill } from '../../model/standstills.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Standstill } from '../../model/trace/standstills.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import type { ThreadPart } from '../assembleMetadata.ts';
+import type { ThreadPart } from '../assemble/assembleMetadata.ts';
 import { findStandstills } from './findStandstills.ts';
 import { removeStandstills } from './removeStandstills.ts';
 

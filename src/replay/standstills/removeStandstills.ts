@@ -1,11 +1,11 @@
 // Converts all times of a trace from the clock of the program to a time that does not advance in a standstill.
 
-import type { TimeRange } from '../../model/excerpt.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { PromiseFacts } from '../../model/promiseFacts.ts';
-import { type Standstill, traceTime } from '../../model/standstills.ts';
-import { Times } from '../../model/times.ts';
-import type { Trace, TraceHeader } from '../../model/trace.ts';
+import type { PromiseFacts } from '../../model/trace/promiseFacts.ts';
+import { type Standstill, traceTime } from '../../model/trace/standstills.ts';
+import { Times } from '../../model/trace/times.ts';
+import type { Trace, TraceHeader } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 type Convert = (clockNs: Nanoseconds) => Nanoseconds;

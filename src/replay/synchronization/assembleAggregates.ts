@@ -1,7 +1,7 @@
 // Creates the table of waits for several promises at once, such as `await Promise.all(…)`.
 
-import type { AggregateTable } from '../../model/trace.ts';
-import type { ThreadPart } from '../assembleMetadata.ts';
+import type { AggregateTable } from '../../model/trace/trace.ts';
+import type { ThreadPart } from '../assemble/assembleMetadata.ts';
 
 /** O(rows log rows + members). */
 export function assembleAggregates(parts: readonly ThreadPart[]): AggregateTable {

@@ -3,7 +3,7 @@
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { taskCode } from '../codes.ts';
-import type { ThreadTasks } from '../threadTasks.ts';
+import type { ThreadTasks } from '../thread/threadTasks.ts';
 
 interface ObservedJob {
   readonly kind: number;

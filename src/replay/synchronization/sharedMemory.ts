@@ -2,7 +2,7 @@
 
 import { wakeResults } from '../../model/vocabulary.ts';
 import { eventCode } from '../codes.ts';
-import type { ThreadTasks } from '../threadTasks.ts';
+import type { ThreadTasks } from '../thread/threadTasks.ts';
 import { ThreadSharing } from './threadSharing.ts';
 import { atomicsTransport } from './wakeMessages.ts';
 

@@ -1,6 +1,6 @@
 // Lists the pairs of sleeps and notifies that overlap in time.
 
-import { countBefore } from '../../model/binarySearch.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 
 export interface SleepWindow {
   readonly startNs: number;

@@ -1,10 +1,10 @@
 // Lists the messages of a run with only their transports, sizes and errors.
 
-import type { RunTotals } from '../../model/runTotals.ts';
+import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
-import type { RunMetadata } from '../assembleMetadata.ts';
+import type { RunMetadata } from '../assemble/assembleMetadata.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
-import { pairMessages } from '../pairMessages.ts';
+import { pairMessages } from '../assemble/pairMessages.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';
 

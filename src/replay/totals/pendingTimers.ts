@@ -2,15 +2,15 @@
 //
 // Node.js does not report when it clears its own timers. An HTTP server has one for each request, which stays pending until the end.
 
-import { countBefore } from '../../model/binarySearch.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { reasonCode, taskCode } from '../codes.ts';
-import type { Resource } from '../resourceState.ts';
-import type { ResourceStore } from '../resources.ts';
-import { resourceType } from '../resourceTypes.ts';
+import type { Resource } from '../thread/resourceState.ts';
+import type { ResourceStore } from '../thread/resources.ts';
+import { resourceType } from '../thread/resourceTypes.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
-import type { ThreadTasks } from '../threadTasks.ts';
+import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { RemovedTasks } from './removedTasks.ts';
 import type { SummedWaits } from './summedWaits.ts';
 

@@ -1,6 +1,6 @@
 // The sums of the tasks that were removed from the table of a thread.
 
-import { isRequest } from '../derivedCounters.ts';
+import { isRequest } from '../counters/derivedCounters.ts';
 import type { TaskSums } from './taskSums.ts';
 
 interface GroupSums {

@@ -1,14 +1,14 @@
 // Computes the totals of a run from its records, without creating a trace.
 
-import type { RunManifest } from '../../model/launch.ts';
-import type { RunTotals } from '../../model/runTotals.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
-import { assembleCounters } from '../assembleCounters.ts';
-import { assembleMetadata, type ThreadPart } from '../assembleMetadata.ts';
-import { LaneList } from '../laneList.ts';
+import { assembleCounters } from '../counters/assembleCounters.ts';
+import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
+import { LaneList } from '../assemble/laneList.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
-import { RowBudget } from '../rowBudget.ts';
-import { TraceTexts } from '../traceTexts.ts';
+import { RowBudget } from '../rows/rowBudget.ts';
+import { TraceTexts } from '../assemble/traceTexts.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';

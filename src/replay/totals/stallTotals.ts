@@ -1,10 +1,10 @@
 // Lists the stalls of a run, each with the name of the task that caused it.
 
-import type { StallTotals } from '../../model/runTotals.ts';
+import type { StallTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import type { ThreadPart } from '../assembleMetadata.ts';
-import { assembleSpans } from '../assembleSpans.ts';
-import { blameStalls } from '../blameStalls.ts';
+import type { ThreadPart } from '../assemble/assembleMetadata.ts';
+import { assembleSpans } from '../assemble/assembleSpans.ts';
+import { blameStalls } from '../stalls/blameStalls.ts';
 import { viewColumns } from '../rows/viewTables.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 

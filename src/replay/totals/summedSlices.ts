@@ -1,6 +1,6 @@
 // Adds up slices as they end, instead of storing them. Has one row per position on the stack, which contains the current slice.
 
-import { countBefore } from '../../model/binarySearch.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { SliceRows } from '../rows/sliceRows.ts';
 import type { TaskSums } from './taskSums.ts';

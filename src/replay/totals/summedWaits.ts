@@ -1,6 +1,6 @@
 // Adds up waits as they end, instead of storing them. The row of a wait is reused after its end.
 
-import { callbackKinds } from '../derivedCounters.ts';
+import { callbackKinds } from '../counters/derivedCounters.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { WaitRows } from '../rows/waitRows.ts';
 import type { TaskSums } from './taskSums.ts';

@@ -1,6 +1,6 @@
 // The replay of a thread, with the sums that it keeps instead of tables.
 
-import type { ThreadReplay } from '../threadReplay.ts';
+import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { PendingTimers } from './pendingTimers.ts';
 import type { RemovedTasks } from './removedTasks.ts';
 import type { SummedSlices } from './summedSlices.ts';

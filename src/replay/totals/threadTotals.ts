@@ -1,14 +1,14 @@
 // Replays one thread for its totals only.
 
-import type { RunManifest } from '../../model/launch.ts';
-import type { Frame } from '../../model/segment.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { Frame } from '../../model/stored/segment.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import type { ThreadInput } from '../assembleMetadata.ts';
+import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { SegmentInput } from '../replay.ts';
-import { replayFrames } from '../replayUntilDamage.ts';
-import type { RowBudget } from '../rowBudget.ts';
-import { ThreadReplay } from '../threadReplay.ts';
-import type { TraceTexts } from '../traceTexts.ts';
+import { replayFrames } from '../thread/replayUntilDamage.ts';
+import type { RowBudget } from '../rows/rowBudget.ts';
+import { ThreadReplay } from '../thread/threadReplay.ts';
+import type { TraceTexts } from '../assemble/traceTexts.ts';
 import { CountedEvents } from './countedEvents.ts';
 import { CountedMessages } from './countedMessages.ts';
 import { PendingTimers } from './pendingTimers.ts';

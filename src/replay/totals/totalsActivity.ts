@@ -1,6 +1,6 @@
 // Provides the activity for derived counters from threads that were replayed for their totals.
 
-import { type Activity, isRequest } from '../derivedCounters.ts';
+import { type Activity, isRequest } from '../counters/derivedCounters.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 
 export function activityOf(threads: readonly ThreadTotals[], durationNs: number): Activity {

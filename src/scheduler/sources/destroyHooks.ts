@@ -4,7 +4,7 @@ import { createHook } from 'node:async_hooks';
 import { stepTraits } from '../../model/schedule/stepKinds.ts';
 import type { Internals } from '../internals.ts';
 import type { Arrival } from '../operations.ts';
-import { wrapMethod } from '../wrapMethod.ts';
+import { wrapMethod } from '../proxyMethod.ts';
 
 type Hook = Record<symbol, ((asyncId: number) => void) | undefined>;
 

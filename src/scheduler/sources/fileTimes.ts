@@ -1,7 +1,7 @@
 // Reports the times of files that this thread has changed in virtual time. Otherwise a new lock file or cache entry would look stale.
 
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, wrapMethod } from '../wrapMethod.ts';
+import { type Original, wrapMethod } from '../proxyMethod.ts';
 
 type Stats = Float64Array | BigInt64Array;
 

@@ -1,7 +1,7 @@
 // Notices native code that works or reads the clock without a callback that the scheduler could see.
 
 import type { WallClock } from '../wallClock.ts';
-import { wrapMethod } from '../wrapMethod.ts';
+import { wrapMethod } from '../proxyMethod.ts';
 
 /** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
 export function watchNativeWork(wallClock: WallClock): () => void {

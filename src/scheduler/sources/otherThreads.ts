@@ -4,7 +4,7 @@ import { getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worke
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import { realMs } from '../virtualTime.ts';
-import { type Original, wrapMethod } from '../wrapMethod.ts';
+import { type Original, wrapMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 /** What a scheduled thread passes to the processes and workers that it starts. */

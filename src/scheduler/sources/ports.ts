@@ -4,7 +4,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { isMainThread, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation, Operations } from '../operations.ts';
-import { wrapMethod } from '../wrapMethod.ts';
+import { wrapMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 export class Ports {

@@ -6,7 +6,7 @@ import { Server } from 'node:net';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
 import type { Site, Sites } from '../sites.ts';
-import { wrapMethod } from '../wrapMethod.ts';
+import { wrapMethod } from '../proxyMethod.ts';
 import { findResourceType, needsRealTime, type ResourceType } from './resourceTypes.ts';
 
 export interface Resource {

@@ -2,7 +2,7 @@
 
 import type { Internals, Methods } from '../internals.ts';
 import type { Operation, Operations } from '../operations.ts';
-import { findOwner, wrapMethod } from '../wrapMethod.ts';
+import { findOwner, wrapMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 interface Address {

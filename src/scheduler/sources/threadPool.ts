@@ -7,7 +7,7 @@ import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
-import { findOwner, wrapMethod } from '../wrapMethod.ts';
+import { findOwner, wrapMethod } from '../proxyMethod.ts';
 import type { Resource, Resources } from './resources.ts';
 
 // Captured at startup, because the program may replace them.

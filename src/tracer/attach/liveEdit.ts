@@ -3,7 +3,7 @@
 import type { Debugger, Session } from 'node:inspector';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { applyEdits } from '../../model/edits.ts';
+import { applyEdits } from '../../model/source/edits.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { isUserFile } from '../loading/sourceFiles.ts';
 import { type FunctionEdits, splitByFunction } from './functionEdits.ts';

@@ -2,12 +2,12 @@
 
 import { performance } from 'node:perf_hooks';
 import { isMainThread, threadId } from 'node:worker_threads';
-import type { DebugQueries } from '../../model/debugging.ts';
-import type { LaunchContract } from '../../model/launch.ts';
+import type { DebugQueries } from '../../model/contract/debugging.ts';
+import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { Loading } from '../loading/installLoading.ts';
-import type { Probes } from '../probes.ts';
+import type { Probes } from '../probes/probes.ts';
 import type { Recorder } from '../recorder.ts';
-import type { StallDetector } from '../stallDetector.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { DebuggedTasks } from './debuggedTasks.ts';
 import { createDebugProbes } from './debugProbes.ts';
 import { watchMessages } from './lastMessage.ts';

@@ -1,6 +1,6 @@
 // The probes of code that was instrumented for a debugger, which runs them by assignments instead of calls (see `debugSyntax`).
 
-import type { Probes } from '../probes.ts';
+import type { Probes } from '../probes/probes.ts';
 import type { DebuggedTasks } from './debuggedTasks.ts';
 
 // Captured at startup, because the program may replace them.

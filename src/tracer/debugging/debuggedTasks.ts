@@ -1,8 +1,8 @@
 // Follows the coroutines of code that was instrumented for a debugger, to find out when and how they end.
 
-import { util } from '../nodeUtil.ts';
-import type { Probes } from '../probes.ts';
-import type { PromiseHooks } from '../promiseHooks.ts';
+import { util } from '../patching/nodeUtil.ts';
+import type { Probes } from '../probes/probes.ts';
+import type { PromiseHooks } from '../tasks/promiseHooks.ts';
 import type { Recorder } from '../recorder.ts';
 
 interface Task {

@@ -1,6 +1,6 @@
 // Remembers the last message that the thread received, for breakpoint conditions.
 
-import type { DebugQueries } from '../../model/debugging.ts';
+import type { DebugQueries } from '../../model/contract/debugging.ts';
 import { httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
 import { subscribeToHeaders } from '../messages/httpNames.ts';

@@ -1,7 +1,7 @@
 // Adapts an inline source map to the edits of its file. A debugger sets breakpoints through it, and tsx compiles a file to a single line.
 
-import { type ColumnEdits, editedColumn } from '../../model/columnEdits.ts';
-import type { Edit } from '../../model/edits.ts';
+import { type ColumnEdits, editedColumn } from '../../model/source/columnEdits.ts';
+import type { Edit } from '../../model/source/edits.ts';
 
 const inlineMap = /^(\/\/# sourceMappingURL=data:application\/json[^,\n]*;base64,)([\w+/=]+)(?:\s|\/\/.*(?:\n|$))*$/;
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

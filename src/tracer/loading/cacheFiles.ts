@@ -1,10 +1,10 @@
 // Reads and writes the files of the cache folder. The program executes their contents, so no other user may be able to write them.
 
 import type { Stats } from 'node:fs';
-import { isWritableOnlyBy } from '../../model/fileModes.ts';
-import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { openUntrusted } from '../openUntrusted.ts';
-import { closeSync, renameSync, unlinkSync } from '../originalFs.ts';
+import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
+import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
+import { openUntrusted } from '../recording/openUntrusted.ts';
+import { closeSync, renameSync, unlinkSync } from '../patching/originalFs.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
 export function readCacheFile<T>(file: string, read: (descriptor: number, status: Stats) => T): T {

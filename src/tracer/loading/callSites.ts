@@ -4,10 +4,10 @@
 // `prepareStackTrace` of the program. When the program reads the property, it gets the value that it assigned. When Node
 // reads it, for each stack, it gets a wrapper around that value.
 
-import { runtimeGlobal } from '../../model/launch.ts';
-import { util } from '../nodeUtil.ts';
-import { guarded, type RegisterPatch } from '../patchMethod.ts';
-import { programLimit } from '../stackTraceLimit.ts';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
+import { programLimit } from '../patching/stackTraceLimit.ts';
 import { originalText } from './functionText.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';

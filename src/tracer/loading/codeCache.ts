@@ -4,9 +4,9 @@
 // and the code twice: comparing bytes detects more than a checksum does, in a fraction of the time that JavaScript needs for one.
 
 import { join } from 'node:path';
-import type { CachedBundle } from '../../model/launch.ts';
-import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, openSync, readSync, writeSync } from '../originalFs.ts';
+import type { CachedBundle } from '../../model/contract/launch.ts';
+import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
+import { closeSync, openSync, readSync, writeSync } from '../patching/originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';

@@ -4,9 +4,9 @@
 // The method is patched only when some source may bypass the load hook, because the patch is on the stack of every required module.
 
 import { extname } from 'node:path';
-import { runtimeGlobal } from '../../model/launch.ts';
-import { Module } from '../nodeModules.ts';
-import { type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { ModuleSource } from './prepareSource.ts';
 
 type Handlers = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 // Caches edit lists by file content, so that unchanged files are not parsed again.
 
 import { extname } from 'node:path';
-import type { Instrumentation } from '../../model/edits.ts';
+import type { Instrumentation } from '../../model/source/edits.ts';
 import { ResultCache } from './resultCache.ts';
 
 export type SourceFormat = 'module' | 'commonjs' | 'unambiguous';

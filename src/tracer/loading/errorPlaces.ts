@@ -2,7 +2,7 @@
 
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { readSourceMap, type SourceMapLookup } from './sourceMap.ts';

@@ -1,7 +1,7 @@
 // Patches `Function.prototype.toString`: instrumented functions print their original source, and patches the function that they replace.
 
-import { runtimeGlobal } from '../../model/launch.ts';
-import { replaceFunction } from '../patchMethod.ts';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { replaceFunction } from '../patching/patchMethod.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 import { undoEdits } from './undoEdits.ts';
 

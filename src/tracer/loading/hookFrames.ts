@@ -5,8 +5,8 @@
 //   AsyncResource.runInAsyncScope      in Node 22 always
 //   AsyncResource.runMicrotask
 
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
-import type { EnableHook } from '../programHooks.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import type { EnableHook } from '../patching/programHooks.ts';
 
 interface Frame {
   readonly file: unknown;

@@ -1,6 +1,6 @@
 // Records the comments of a source file that silence rules.
 
-import { findIgnoreComments } from '../../model/ignoreComments.ts';
+import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { readRegularFile } from './sourceMap.ts';
 

@@ -2,10 +2,10 @@
 
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
-import type { ColumnEdits } from '../../model/columnEdits.ts';
-import { Module } from '../nodeModules.ts';
-import { guarded, type RegisterPatch } from '../patchMethod.ts';
-import type { EnableHook } from '../programHooks.ts';
+import type { ColumnEdits } from '../../model/source/columnEdits.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
+import type { EnableHook } from '../patching/programHooks.ts';
 import { findUserScriptName } from './bundles.ts';
 import { installCallSites } from './callSites.ts';
 import { CompileHook } from './compileHook.ts';

@@ -1,12 +1,12 @@
 // Instruments one source file: gets its edits, records its sites, and keeps the original source for stacks and function texts.
 
 import { dirname } from 'node:path';
-import { columnEditsOf } from '../../model/columnEdits.ts';
-import { applyEdits, type Edit, type Instrumentation } from '../../model/edits.ts';
-import { runtimeGlobal } from '../../model/launch.ts';
-import { needsTransform } from '../../model/needsTransform.ts';
-import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
-import { isTypeScriptFile } from '../../model/typeScript.ts';
+import { columnEditsOf } from '../../model/source/columnEdits.ts';
+import { applyEdits, type Edit, type Instrumentation } from '../../model/source/edits.ts';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { needsTransform } from '../../model/source/needsTransform.ts';
+import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
+import { isTypeScriptFile } from '../../model/source/typeScript.ts';
 import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';

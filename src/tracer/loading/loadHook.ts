@@ -3,7 +3,7 @@
 import type { LoadFnOutput, LoadHookContext, LoadHookSync } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/typeScript.ts';
+import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import type { CompileHook } from './compileHook.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
 import { isUserFile, readSource, textOf } from './sourceFiles.ts';

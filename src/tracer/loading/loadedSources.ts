@@ -2,8 +2,8 @@
 
 import { findSourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/columnEdits.ts';
-import { applyEdits, type Edit } from '../../model/edits.ts';
+import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/source/columnEdits.ts';
+import { applyEdits, type Edit } from '../../model/source/edits.ts';
 
 export interface Position {
   /** From 1. */

@@ -1,6 +1,6 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
-import { isJsxFile, type ModuleFormat } from '../../model/typeScript.ts';
+import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import type { SourceFormat } from './editCache.ts';
 import type { InstrumentRequest } from './instrument.ts';
 import { transformTypes } from './transformedTypes.ts';

@@ -6,10 +6,10 @@
 import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type ResolveHookSync } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { isJsxFile, isTypeScriptFile } from '../../model/typeScript.ts';
-import { Module } from '../nodeModules.ts';
-import { realpathSync, statSync } from '../originalFs.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { realpathSync, statSync } from '../patching/originalFs.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import { registerTracerHooks } from './outermostHooks.ts';
 import { loadJsonModule } from './typescript/jsonModules.ts';
 import type { Resolver } from './typescript/tools.ts';

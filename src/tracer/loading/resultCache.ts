@@ -3,7 +3,7 @@
 // The program executes what an entry contains. So an entry counts only if no other user could have written it, and if its checksum matches.
 
 import { join } from 'node:path';
-import { readFileSync, writeFileSync } from '../originalFs.ts';
+import { readFileSync, writeFileSync } from '../patching/originalFs.ts';
 import { newCacheFile, readCacheFile, writeCacheFile } from './cacheFiles.ts';
 import { contentKey } from './contentKey.ts';
 

@@ -1,7 +1,7 @@
 // Disables instrumentation while code coverage is collected.
 
-import { patchMethod, type RegisterPatch } from '../patchMethod.ts';
-import { isStartedWith } from '../startOptions.ts';
+import { patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { isStartedWith } from '../process/startOptions.ts';
 import type { Transform } from './editCache.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 

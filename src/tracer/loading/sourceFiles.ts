@@ -2,7 +2,7 @@
 
 import type { LoadFnOutput } from 'node:module';
 import { sep } from 'node:path';
-import { readFileSync } from '../originalFs.ts';
+import { readFileSync } from '../patching/originalFs.ts';
 
 /** Whether a file is user code if Node.js runs it as a script. Its extension doesn't matter. */
 export function isUserFile(path: string): boolean {

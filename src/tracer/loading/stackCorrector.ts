@@ -1,7 +1,7 @@
 // Corrects the call sites of a stack: maps them to the original source and removes those that exist only because of the tracer.
 
-import { lineStarts } from '../../model/lines.ts';
-import { exceedsProgramLimit } from '../stackTraceLimit.ts';
+import { lineStarts } from '../../model/source/lines.ts';
+import { exceedsProgramLimit } from '../patching/stackTraceLimit.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
 

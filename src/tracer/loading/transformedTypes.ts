@@ -3,8 +3,8 @@
 // If the probes were inserted first, Node would rewrite them too, and the tracer could no longer correct stacks and function texts.
 
 import { stripTypeScriptTypes } from 'node:module';
-import { Module } from '../nodeModules.ts';
-import { guarded } from '../patchMethod.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
 interface CompilingModule {

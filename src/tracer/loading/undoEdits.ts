@@ -1,6 +1,6 @@
 // Restores the original text of a part of the instrumented source.
 
-import { type Edit, textOf } from '../../model/edits.ts';
+import { type Edit, textOf } from '../../model/source/edits.ts';
 
 /**
  * @param text - the text at offset `start` of the instrumented source; its types may have been replaced by spaces

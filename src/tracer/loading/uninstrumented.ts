@@ -1,7 +1,7 @@
 // Notes the user code that runs without probes, so that no report takes the absence of findings for an all-clear.
 
 import { basename, sep } from 'node:path';
-import { Module, vm } from '../nodeModules.ts';
+import { Module, vm } from '../patching/nodeModules.ts';
 import { isUserFile, readSource } from './sourceFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 

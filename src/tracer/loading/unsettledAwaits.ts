@@ -4,11 +4,11 @@
 // prints the warning first, and sets the exit code that Node would set.
 
 import { pathToFileURL } from 'node:url';
-import { runtimeGlobal, unsettledExitCode } from '../../model/launch.ts';
-import { callSyntax, debugSyntax } from '../../model/probeSyntax.ts';
-import { Module } from '../nodeModules.ts';
-import { realpathSync, writeSync } from '../originalFs.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
+import { runtimeGlobal, unsettledExitCode } from '../../model/contract/launch.ts';
+import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { realpathSync, writeSync } from '../patching/originalFs.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import { excerptAt } from './fatalExcerpt.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 import type { ModuleScope } from './moduleScope.ts';

@@ -1,7 +1,7 @@
 // Records where HTTP messages start in a socket's stream, and their names: `GET /item/17`, `200 for GET /item/17`, without query strings.
 
 import { channel } from 'node:diagnostics_channel';
-import { maskUrls } from '../../model/secrets.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
 import { codeOf, type HttpMark, httpMarks } from '../../model/vocabulary.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { ownerOf } from './socketIdentity.ts';

@@ -1,7 +1,7 @@
 // Records the messages that this thread sends and receives on BroadcastChannels.
 
 import type * as workerThreads from 'node:worker_threads';
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
 import type { Ports } from './ports.ts';

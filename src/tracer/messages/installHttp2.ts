@@ -1,8 +1,8 @@
 // Records HTTP/2 streams: requests and responses from Node's diagnostics channels, bodies from the bytes of the stream's handle.
 
 import { codeOf, type HttpMark, httpMarks } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../asyncResources.ts';
-import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import { responseName, subscribe, withoutSecrets } from './httpNames.ts';
 import type { FollowedStreams } from './installStreams.ts';
 import type { MessageRecorder } from './messageRecorder.ts';

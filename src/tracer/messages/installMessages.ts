@@ -1,8 +1,8 @@
 // Installs the recording of messages for all transports: ports, broadcast channels, sockets, pipes and IPC channels.
 
-import type { StdioStream } from '../../model/nodePorts.ts';
-import { childProcess, workerThreads } from '../nodeModules.ts';
-import { guarded } from '../patchMethod.ts';
+import type { StdioStream } from '../../model/wire/nodePorts.ts';
+import { childProcess, workerThreads } from '../patching/nodeModules.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import { installBroadcast } from './installBroadcast.ts';
 import { installDatagrams } from './installDatagrams.ts';
 import { installHttp2 } from './installHttp2.ts';

@@ -1,8 +1,8 @@
 // Records the ports between a worker and its creator: `parentPort`, Node's internal ports, and ports in the worker's transfer list.
 
 import type * as workerThreads from 'node:worker_threads';
-import type { StdioStream } from '../../model/nodePorts.ts';
-import { getSymbolProperty, guarded, type RegisterPatch } from '../patchMethod.ts';
+import type { StdioStream } from '../../model/wire/nodePorts.ts';
+import { getSymbolProperty, guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
 import { asyncIdOf, type Ports } from './ports.ts';

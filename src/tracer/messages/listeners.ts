@@ -2,9 +2,9 @@
 
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { util } from '../nodeUtil.ts';
-import { guarded } from '../patchMethod.ts';
-import { ReturnsItsArgument } from '../promiseStamp.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { guarded } from '../patching/patchMethod.ts';
+import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
 import type { Recorder } from '../recorder.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import { ownerOf } from './socketIdentity.ts';

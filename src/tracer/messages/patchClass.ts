@@ -1,7 +1,7 @@
 // Observes the creation of a class's instances by replacing the class with one that looks identical to the program.
 
-import { guarded, mimicOriginal, type RegisterPatch } from '../patchMethod.ts';
-import { createReplacementClass, hasReplacementClass } from '../replacementClass.ts';
+import { guarded, mimicOriginal, type RegisterPatch } from '../patching/patchMethod.ts';
+import { createReplacementClass, hasReplacementClass } from '../patching/replacementClass.ts';
 
 type Class = abstract new (...args: never[]) => object;
 type OnCreate<Instance> = (instance: Instance, args: readonly unknown[]) => void;

@@ -1,7 +1,7 @@
 // Reports when Node creates a message port, hands it a message, and has closed it. Needs no async hooks.
 
 import { MessagePort } from 'node:worker_threads';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 
 export interface PortListener {
   created(port: object): void;

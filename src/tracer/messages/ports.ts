@@ -1,7 +1,7 @@
 // Maps the message ports of this thread to endpoints, and records received messages and transferred ports.
 
-import { noListener } from '../../model/nodePorts.ts';
-import { processHandles } from '../bindingWithoutWarning.ts';
+import { noListener } from '../../model/wire/nodePorts.ts';
+import { processHandles } from '../patching/bindingWithoutWarning.ts';
 import type { Listeners } from './listeners.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { PortListener } from './portEvents.ts';

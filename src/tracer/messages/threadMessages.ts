@@ -1,6 +1,6 @@
 // Records messages of `postMessageToThread`, which use Node's internal channels between the main thread and each worker.
 
-import { encodePeerThread, nodeInternal } from '../../model/nodePorts.ts';
+import { encodePeerThread, nodeInternal } from '../../model/wire/nodePorts.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
 import { dataProperty } from './transferList.ts';

@@ -1,7 +1,7 @@
 // Finds the ports in a transfer list or in a value, without running code of the program.
 
 import { MessagePort } from 'node:worker_threads';
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 
 const { types } = util;
 

@@ -1,7 +1,7 @@
 // Records the standard streams of a worker that its creator requested. Node sends their data on an internal port.
 
-import { encodeStdio, isStdioStream, nodeInternal, type StdioStream } from '../../model/nodePorts.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { encodeStdio, isStdioStream, nodeInternal, type StdioStream } from '../../model/wire/nodePorts.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import type { Ports } from './ports.ts';
 import { dataProperty } from './transferList.ts';

@@ -2,7 +2,7 @@
 
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty } from '../patchMethod.ts';
+import { getSymbolProperty } from '../patching/patchMethod.ts';
 import type { ObstacleState } from './obstacles.ts';
 
 /** The fields used of `ReadableState` and `WritableState`. */

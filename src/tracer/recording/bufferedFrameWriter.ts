@@ -1,6 +1,6 @@
 // Buffers frames in memory and appends them to the segment file when they are full or old. Works without the native addon.
 
-import { frameHeaderBytes } from '../../model/segment.ts';
+import { frameHeaderBytes } from '../../model/stored/segment.ts';
 import type { ByteWriter } from '../../model/wire/byteWriter.ts';
 import { type FrameWriter, frameBytes, reserveBytes } from './frameWriter.ts';
 import type { SegmentFile } from './segmentFile.ts';

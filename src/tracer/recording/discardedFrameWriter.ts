@@ -1,6 +1,6 @@
 // Counts records without writing them, so that ids and times stay correct during a gap.
 
-import { frameHeaderBytes } from '../../model/segment.ts';
+import { frameHeaderBytes } from '../../model/stored/segment.ts';
 import type { ByteWriter } from '../../model/wire/byteWriter.ts';
 import { type FrameWriter, frameBytes, reserveBytes } from './frameWriter.ts';
 

@@ -1,10 +1,10 @@
 // Finds out whether a folder still belongs to a run: a daemon can outlive its run, and a later run with the same `--out` has the same path.
 
 import { join } from 'node:path';
-import { manifestFileName } from '../../model/launch.ts';
-import { preserveStatValues } from '../fstatUnobserved.ts';
-import { openUntrusted } from '../openUntrusted.ts';
-import { closeSync, readFileSync } from '../originalFs.ts';
+import { manifestFileName } from '../../model/contract/launch.ts';
+import { preserveStatValues } from '../patching/fstatUnobserved.ts';
+import { openUntrusted } from './openUntrusted.ts';
+import { closeSync, readFileSync } from '../patching/originalFs.ts';
 
 /** Returns false if there is no manifest: a later run creates its folder before the manifest. Never throws. */
 export function isRunFolder(folder: string, runId: string): boolean {

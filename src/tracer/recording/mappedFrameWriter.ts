@@ -6,7 +6,7 @@
 // The next window starts at the page in which the last frame ended. Its disk space is allocated before it is mapped, because a store
 // into a page without disk space would kill the program (SIGBUS).
 
-import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/segment.ts';
+import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import type { ByteWriter } from '../../model/wire/byteWriter.ts';
 import { type FileWindow, maxWindowBytes } from './fileWindow.ts';
 import { type FrameWriter, frameBytes, reserveBytes } from './frameWriter.ts';

@@ -2,8 +2,8 @@
 // rights (userChange.ts), who could put a hard link or a file of their own under the name of a segment.
 
 import { constants } from 'node:fs';
-import { fstatUnobserved } from '../fstatUnobserved.ts';
-import { closeSync, openSync, unlinkSync } from '../originalFs.ts';
+import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
+import { closeSync, openSync, unlinkSync } from '../patching/originalFs.ts';
 
 const { O_CREAT, O_EXCL, O_NOFOLLOW, O_RDWR } = constants;
 const lastStandardDescriptor = 2;

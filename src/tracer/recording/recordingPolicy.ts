@@ -2,10 +2,10 @@
 
 import { readdirSync, statSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/launch.ts';
-import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/segmentLimits.ts';
+import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
+import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
-import { preserveStatValues } from '../fstatUnobserved.ts';
+import { preserveStatValues } from '../patching/fstatUnobserved.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
 const file = { list: readdirSync, stat: statSync, remove: unlinkSync };

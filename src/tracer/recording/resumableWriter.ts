@@ -2,7 +2,7 @@
 
 import type { Checkpoint, Site } from '../../model/wire/records.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
-import { requireStack } from '../stackOverflow.ts';
+import { requireStack } from '../patching/stackOverflow.ts';
 
 interface OpenEndpoint {
   readonly transport: number;

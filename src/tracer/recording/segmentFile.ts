@@ -2,8 +2,8 @@
 
 import { ftruncateSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { segmentHeader, segmentHeaderBytes } from '../../model/segment.ts';
-import { fstatUnobserved } from '../fstatUnobserved.ts';
+import { segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
+import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
 import { isRunFolder } from './isRunFolder.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 

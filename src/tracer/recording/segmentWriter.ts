@@ -1,9 +1,9 @@
 // Writes one thread's records to its segment files: chooses how to write them, starts and ends gaps, and rotates the file.
 
 import { join } from 'node:path';
-import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/launch.ts';
+import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/contract/launch.ts';
 import { codeOf, type GapReason, gapReasons } from '../../model/vocabulary.ts';
-import { requireStack } from '../stackOverflow.ts';
+import { requireStack } from '../patching/stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';
 import { FileWindow } from './fileWindow.ts';

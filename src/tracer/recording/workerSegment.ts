@@ -2,8 +2,8 @@
 
 import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { segmentFileName } from '../../model/launch.ts';
-import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/segment.ts';
+import { segmentFileName } from '../../model/contract/launch.ts';
+import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/stored/segment.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
 import { frameBytes } from './frameWriter.ts';
 import { type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';

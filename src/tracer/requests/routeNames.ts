@@ -1,6 +1,6 @@
 // Names for the lanes of requests: few, and without ids, tokens or query strings.
 
-import { maskUrls } from '../../model/secrets.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
 
 const maxNames = 100;
 const maxSegments = 6;

@@ -1,7 +1,7 @@
 // Finds the id of the distributed trace that a request belongs to. No other part of a header is recorded.
 
 import type { IncomingMessage } from 'node:http';
-import { isTraceId } from '../../model/traceId.ts';
+import { isTraceId } from '../../model/contract/traceId.ts';
 import { dataProperty } from '../messages/transferList.ts';
 
 /** W3C Trace Context, section 3.2. Only later versions than 00 may have further fields. */

@@ -3,7 +3,7 @@
 import { contextSteps } from '../../model/kinds/accessKinds.ts';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { currentAsyncId, storeOf } from '../asyncResources.ts';
+import { currentAsyncId, storeOf } from '../tasks/asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
 import { evaluate, isObject, nameValue, type Operand, peek } from './operands.ts';
 import { RecentValues } from './recentValues.ts';

@@ -1,6 +1,6 @@
 // Evaluates the operands of probes without running code of the program, and names values without keeping them alive.
 
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 
 /** A value, followed by the operands of the keys that lead from it to the result. */
 export type Operand = readonly unknown[];

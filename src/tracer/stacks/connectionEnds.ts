@@ -4,7 +4,7 @@ import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import { getSymbolProperty } from '../patchMethod.ts';
+import { getSymbolProperty } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { HandleOrigins } from './handleOrigins.ts';
 import type { UserStacks } from './userStacks.ts';

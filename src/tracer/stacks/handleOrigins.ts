@@ -1,6 +1,6 @@
 // Finds the user code that creates each handle and timer.
 
-import type { AsyncResources } from '../asyncResources.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';

@@ -1,7 +1,7 @@
 // Corrects a sample that V8 delayed until after a long native call, so that it shows the next call of a JavaScript function.
 
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
-import { readFileSync } from '../originalFs.ts';
+import { readFileSync } from '../patching/originalFs.ts';
 
 export interface SampledPlace extends ErrorPlace {
   readonly callee: string;

@@ -4,9 +4,9 @@ import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
-import { guarded, type RegisterPatch, wrapMethod } from '../patchMethod.ts';
+import { guarded, type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
-import { withRaisedStackTraceLimit } from '../stackTraceLimit.ts';
+import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
 
 const firstAnswer: number = codeOf(observationKinds, 'firstAnswer');

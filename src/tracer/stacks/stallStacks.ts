@@ -3,13 +3,13 @@
 import { dirname, join, sep } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import type { LaunchContract } from '../../model/launch.ts';
-import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/stackSamples.ts';
+import type { LaunchContract } from '../../model/contract/launch.ts';
+import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { guarded } from '../patchMethod.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
-import type { StallListener } from '../stallDetector.ts';
+import type { StallListener } from '../eventLoop/stallDetector.ts';
 import { correctLateSample, type SampledPlace } from './lateSample.ts';
 import type { UserStacks } from './userStacks.ts';
 

@@ -1,6 +1,6 @@
 // Finds the user code that is on the stack, at a limited cost.
 
-import { ErrorSites } from '../failureMarks.ts';
+import { ErrorSites } from '../marks/failureMarks.ts';
 import type { ErrorPlaces } from '../loading/errorPlaces.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import type { Recorder } from '../recorder.ts';

@@ -1,6 +1,6 @@
 // Records which promises are combined by Promise.all, allSettled, any and race. Called by the probes around these calls.
 
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 import type { Recorder } from '../recorder.ts';
 
 const { types } = util;

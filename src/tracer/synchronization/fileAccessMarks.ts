@@ -4,9 +4,9 @@
 
 import { readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import { maskUrls } from '../../model/secrets.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import { guarded } from '../patchMethod.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 
 // Captured at startup, because the program may replace them.

@@ -1,6 +1,6 @@
 // Finds the SharedArrayBuffers in a value that is about to be cloned, without running code of the program.
 
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 
 const { types } = util;
 

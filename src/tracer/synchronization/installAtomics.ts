@@ -5,8 +5,8 @@
 
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
-import { util } from '../nodeUtil.ts';
-import { guarded, type RegisterPatch, replaceFunction } from '../patchMethod.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
 import { findSharedLocation, type SharedLocation } from './sharedLocation.ts';

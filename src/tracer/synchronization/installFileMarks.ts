@@ -1,10 +1,10 @@
 // Patches Node's internal `fs` binding, which all APIs for files use, to record reads and writes of files.
 
 import { accessSync, constants, existsSync } from 'node:fs';
-import type { AsyncResources } from '../asyncResources.ts';
-import { bindingWithoutWarning } from '../bindingWithoutWarning.ts';
-import { type Observer, observeCalls } from '../observedCalls.ts';
-import { guarded, type RegisterPatch } from '../patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
+import { type Observer, observeCalls } from '../patching/observedCalls.ts';
+import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import { FileAccessMarks } from './fileAccessMarks.ts';
 

@@ -1,10 +1,10 @@
 // Records a mark for each change reported by `fs.watch` and `fs.watchFile`. What caused the change is not known.
 
 import { resolve, sep } from 'node:path';
-import { tracesFolderName } from '../../model/launch.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../asyncResources.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 
 const watched = codeOf(markKinds, 'fs.watch');

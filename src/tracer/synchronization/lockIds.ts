@@ -1,6 +1,6 @@
 // Numbers the locks of a thread, without running getters or proxy traps and without keeping locks alive.
 
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 
 /** A value, followed by a path for each key: `accounts[from.id]` is `[accounts, [from, ['id']]]`. */
 export type Path = readonly unknown[];

@@ -2,8 +2,8 @@
 
 import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { util } from '../nodeUtil.ts';
-import { PromiseStamp } from '../promiseStamp.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { PromiseStamp } from '../tasks/promiseStamp.ts';
 import type { Recorder } from '../recorder.ts';
 import { LockIds, type Path } from './lockIds.ts';
 

@@ -5,7 +5,7 @@
 
 import type * as workerThreads from 'node:worker_threads';
 import { patchClass } from '../messages/patchClass.ts';
-import { guarded, type RegisterPatch } from '../patchMethod.ts';
+import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import { findSharedBuffers } from './findSharedBuffers.ts';
 

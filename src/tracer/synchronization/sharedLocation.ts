@@ -1,6 +1,6 @@
 // Determines the location in shared memory that a call of Atomics refers to, without running code of the program.
 
-import { util } from '../nodeUtil.ts';
+import { util } from '../patching/nodeUtil.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
 
 const { types } = util;

@@ -1,6 +1,6 @@
 // Follows the tests of Jest 29 and 30 through the globals of jest-circus, its default test runner.
 
-import { getSymbolProperty, guarded } from '../patchMethod.ts';
+import { getSymbolProperty, guarded } from '../patching/patchMethod.ts';
 import { observeProperty } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 

@@ -3,7 +3,7 @@
 import type { EventEmitter } from 'node:events';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
 import type { Loading } from '../loading/installLoading.ts';
-import { guarded } from '../patchMethod.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import { exportsOf, observeMethod } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 

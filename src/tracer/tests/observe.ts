@@ -1,8 +1,8 @@
 // Observes the internals of a test runner without changing what it does.
 
 import { fileURLToPath } from 'node:url';
-import { Module } from '../nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../patchMethod.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 
 /** Does nothing if the property is already observed. */
 export function observeProperty<Owner extends object, Key extends keyof Owner>(

@@ -1,12 +1,12 @@
 // Records the start and the end of tests as activities.
 
-import { maskUrls } from '../../model/secrets.ts';
+import { maskUrls } from '../../model/texts/secrets.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
-import { ErrorSites } from '../failureMarks.ts';
+import { ErrorSites } from '../marks/failureMarks.ts';
 import { isInPackage } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
-import { util } from '../nodeUtil.ts';
-import { guarded } from '../patchMethod.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 
 const maxMessageLength = 200;

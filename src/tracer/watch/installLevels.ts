@@ -1,15 +1,15 @@
 // Connects the parts of a thread that can change its level.
 
-import type { LevelOption } from '../../model/levels.ts';
+import type { LevelOption } from '../../model/contract/levels.ts';
 import { codeOf, siteKinds } from '../../model/vocabulary.ts';
 import type { Site } from '../../model/wire/records.ts';
-import type { RecordedResources } from '../asyncResources.ts';
-import type { WatchProbes } from '../levelProbes.ts';
-import { installPromiseHooks } from '../promiseHooks.ts';
-import type { Promises } from '../promises.ts';
+import type { RecordedResources } from '../tasks/asyncResources.ts';
+import type { WatchProbes } from '../probes/levelProbes.ts';
+import { installPromiseHooks } from '../tasks/promiseHooks.ts';
+import type { Promises } from '../tasks/promises.ts';
 import type { Recorder } from '../recorder.ts';
 import type { TurnCounter } from '../recording/mapping.ts';
-import type { StallDetector } from '../stallDetector.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { AwaitedCalls } from './awaitedCalls.ts';
 import { Journal } from './journal.ts';
 import { LevelPolicy } from './levelPolicy.ts';

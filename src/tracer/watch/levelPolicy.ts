@@ -1,6 +1,6 @@
 // Decides at which level a thread records: `full` until that is expensive, and a closer look on demand or within a budget.
 
-import type { LevelOption, LookReason } from '../../model/levels.ts';
+import type { LevelOption, LookReason } from '../../model/contract/levels.ts';
 
 /** `full`: the thread has never been at `watch`. A reason: it takes a closer look. */
 export type Detail = 'full' | 'watch' | LookReason;

@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type LookReason, lookFileName, lookReasons } from '../../model/levels.ts';
-import { preserveStatValues } from '../fstatUnobserved.ts';
-import { guarded } from '../patchMethod.ts';
+import { type LookReason, lookFileName, lookReasons } from '../../model/contract/levels.ts';
+import { preserveStatValues } from '../patching/fstatUnobserved.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Journal } from './journal.ts';
 import type { Detail, LevelPolicy } from './levelPolicy.ts';

@@ -1,8 +1,8 @@
 // The probes of level `watch`, which add to the journal.
 
-import type { WatchProbes } from '../levelProbes.ts';
-import { util } from '../nodeUtil.ts';
-import { rootTask } from '../probes.ts';
+import type { WatchProbes } from '../probes/levelProbes.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { rootTask } from '../probes/probes.ts';
 import type { Recorder } from '../recorder.ts';
 import { siteShift } from './entries.ts';
 import { entryKinds } from './entryWriter.ts';

@@ -1,7 +1,7 @@
 // Inserts the probes that record the uses of locks, and obstacles.
 
 import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
-import { withoutStop } from '../../model/probeSyntax.ts';
+import { withoutStop } from '../../model/source/probeSyntax.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';

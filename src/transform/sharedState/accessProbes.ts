@@ -4,8 +4,8 @@
 //   var t=N(site);                                              t&&W(site,[kind,firstSite,t,value,scope,[a],["total"]])
 
 import { accessKinds } from '../../model/kinds/accessKinds.ts';
-import { runtimeGlobal as G } from '../../model/launch.ts';
-import { debugProbe } from '../../model/probeSyntax.ts';
+import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { debugProbe } from '../../model/source/probeSyntax.ts';
 import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';

@@ -1,7 +1,7 @@
 // Probes that are statements of their own. The program's expressions stay as they are, and so do the error messages that quote them.
 
-import { runtimeGlobal as G } from '../../model/launch.ts';
-import { withoutStop } from '../../model/probeSyntax.ts';
+import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { withoutStop } from '../../model/source/probeSyntax.ts';
 import type { EditList } from '../editList.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { closest, type Path } from './paths.ts';

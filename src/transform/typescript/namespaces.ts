@@ -5,7 +5,7 @@
 //
 // Exported variables exist only as properties of the namespace object: {@link findMemberPrefixes} finds the references to them.
 
-import { runtimeGlobal as G } from '../../model/launch.ts';
+import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { declaredNames, isInstantiated, namespacePath } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { is, isErased, type Node, type NodeOf, unwrap } from '../syntax.ts';

@@ -3,11 +3,11 @@
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { momentOfEvent } from '../../analysis/causes/step.ts';
 import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/requests/unanswered.ts';
-import { waitLength } from '../../analysis/selfTime.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { SpanIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Causes } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { displayName } from '../../text/displayName.ts';

@@ -1,12 +1,12 @@
 // Counts the events of each thread that are before an event, after it, or have no order with it.
 
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
-import type { ClockIndex } from '../../analysis/clocks.ts';
+import type { ClockIndex } from '../../analysis/clocks/clocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { eventAt, threadOfEvent } from '../../model/threadEvents.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';

@@ -2,14 +2,14 @@
 
 import type { Moment, Step } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
-import { unheldTime } from '../../analysis/heldTime.ts';
+import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isAccept } from '../../analysis/path/arrivals.ts';
 import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import type { EventIndex, SliceIndex } from '../../model/indexes.ts';
+import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { CauseStep } from '../../protocol/causes.ts';
 import { displayName } from '../../text/displayName.ts';

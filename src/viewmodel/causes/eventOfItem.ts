@@ -3,10 +3,10 @@
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import type { EventIndex, SliceIndex, ThreadIndex } from '../../model/indexes.ts';
-import { firstSliceAfter, lastSliceBy } from '../../model/taskHistory.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';

@@ -3,7 +3,7 @@
 import type { Moment } from '../../analysis/causes/step.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { LanePoint, ThreadLanes } from '../../protocol/causes.ts';
 
 export function lanePoint(trace: Trace, { thread, atNs }: Moment): LanePoint {

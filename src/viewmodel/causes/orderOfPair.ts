@@ -2,7 +2,7 @@
 
 import { type Connection, findConnection } from '../../analysis/causes/findConnection.ts';
 import { eventStep, momentOfEvent } from '../../analysis/causes/step.ts';
-import { happensBefore } from '../../analysis/clocks.ts';
+import { happensBefore } from '../../analysis/clocks/clocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { PairOrder } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';

@@ -3,12 +3,12 @@
 import { eventStep, momentOfEvent, resumeStep, type Step } from '../../analysis/causes/step.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { shortLocation } from '../../model/sourceLocation.ts';
-import { lastSliceBy, waitsOf } from '../../model/taskHistory.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
-import type { Thread, Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { lastSliceBy, waitsOf } from '../../model/trace/taskHistory.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Thread, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { eventKinds } from '../../model/vocabulary.ts';

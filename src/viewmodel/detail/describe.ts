@@ -1,11 +1,11 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
-import { clockOf } from '../../analysis/clocks.ts';
+import { clockOf } from '../../analysis/clocks/clocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { eventOfItem } from '../causes/eventOfItem.ts';

@@ -1,8 +1,8 @@
 // Describes a wait for several promises: "for the last of fetchPage #3, fetchPage #4 and a promise, which was fetchPage #4".
 
-import { wakerOf } from '../../analysis/waits.ts';
+import { wakerOf } from '../../analysis/causes/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { type AggregateMode, aggregateModes } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount } from '../../text/format.ts';

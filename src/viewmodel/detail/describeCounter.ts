@@ -3,9 +3,9 @@
 import { type CounterLayer, type CounterTrack, formatCounter, isInHole } from '../../layout/counters/counterTracks.ts';
 import type { Range } from '../../layout/counters/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
-import { isPoolWork } from '../../model/poolWork.ts';
-import { slicesOf, taskEnd } from '../../model/taskHistory.ts';
+import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { isPoolWork } from '../../model/trace/poolWork.ts';
+import { slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';

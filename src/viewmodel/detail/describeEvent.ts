@@ -1,8 +1,8 @@
 // Describes an event, such as a mark, a send or a spawn.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex } from '../../model/indexes.ts';
-import { sequenceOfEvent, threadOfEvent } from '../../model/threadEvents.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

@@ -1,11 +1,11 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
-import { recordedTime } from '../../analysis/recordedTime.ts';
+import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { busyTimeOf } from '../../layout/threads/busyTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';

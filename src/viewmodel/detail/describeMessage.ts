@@ -1,9 +1,9 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex, MessageIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';

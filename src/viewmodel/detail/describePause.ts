@@ -1,8 +1,8 @@
 // Describes a stop in the debugger, the only duration that is given by the clock.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { TaskIndex, ThreadIndex } from '../../model/indexes.ts';
-import { stoodStillNs } from '../../model/standstills.ts';
+import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { stoodStillNs } from '../../model/trace/standstills.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

@@ -1,11 +1,11 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { unheldTime } from '../../analysis/heldTime.ts';
+import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { SpanIndex } from '../../model/indexes.ts';
-import { throttledCallNs, throttledName } from '../../model/levels.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { throttledCallNs, throttledName } from '../../model/contract/levels.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';

@@ -1,12 +1,12 @@
 // Describes a task, a slice or a wait.
 
-import { unheldTime } from '../../analysis/heldTime.ts';
+import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { waitBefore } from '../../analysis/path/blocks.ts';
-import { readyLength, waitLength } from '../../analysis/selfTime.ts';
+import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
-import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/indexes.ts';
-import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/taskHistory.ts';
+import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { openWaitOf, slicesOf, taskEnd, waitsOf } from '../../model/trace/taskHistory.ts';
 import { outcomes, waitReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';

@@ -1,8 +1,8 @@
 // The details of a selected item without its vector clock.
 
-import type { EventIndex, MessageIndex, SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { EventIndex, MessageIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 
 export interface Description {

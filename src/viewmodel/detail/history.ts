@@ -1,13 +1,13 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
-import { readyLength, waitLength } from '../../analysis/selfTime.ts';
-import { type CauseHop, findWaitCauses } from '../../analysis/waits.ts';
+import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
+import { type CauseHop, findWaitCauses } from '../../analysis/causes/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
-import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/indexes.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
-import { historyOf } from '../../model/taskHistory.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import { historyOf } from '../../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type EventKind, eventKinds, outcomes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';

@@ -2,7 +2,7 @@
 
 import { type CounterTrack, formatCounter } from '../../layout/counters/counterTracks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';

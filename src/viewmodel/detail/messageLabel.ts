@@ -2,8 +2,8 @@
 
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { MessageIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { MessageIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';

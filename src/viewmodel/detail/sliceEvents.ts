@@ -1,9 +1,9 @@
 // Finds the events and messages of a slice or a task with a binary search in its thread.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { MessageIndex, SliceIndex, TaskIndex } from '../../model/indexes.ts';
-import { slicesOf } from '../../model/taskHistory.ts';
-import { countEventsBefore, eventAt } from '../../model/threadEvents.ts';
+import type { MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { slicesOf } from '../../model/trace/taskHistory.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import { codeOf, eventKinds } from '../../model/vocabulary.ts';
 
 export interface SliceEvents {

@@ -1,12 +1,12 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
-import { waitLength } from '../../analysis/selfTime.ts';
-import { findWaitCauses, wakerOf } from '../../analysis/waits.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
+import { findWaitCauses, wakerOf } from '../../analysis/causes/waits.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
-import { aggregateOfWait } from '../../model/taskHistory.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration } from '../../text/format.ts';

@@ -1,9 +1,9 @@
 // Says in the details of a wait what shortening it would gain.
 
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
-import type { WaitIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

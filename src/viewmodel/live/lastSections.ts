@@ -1,6 +1,6 @@
 // The end of a run: the frames from which a live trace can start without the earlier ones.
 
-import type { Frame } from '../../model/segment.ts';
+import type { Frame } from '../../model/stored/segment.ts';
 import { absoluteTimeOf } from '../../model/wire/absoluteTime.ts';
 import { op } from '../../model/wire/opcodes.ts';
 

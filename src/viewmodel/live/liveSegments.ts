@@ -1,9 +1,9 @@
 // The segments of a run in progress. Holds their frames back until the next snapshot, because replaying them invalidates the last one.
 
-import type { RecordedRun } from '../../model/recordedRun.ts';
-import type { Frame } from '../../model/segment.ts';
-import type { SegmentReplay } from '../../replay/segmentReplay.ts';
-import type { ThreadReplay } from '../../replay/threadReplay.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import type { Frame } from '../../model/stored/segment.ts';
+import type { SegmentReplay } from '../../replay/thread/segmentReplay.ts';
+import type { ThreadReplay } from '../../replay/thread/threadReplay.ts';
 import type { TraceBuilder } from '../../replay/traceBuilder.ts';
 
 /** Contains the header of a thread, and the checkpoint with which a later file of the thread starts. */

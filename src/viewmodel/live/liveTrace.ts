@@ -1,12 +1,12 @@
 // A live trace: the snapshots of a trace whose frames are still being written.
 
-import type { Present, RunManifest } from '../../model/launch.ts';
-import type { RecordedRun } from '../../model/recordedRun.ts';
-import type { Frame } from '../../model/segment.ts';
+import type { Present, RunManifest } from '../../model/contract/launch.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import type { Frame } from '../../model/stored/segment.ts';
 import { createCostEstimate } from '../../protocol/analysisPause.ts';
 import { forwardSource } from '../../protocol/forward.ts';
 import type { LiveSource, TraceChange } from '../../protocol/liveSource.ts';
-import { latestTime } from '../../replay/assembleMetadata.ts';
+import { latestTime } from '../../replay/assemble/assembleMetadata.ts';
 import { countEvents } from '../../replay/rows/eventRows.ts';
 import { TraceBuilder } from '../../replay/traceBuilder.ts';
 import { createTimelineSource } from '../createTimelineSource.ts';

@@ -1,6 +1,6 @@
 // The words for what code did during a step of the program or of its critical path.
 
-import type { SourceLocation } from '../../model/sourceLocation.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { displayName } from '../../text/displayName.ts';
 import { t, translatable } from '../../text/translate.ts';

@@ -1,8 +1,8 @@
 // Counts the tests and requests of a run.
 
-import { recordedTime } from '../../analysis/recordedTime.ts';
+import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';

@@ -1,13 +1,13 @@
 // Computes the story of a run once, and that of any time range from it.
 
-import type { Finding } from '../../analysis/finding.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { runDuration, type TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { formatInstant } from '../../text/format.ts';

@@ -1,10 +1,10 @@
 // Sorts the messages of a trace by their sender and receiver.
 
-import { sortTimes } from '../../analysis/orderByTime.ts';
-import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/indexes.ts';
+import { sortTimes } from '../../analysis/time/orderByTime.ts';
+import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import { t } from '../../text/translate.ts';
 

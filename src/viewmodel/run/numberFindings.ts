@@ -1,12 +1,12 @@
 // Numbers the findings of a run and places their flags.
 
-import { timeOfEvidence } from '../../analysis/evidenceTime.ts';
-import type { Evidence, Finding } from '../../analysis/finding.ts';
+import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
+import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { Column, LaneIndex, ThreadIndex } from '../../model/indexes.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { Column, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';

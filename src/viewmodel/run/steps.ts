@@ -1,8 +1,8 @@
 // Sums up consecutive steps: by action, and into the segments of a band.
 
-import { countBefore } from '../../model/binarySearch.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Action, ActionTotal, BandSegment, StoryItem } from '../../protocol/runStory.ts';
 

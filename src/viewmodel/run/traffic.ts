@@ -2,10 +2,10 @@
 
 import { familyKey, familyName, inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
-import { countBefore } from '../../model/binarySearch.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Traffic, TrafficLink } from '../../protocol/runStory.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

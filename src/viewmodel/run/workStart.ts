@@ -1,6 +1,6 @@
 // Where the program's own work begins, after Node.js has started and loaded the modules.
 
-import type { Trace } from '../../model/trace.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 

@@ -1,13 +1,13 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
-import { waitLength } from '../../analysis/selfTime.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
-import type { EventIndex, TaskIndex } from '../../model/indexes.ts';
-import { IntegerColumn } from '../../model/integerColumn.ts';
-import { taskEnd } from '../../model/taskHistory.ts';
+import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Selection } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
 import { matchLanes, matchNames, matchSources } from './matchNames.ts';

@@ -3,7 +3,7 @@
 import { threadName } from '../../analysis/threadNames.ts';
 import { spanName } from '../../layout/spanName.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';

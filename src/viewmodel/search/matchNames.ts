@@ -1,8 +1,8 @@
 // Matches the strings, lanes and source locations of a trace against a query.
 
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
-import type { Lane, Trace } from '../../model/trace.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { Lane, Trace } from '../../model/trace/trace.ts';
 import { displayName } from '../../text/displayName.ts';
 import type { Query } from './parseQuery.ts';
 

@@ -3,9 +3,9 @@
 import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask, rowOfThread } from '../../layout/rows.ts';
 import { Highlights } from '../../layout/tiles/highlights.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex, LaneIndex, SliceIndex } from '../../model/indexes.ts';
-import { taskEnd } from '../../model/taskHistory.ts';
-import { threadOfEvent } from '../../model/threadEvents.ts';
+import type { EventIndex, LaneIndex, SliceIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { rowAnchorOf, timeOf } from '../locate.ts';

@@ -3,7 +3,7 @@
 import type { RowLayout } from '../../layout/rows.ts';
 import type { Highlights } from '../../layout/tiles/highlights.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { SearchResult } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';
 import { findMatches, type MatchList } from './findMatches.ts';

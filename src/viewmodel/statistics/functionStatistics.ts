@@ -1,8 +1,8 @@
 // The calls, running time and waiting time of each function in a scope.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, TaskIndex } from '../../model/indexes.ts';
-import { taskEnd } from '../../model/taskHistory.ts';
+import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Statistics } from '../../protocol/statistics.ts';
 import { laneTimes } from './laneTimes.ts';
 import { functionKey, lanePhrase, sumOf } from './rankings.ts';

@@ -2,7 +2,7 @@
 
 import { hasFailed } from '../../layout/activityRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/indexes.ts';
+import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
 import type { Figure, LaneSummary } from '../../protocol/statistics.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';

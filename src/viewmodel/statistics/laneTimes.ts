@@ -3,8 +3,8 @@
 import { lifeOf } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { endOf } from '../../layout/tracks/track.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex, SourceIndex, WaitIndex } from '../../model/indexes.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex, SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { visitOverlapping } from './visitOverlapping.ts';
 

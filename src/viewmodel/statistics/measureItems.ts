@@ -2,7 +2,7 @@
 
 import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex } from '../../model/indexes.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Figure, LaneSummary, Ranking } from '../../protocol/statistics.ts';
 import { formatCount, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

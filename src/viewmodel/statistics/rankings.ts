@@ -3,8 +3,8 @@
 import { threadName } from '../../analysis/threadNames.ts';
 import { grayHue } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { LaneIndex, SourceIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { LaneIndex, SourceIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Phrase } from '../../protocol/selection.ts';
 import type { Ranking } from '../../protocol/statistics.ts';
 import { displayName } from '../../text/displayName.ts';

@@ -3,9 +3,9 @@
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
-import type { LaneIndex, ThreadIndex } from '../../model/indexes.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Area } from '../../protocol/statistics.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

@@ -1,10 +1,10 @@
 // How long each async function and each await in the source took.
 
-import { selfTimes, waitLength } from '../../analysis/selfTime.ts';
+import { selfTimes, waitLength } from '../../analysis/time/selfTime.ts';
 import { isWatchedBetween } from '../../analysis/watchedTime.ts';
-import type { SourceIndex, TaskIndex } from '../../model/indexes.ts';
-import { sourceLocation } from '../../model/sourceLocation.ts';
-import type { Trace } from '../../model/trace.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import type { Percentiles, SiteTiming } from '../../protocol/siteTiming.ts';
 import { percentiles } from './distribution.ts';

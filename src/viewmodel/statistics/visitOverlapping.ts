@@ -1,7 +1,7 @@
 // Visits the rows of a table that overlap a time range. Neighboring rows have similar times, so most chunks of rows can be skipped.
 
 import { endOf, type Intervals } from '../../layout/tracks/track.ts';
-import type { TimeRange } from '../../model/excerpt.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 const chunkRows = 256;

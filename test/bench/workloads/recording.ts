@@ -2,7 +2,7 @@
 
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { defaultLimits, manifestFileName, parseSegmentFileName } from '../../../src/model/launch.ts';
+import { defaultLimits, manifestFileName, parseSegmentFileName } from '../../../src/model/contract/launch.ts';
 import { Clock } from '../../../src/tracer/clock.ts';
 import { Recorder } from '../../../src/tracer/recorder.ts';
 import { loadMapping } from '../../../src/tracer/recording/mapping.ts';

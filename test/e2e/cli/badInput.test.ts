@@ -5,8 +5,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/container.ts';
-import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/encodeContainer.ts';
+import { chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
+import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/stored/encodeContainer.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { byEffort, isThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';

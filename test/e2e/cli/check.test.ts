@@ -3,8 +3,8 @@
 import { copyFileSync, mkdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { CheckReport, ReportedFinding } from '../../../src/cli/checkReport.ts';
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { makeFolder, type ProcessResult, runCli } from '../../unit/cli/commandLine.ts';
 import { record as recordHere } from '../support/record.ts';
 

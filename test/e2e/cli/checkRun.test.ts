@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { checkRun } from '../../../src/cli/checkRun.ts';
-import { replayRun } from '../../../src/host/loadTrace.ts';
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { checkRun } from '../../../src/cli/check/checkRun.ts';
+import { replayRun } from '../../../src/host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 const program = `process.on('unhandledRejection', () => {});

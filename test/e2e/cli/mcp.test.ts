@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { isRunning } from '../../../src/host/writers.ts';
+import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
 import { byEffort, isThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, startCli, traces } from '../../unit/cli/commandLine.ts';

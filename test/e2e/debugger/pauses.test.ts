@@ -2,17 +2,17 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { indexes } from '../../../src/analysis/orderByTime.ts';
-import { totalsOfTrace } from '../../../src/analysis/totalsOfTrace.ts';
-import { loadTotals, loadTrace } from '../../../src/host/loadTrace.ts';
+import { indexes } from '../../../src/analysis/time/orderByTime.ts';
+import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
+import { loadTotals, loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import {
   anotherCallWaitsCondition,
   type DebugPosition,
   inTaskCondition,
   positionExpression,
   receivedCondition,
-} from '../../../src/model/debugging.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+} from '../../../src/model/contract/debugging.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { outcomes, type SpanKind, spanKinds } from '../../../src/model/vocabulary.ts';
 import { asyncStackOf, findTask, findThread } from '../../../src/viewmodel/debugTasks.ts';
 import { nodes } from '../../support/nodes.ts';

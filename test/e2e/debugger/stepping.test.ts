@@ -1,7 +1,7 @@
 // A debugger stops at the same lines and columns with and without the tracer.
 
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, lstatSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createVerifiedWriter, writePrivateFile } from '../../../src/host/atomicFile.ts';
+import { createVerifiedWriter, writePrivateFile } from '../../../src/host/files/atomicFile.ts';
 import { makeTemporaryFolder } from '../../unit/host/recordedFolder.ts';
 
 function* failing(): Generator<Uint8Array> {

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { canBeTraced } from '../../../src/host/nodeVersion.ts';
-import { programEnvironment } from '../../../src/host/programEnvironment.ts';
-import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/launch.ts';
+import { canBeTraced } from '../../../src/host/nodes/nodeVersion.ts';
+import { programEnvironment } from '../../../src/host/launch/programEnvironment.ts';
+import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/contract/launch.ts';
 import { nodes } from '../../support/nodes.ts';
 import { makeTemporaryFolder } from '../../unit/host/recordedFolder.ts';
 

@@ -5,10 +5,10 @@ import { once } from 'node:events';
 import { chownSync, linkSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { pauseRecording } from '../../../src/host/pauseAndResume.ts';
-import { readManifest } from '../../../src/host/readRecordedRun.ts';
-import { listSegments, makeRunFolder, removeRunFolder, writeManifest } from '../../../src/host/runFolder.ts';
-import { manifestFileName } from '../../../src/model/launch.ts';
+import { pauseRecording } from '../../../src/host/runFolder/pauseAndResume.ts';
+import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
+import { listSegments, makeRunFolder, removeRunFolder, writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { manifestFileName } from '../../../src/model/contract/launch.ts';
 import { makeTemporaryFolder, manifest } from '../../unit/host/recordedFolder.ts';
 
 const now = new Date(2026, 10, 21, 9, 15, 30);

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { UntracedNodes } from '../../../src/host/untracedNodes.ts';
+import { UntracedNodes } from '../../../src/host/launch/untracedNodes.ts';
 
 describe.runIf(process.platform === 'linux')('UntracedNodes', () => {
   it('finds a process that a shell has started, unless it has records', async () => {

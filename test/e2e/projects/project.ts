@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { createCheckReport } from '../../../src/cli/checkReport.ts';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { makeFolder, root } from '../support/runs.ts';
 
 export const tools = join(

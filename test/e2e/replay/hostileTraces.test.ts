@@ -1,7 +1,7 @@
 // Small traces that are made to fill the memory or to take forever: every reader must finish them in a short time.
 
 import { afterAll, describe, expect, it } from 'vitest';
-import { readRun } from '../../../src/model/recordedRun.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { codeOf, spanKinds, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { LimitedReader } from '../../support/fuzz/limitedReader.ts';

@@ -5,11 +5,11 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { onTestFinished } from 'vitest';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
-import { prepareRun, type RecordingOptions } from '../../../src/host/prepareRun.ts';
-import { programEnvironment } from '../../../src/host/programEnvironment.ts';
-import { writeManifest } from '../../../src/host/runFolder.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { prepareRun, type RecordingOptions } from '../../../src/host/launch/prepareRun.ts';
+import { programEnvironment } from '../../../src/host/launch/programEnvironment.ts';
+import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { makeFolder, root } from './runs.ts';
 
 export interface DirectRun {

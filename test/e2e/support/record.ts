@@ -1,9 +1,9 @@
 // Records a program with the launcher in this process. Starting the command line would double the CPU time of a small program.
 
 import { join } from 'node:path';
-import { parseOptions } from '../../../src/cli/options.ts';
-import { readRecordingOptions, recordingOptions } from '../../../src/cli/recordingOptions.ts';
-import { runTraced } from '../../../src/host/runTraced.ts';
+import { parseOptions } from '../../../src/cli/arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
+import { runTraced } from '../../../src/host/launch/runTraced.ts';
 import { makeFolder, programs, root, type TracedEnding } from './runs.ts';
 
 /**

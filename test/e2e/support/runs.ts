@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 
 export const root: string = join(import.meta.dirname, '../../..');

@@ -5,9 +5,9 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
-import { writeManifest } from '../../../src/host/runFolder.ts';
-import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/launch.ts';
-import type { LevelOption } from '../../../src/model/levels.ts';
+import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { type LaunchContract, launchVariable, noLimits } from '../../../src/model/contract/launch.ts';
+import type { LevelOption } from '../../../src/model/contract/levels.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { type Line, readLines } from '../../unit/tracer/recordLines.ts';
 

@@ -1,6 +1,6 @@
 // Opens a trace like the timeline of the editor, and prints how long the first rows and the whole excerpt take.
 
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 

@@ -1,6 +1,6 @@
 // Changes a recorded trace at random: removes, repeats, moves and changes records, and writes valid checksums.
 
-import { readRun } from '../../../src/model/recordedRun.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { type Random, randomFrom } from './random.ts';
 import { decodeRecords, type FieldValue, type RawRecord, RecordBytes } from './recordFormat.ts';
 import { traceBytes } from './traceBytes.ts';

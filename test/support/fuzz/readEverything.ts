@@ -1,17 +1,17 @@
 // Reads a trace in all ways in which the product reads one: for `info`, `check`, `diff`, exports and the timeline.
 
 import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
-import { summarize } from '../../../src/analysis/summary.ts';
-import { createCheckReport } from '../../../src/cli/checkReport.ts';
-import { checkLines } from '../../../src/cli/checkText.ts';
-import { styleFor } from '../../../src/cli/style.ts';
-import { summaryLines } from '../../../src/cli/summaryText.ts';
-import { packRun } from '../../../src/host/packRun.ts';
+import { summarize } from '../../../src/analysis/summary/summary.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { checkLines } from '../../../src/cli/check/checkText.ts';
+import { styleFor } from '../../../src/cli/terminal/style.ts';
+import { summaryLines } from '../../../src/cli/summary/summaryText.ts';
+import { packRun } from '../../../src/host/traces/packRun.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
-import { endOfRun, maxLoadedRecords } from '../../../src/model/excerpt.ts';
-import { readRun } from '../../../src/model/recordedRun.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { endOfRun, maxLoadedRecords } from '../../../src/model/trace/excerpt.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { Selection, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { testCommand } from '../../../src/extension/tests/testCommand.ts';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { findTest } from '../../../src/transform/findTest.ts';
 import { makeFolder, runTraced } from '../../e2e/support/runs.ts';
 import { createProject, env, outcomesOf } from './checkRunner.ts';

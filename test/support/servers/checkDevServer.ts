@@ -2,10 +2,10 @@
 
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { join, relative } from 'node:path';
-import { createCheckReport } from '../../../src/cli/checkReport.ts';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
-import { sourceLocation } from '../../../src/model/sourceLocation.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { sourceLocation } from '../../../src/model/trace/sourceLocation.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { taskKinds } from '../../../src/model/vocabulary.ts';
 import { commandLine } from '../../e2e/support/runs.ts';
 import type { DevServer } from './devServers.ts';

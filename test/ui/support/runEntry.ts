@@ -1,6 +1,6 @@
 // Entry point of a page that reads its trace without a worker, so that the URL fragment can choose the language and how the trace loads.
 
-import { readRun } from '../../../src/model/recordedRun.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { setLocale } from '../../../src/text/translate.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { unpackTrace } from '../../../webview/embeddedTrace.ts';

@@ -1,7 +1,7 @@
 // The rule `pool-size` for workers, with constant samples, because real ones depend on the machine.
 
 import { expect, it } from 'vitest';
-import { poolSize } from '../../../src/analysis/rules/poolSize.ts';
+import { poolSize } from '../../../src/analysis/rules/pool-size/rule.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { samplerSegment } from '../../support/counters.ts';

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { allClocks, visitClocks } from '../../../src/analysis/allClocks.ts';
-import { areConcurrent, clockOf, happensBefore, indexClocks, walkClock } from '../../../src/analysis/clocks.ts';
-import { adjacentEvent } from '../../../src/model/threadEvents.ts';
+import { allClocks, visitClocks } from '../../../src/analysis/clocks/allClocks.ts';
+import { areConcurrent, clockOf, happensBefore, indexClocks, walkClock } from '../../../src/analysis/clocks/clocks.ts';
+import { adjacentEvent } from '../../../src/model/trace/threadEvents.ts';
 import { clockProblems } from '../../support/clockProblems.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
 import { execute, executions } from './randomExecution.ts';

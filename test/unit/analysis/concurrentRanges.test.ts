@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { concurrentRanges } from '../../../src/analysis/causes/concurrentRanges.ts';
-import { indexClocks } from '../../../src/analysis/clocks.ts';
-import { sequenceOfEvent, threadOfEvent } from '../../../src/model/threadEvents.ts';
+import { indexClocks } from '../../../src/analysis/clocks/clocks.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
 import { execute, executions } from './randomExecution.ts';
 
 describe('concurrentRanges', () => {

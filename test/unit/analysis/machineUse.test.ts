@@ -1,7 +1,7 @@
 // Use of CPU and memory by process, computed from constant samples, and warnings about thread pools.
 
 import { describe, expect, it } from 'vitest';
-import { type MachineUse, machineUse } from '../../../src/analysis/machineUse.ts';
+import { type MachineUse, machineUse } from '../../../src/analysis/summary/machineUse.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { indexes, orderByTime } from '../../../src/analysis/orderByTime.ts';
-import { Times } from '../../../src/model/times.ts';
+import { indexes, orderByTime } from '../../../src/analysis/time/orderByTime.ts';
+import { Times } from '../../../src/model/trace/times.ts';
 
 function compare(times: Float64Array): number[] {
   return [...times.keys()].sort((a, b) => times[a] - times[b] || a - b);

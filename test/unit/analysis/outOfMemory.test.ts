@@ -1,10 +1,10 @@
 // A process that ends without a record, with more or less evidence that its heap was full.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings.ts';
+import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { headlineOf } from '../../../src/viewmodel/run/headline.ts';

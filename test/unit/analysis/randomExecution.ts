@@ -1,8 +1,8 @@
 // Random executions of several threads, with reference vector clocks.
 
 import fc from 'fast-check';
-import { adjacentEvent, eventAt } from '../../../src/model/threadEvents.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { adjacentEvent, eventAt } from '../../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { LiveRun } from '../../support/liveRun.ts';
 import { framesOf } from '../../support/randomRuns.ts';
 import { testManifest } from '../../support/recordStream.ts';

@@ -1,7 +1,7 @@
 // Self time of calls that are nested more than 255 levels deep.
 
 import { describe, expect, it } from 'vitest';
-import { selfTimes } from '../../../src/analysis/selfTime.ts';
+import { selfTimes } from '../../../src/analysis/time/selfTime.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
 const deep = 300;

@@ -1,12 +1,12 @@
 // What readers conclude from the records of a throttled server, which are only samples.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/findings.ts';
+import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { endsArbitrarily } from '../../../src/analysis/path/endsArbitrarily.ts';
 import { activityFacts } from '../../../src/layout/activityRows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';

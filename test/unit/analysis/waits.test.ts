@@ -1,9 +1,9 @@
 // The chain of causes of a wait.
 
 import { describe, expect, it } from 'vitest';
-import { type CauseHop, findWaitCauses, wakerOf } from '../../../src/analysis/waits.ts';
-import { waitsOf } from '../../../src/model/taskHistory.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { type CauseHop, findWaitCauses, wakerOf } from '../../../src/analysis/causes/waits.ts';
+import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, eventKinds, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';

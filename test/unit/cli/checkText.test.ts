@@ -1,10 +1,10 @@
 // The text of `check` for traces that a trigger has saved.
 
 import { expect, it } from 'vitest';
-import { createCheckReport } from '../../../src/cli/checkReport.ts';
-import { checkLines } from '../../../src/cli/checkText.ts';
-import { styleFor } from '../../../src/cli/style.ts';
-import type { RunManifest } from '../../../src/model/launch.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { checkLines } from '../../../src/cli/check/checkText.ts';
+import { styleFor } from '../../../src/cli/terminal/style.ts';
+import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { segmentsFromText } from '../../support/traceFromText.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { htmlParts } from '../../../src/cli/htmlExport.ts';
+import { htmlParts } from '../../../src/cli/output/htmlExport.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 // Descriptions of the machine, the processes and the thread pool warnings.
 
 import { describe, expect, it } from 'vitest';
-import { machineText, processTexts, warningTexts } from '../../../src/cli/machineText.ts';
+import { machineText, processTexts, warningTexts } from '../../../src/cli/summary/machineText.ts';
 
 const machine = { hostname: 'box', platform: 'linux', architecture: 'x64', cpuModel: 'Fast CPU', cpus: 16, memoryBytes: 64e9 };
 

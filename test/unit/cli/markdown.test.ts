@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { CheckReport, ReportedFinding } from '../../../src/cli/checkReport.ts';
-import { createCheckReport } from '../../../src/cli/checkReport.ts';
-import { checkMarkdown } from '../../../src/cli/markdown.ts';
-import { markdownText } from '../../../src/cli/markdownText.ts';
-import { estimateTokens } from '../../../src/cli/tokenBudget.ts';
+import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { checkMarkdown } from '../../../src/cli/check/markdown.ts';
+import { markdownText } from '../../../src/cli/output/markdownText.ts';
+import { estimateTokens } from '../../../src/cli/output/tokenBudget.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 

@@ -1,8 +1,8 @@
 // Parsing of command-line options and suggestions for misspelled ones.
 
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/cli/options.ts';
-import { suggest } from '../../../src/cli/suggest.ts';
+import { parseOptions } from '../../../src/cli/arguments/options.ts';
+import { suggest } from '../../../src/cli/arguments/suggest.ts';
 
 const kinds = { out: 'value', html: 'value', json: 'flag' } as const;
 

@@ -1,8 +1,8 @@
 // The texts of a SARIF log, against sections 3.11.5 and 3.11.6 of the standard and the limits of GitHub code scanning.
 
 import { expect, it } from 'vitest';
-import type { CheckReport } from '../../../src/cli/checkReport.ts';
-import { sarifLog } from '../../../src/cli/sarif.ts';
+import type { CheckReport } from '../../../src/cli/check/checkReport.ts';
+import { sarifLog } from '../../../src/cli/check/sarif.ts';
 
 const place = { file: '/app/a.ts', line: 1, column: 1 };
 const name = 'GET /users/{0} [doc](http://127.0.0.1/x) \\';

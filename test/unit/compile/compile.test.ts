@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { compile } from '../../../src/compile/compile.ts';
-import type { CompilerOptions, ModuleFormat } from '../../../src/model/typeScript.ts';
+import type { CompilerOptions, ModuleFormat } from '../../../src/model/source/typeScript.ts';
 
 function compiled(source: string, options: CompilerOptions, format: ModuleFormat = 'commonjs', usesTsx = false): string {
   const project = { tsconfig: null, options, usesTsx, unsupported: [] };

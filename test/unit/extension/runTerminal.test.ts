@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/analysis/finding.ts';
+import type { Finding } from '../../../src/analysis/findings/finding.ts';
 import { findingsText } from '../../../src/extension/runs/findingsText.ts';
 import { readsInput } from '../../../src/extension/runs/readsInput.ts';
 

@@ -3,7 +3,7 @@
 import { chmodSync, chownSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { cacheFolder, openPrivateFolder } from '../../../src/host/cacheFolder.ts';
+import { cacheFolder, openPrivateFolder } from '../../../src/host/files/cacheFolder.ts';
 import { makeTemporaryFolder } from './recordedFolder.ts';
 
 describe('cacheFolder', () => {

@@ -4,9 +4,9 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { RecordCount } from '../../../src/host/countRecords.ts';
-import { listSegments, removeRunFolder } from '../../../src/host/runFolder.ts';
-import { openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/segment.ts';
+import { RecordCount } from '../../../src/host/runFolder/countRecords.ts';
+import { listSegments, removeRunFolder } from '../../../src/host/runFolder/runFolder.ts';
+import { openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 import { framed, writeRunFolder } from './recordedFolder.ts';
 
 const payload = fc.uint8Array({ minLength: 1, maxLength: 30 });

@@ -4,8 +4,8 @@ import { mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { lookCloser } from '../../../src/host/lookCloser.ts';
-import { lookFileName } from '../../../src/model/levels.ts';
+import { lookCloser } from '../../../src/host/runFolder/lookCloser.ts';
+import { lookFileName } from '../../../src/model/contract/levels.ts';
 
 it('a request for a closer look replaces a link, and leaves its target alone', () => {
   const folder = mkdtempSync(join(tmpdir(), 'look-'));

@@ -1,7 +1,7 @@
 // The checks of a run are postponed while it is idle.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { maxIdleMs, Pace } from '../../../src/host/pace.ts';
+import { maxIdleMs, Pace } from '../../../src/host/launch/pace.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

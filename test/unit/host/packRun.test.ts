@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { packRun } from '../../../src/host/packRun.ts';
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
-import { type RecordedRun, readRun } from '../../../src/model/recordedRun.ts';
+import { packRun } from '../../../src/host/traces/packRun.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
+import { type RecordedRun, readRun } from '../../../src/model/stored/recordedRun.ts';
 import { framed, makeTemporaryFolder, manifest, type SegmentToWrite, writeRunFolder } from './recordedFolder.ts';
 
 const payload = fc.uint8Array({ minLength: 1, maxLength: 30 });

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { pruneCache } from '../../../src/host/pruneCache.ts';
+import { pruneCache } from '../../../src/host/files/pruneCache.ts';
 import { contentKey } from '../../../src/tracer/loading/contentKey.ts';
 import { makeTemporaryFolder } from './recordedFolder.ts';
 

@@ -4,9 +4,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { writeManifest } from '../../../src/host/runFolder.ts';
-import { type RunManifest, segmentFileName } from '../../../src/model/launch.ts';
-import { frameHeaderBytes, segmentHeader, writeFrameHeader } from '../../../src/model/segment.ts';
+import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { type RunManifest, segmentFileName } from '../../../src/model/contract/launch.ts';
+import { frameHeaderBytes, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 
 export const manifest: RunManifest = {
   version: 1,

@@ -3,8 +3,8 @@
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findOwnCommand, rememberRun } from '../../../src/host/runHistory.ts';
-import { cleanText } from '../../../src/model/cleanText.ts';
+import { findOwnCommand, rememberRun } from '../../../src/host/traces/runHistory.ts';
+import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { makeTemporaryFolder } from './recordedFolder.ts';
 
 const run = { runId: 'a"1', cwd: '/home/ada', command: ['app.ts', '--name', 'x\u001b[1m y'] };

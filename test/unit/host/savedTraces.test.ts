@@ -4,7 +4,7 @@ import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { limitSavedTraces } from '../../../src/host/flight/savedTraces.ts';
-import { noLimits } from '../../../src/model/launch.ts';
+import { noLimits } from '../../../src/model/contract/launch.ts';
 import { makeFolder } from '../cli/commandLine.ts';
 
 const prefix = '2026-11-21T09-15-30-';

@@ -3,9 +3,9 @@
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { writeManifest } from '../../../src/host/runFolder.ts';
-import { type RunUpdate, tailRun } from '../../../src/host/tailRun.ts';
-import { openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/segment.ts';
+import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { type RunUpdate, tailRun } from '../../../src/host/runFolder/tailRun.ts';
+import { openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 import { framed, makeTemporaryFolder, manifest, writeRunFolder } from './recordedFolder.ts';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);

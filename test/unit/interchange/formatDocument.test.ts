@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { formatVersion } from '../../../src/model/container.ts';
+import { formatVersion } from '../../../src/model/stored/container.ts';
 import * as vocabulary from '../../../src/model/vocabulary.ts';
 import { op } from '../../../src/model/wire/opcodes.ts';
 

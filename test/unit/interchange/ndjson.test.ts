@@ -1,10 +1,10 @@
 // The NDJSON export: complete, in the documented order, with vector clocks that match an independent computation.
 
 import { describe, expect, it } from 'vitest';
-import { clockOf, indexClocks } from '../../../src/analysis/clocks.ts';
+import { clockOf, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
-import { sequenceOfEvent, threadOfEvent } from '../../../src/model/threadEvents.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { samplerSegment } from '../../support/counters.ts';

@@ -8,7 +8,7 @@ import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions, layoutRows, rowOfTask } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { Times } from '../../../src/model/times.ts';
+import { Times } from '../../../src/model/trace/times.ts';
 import { codeOf, markKinds } from '../../../src/model/vocabulary.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maxGroupRows } from '../../../src/layout/calls/taskPacking.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { slicesOf, taskEnd } from '../../../src/model/taskHistory.ts';
+import { slicesOf, taskEnd } from '../../../src/model/trace/taskHistory.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { compareLiveIndex } from '../../support/compareLiveIndex.ts';
 import { LiveRun } from '../../support/liveRun.ts';

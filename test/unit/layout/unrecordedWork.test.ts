@@ -1,11 +1,11 @@
 // The busy time of a thread at level `watch`, where most calls have no slice.
 
 import { describe, expect, it } from 'vitest';
-import { summarize } from '../../../src/analysis/summary.ts';
+import { summarize } from '../../../src/analysis/summary/summary.ts';
 import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
 import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { counterScale } from '../../../src/model/counters.ts';
+import { counterScale } from '../../../src/model/trace/counters.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';

@@ -3,11 +3,11 @@
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sourceOfBytes } from '../../../src/model/byteSource.ts';
-import { type Chunk, chunkHeaderBytes, chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/container.ts';
-import { crc32 } from '../../../src/model/crc32.ts';
-import { type DecodedContainer, decodeContainer } from '../../../src/model/decodeContainer.ts';
-import { encodeContainer, endChunk } from '../../../src/model/encodeContainer.ts';
+import { sourceOfBytes } from '../../../src/model/stored/byteSource.ts';
+import { type Chunk, chunkHeaderBytes, chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
+import { crc32 } from '../../../src/model/stored/crc32.ts';
+import { type DecodedContainer, decodeContainer } from '../../../src/model/stored/decodeContainer.ts';
+import { encodeContainer, endChunk } from '../../../src/model/stored/encodeContainer.ts';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import { byEffort } from '../../support/thorough.ts';
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withoutPreload, withPreload } from '../../../src/model/nodeOptions.ts';
+import { withoutPreload, withPreload } from '../../../src/model/contract/nodeOptions.ts';
 
 const word = fc.stringMatching(/^--[a-z]{1,8}(=[a-z0-9"\\ ]{1,5}[a-z])?$/);
 const path = fc.stringMatching(/^\/[a-z "\\$]{0,12}[a-z]\.cjs$/);

@@ -1,7 +1,7 @@
 // Commands that cannot load the tracer because of Node's permission model.
 
 import { describe, expect, it } from 'vitest';
-import { refusesPreload } from '../../../src/model/permission.ts';
+import { refusesPreload } from '../../../src/model/contract/permission.ts';
 
 describe('refusesPreload', () => {
   it.each([

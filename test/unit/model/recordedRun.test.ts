@@ -1,10 +1,10 @@
 // Reading the structure of a trace file, and its records only when they are needed.
 
 import { describe, expect, it } from 'vitest';
-import { sourceOfBytes } from '../../../src/model/byteSource.ts';
-import { chunkHeaderBytes, chunkKinds } from '../../../src/model/container.ts';
-import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/encodeContainer.ts';
-import { readRun, readRunFrom } from '../../../src/model/recordedRun.ts';
+import { sourceOfBytes } from '../../../src/model/stored/byteSource.ts';
+import { chunkHeaderBytes, chunkKinds } from '../../../src/model/stored/container.ts';
+import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/stored/encodeContainer.ts';
+import { readRun, readRunFrom } from '../../../src/model/stored/recordedRun.ts';
 import { testManifest } from '../../support/recordStream.ts';
 
 const frames = [0, 0, 1].map((thread, index) => ({

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cleanText } from '../../../src/model/cleanText.ts';
+import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import { type FieldType, op, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';

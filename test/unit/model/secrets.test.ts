@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskCommand, maskText, maskUrls } from '../../../src/model/secrets.ts';
+import { maskCommand, maskText, maskUrls } from '../../../src/model/texts/secrets.ts';
 
 /** Splits at single spaces, so that a command is easy to read. `_` stands for a space within an argument. */
 const split = (line: string): readonly string[] => line.split(' ').map((argument) => argument.replaceAll('_', ' '));

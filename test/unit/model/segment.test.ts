@@ -11,7 +11,7 @@ import {
   segmentHeader,
   segmentVersion,
   writeFrameHeader,
-} from '../../../src/model/segment.ts';
+} from '../../../src/model/stored/segment.ts';
 
 function frameOf({ records, payload }: Frame): Uint8Array {
   const bytes = new Uint8Array(frameHeaderBytes + payload.length);

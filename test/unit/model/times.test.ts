@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Times } from '../../../src/model/times.ts';
+import { Times } from '../../../src/model/trace/times.ts';
 
 const near = fc.integer({ min: 0, max: 5_000 });
 const far = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });

@@ -3,16 +3,16 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { chunkKinds, formatVersion } from '../../../src/model/container.ts';
-import { encodeContainer } from '../../../src/model/encodeContainer.ts';
+import { chunkKinds, formatVersion } from '../../../src/model/stored/container.ts';
+import { encodeContainer } from '../../../src/model/stored/encodeContainer.ts';
 import { accessKinds, contextSteps } from '../../../src/model/kinds/accessKinds.ts';
 import { handleKinds } from '../../../src/model/kinds/handleKinds.ts';
 import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
-import { manifestFileName, pauseFileName, segmentFileName } from '../../../src/model/launch.ts';
-import { lookFileName, lookReasons } from '../../../src/model/levels.ts';
+import { manifestFileName, pauseFileName, segmentFileName } from '../../../src/model/contract/launch.ts';
+import { lookFileName, lookReasons } from '../../../src/model/contract/levels.ts';
 import { scheduleFileVersion } from '../../../src/model/schedule/scheduleFile.ts';
-import { frameHeaderBytes, openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/segment.ts';
-import { triggerKinds } from '../../../src/model/triggers.ts';
+import { frameHeaderBytes, openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
+import { triggerKinds } from '../../../src/model/contract/triggers.ts';
 import * as vocabulary from '../../../src/model/vocabulary.ts';
 import { type PlainRecordName, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import type { Records } from '../../../src/model/wire/records.ts';
@@ -106,11 +106,11 @@ async function describeTrace(): Promise<object> {
     segment: hex(segmentHeader()) + hex(frameHeader),
     files: [manifestFileName, pauseFileName, lookFileName, segmentFileName({ pid: 1, startNs: 2, threadId: 3, fileIndex: 4 })],
     // The writers store neither of these two fields.
-    manifest: without(await typeIn('src/model/launch.ts', 'RunManifest'), 'convertedFrom?'),
-    threadHeader: without(await typeIn('src/model/launch.ts', 'ThreadHeader'), 'omitsEnds?'),
-    fileEnd: await typeIn('src/model/container.ts', 'FileEnd'),
-    samplerHeader: await typeIn('src/model/machine.ts', 'SamplerHeader'),
-    samplerEnd: await typeIn('src/model/machine.ts', 'SamplerEnd'),
+    manifest: without(await typeIn('src/model/contract/launch.ts', 'RunManifest'), 'convertedFrom?'),
+    threadHeader: without(await typeIn('src/model/contract/launch.ts', 'ThreadHeader'), 'omitsEnds?'),
+    fileEnd: await typeIn('src/model/stored/container.ts', 'FileEnd'),
+    samplerHeader: await typeIn('src/model/stored/machine.ts', 'SamplerHeader'),
+    samplerEnd: await typeIn('src/model/stored/machine.ts', 'SamplerEnd'),
     records: Object.fromEntries(Object.values(recordLayouts).map(({ opcode, fields }) => [opcode, fields.join(' ')])),
     encodedRecords: Object.fromEntries(Object.entries(samples).map(([name, values]) => [name, encodeSample(name, values)])),
     enumerations: Object.fromEntries(Object.entries(lists).filter(([, list]) => Array.isArray(list))),

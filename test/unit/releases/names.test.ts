@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/cli/options.ts';
-import { readRecordingOptions, recordingOptions } from '../../../src/cli/recordingOptions.ts';
-import { summaryJson } from '../../../src/cli/summaryJson.ts';
+import { parseOptions } from '../../../src/cli/arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
+import { summaryJson } from '../../../src/cli/summary/summaryJson.ts';
 import { parseSettings } from '../../../src/extension/parseSettings.ts';
 import { deprecatedNames } from '../../../src/model/deprecatedNames.ts';
 import { readJson, releases, releasesFolder } from '../../support/releases.ts';

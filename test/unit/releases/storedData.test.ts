@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { parseScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
 import { applyNoteChange, type RunNotes, storedNotes } from '../../../src/protocol/notes.ts';
 import { storedVersions } from '../../../src/protocol/storedVersions.ts';

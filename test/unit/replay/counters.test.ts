@@ -1,7 +1,7 @@
 // Replay of counters: which lane, process and thread each belongs to, and counters that are derived from tasks.
 
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, counterKinds } from '../../../src/model/vocabulary.ts';
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';

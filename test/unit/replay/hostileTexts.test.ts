@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
-import { parseManifest } from '../../../src/model/manifest.ts';
+import { parseManifest } from '../../../src/model/stored/manifest.ts';
 import { codeOf, httpMarks, markKinds, spanKinds, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';

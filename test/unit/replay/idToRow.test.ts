@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { IdToRow } from '../../../src/replay/idToRow.ts';
+import { IdToRow } from '../../../src/replay/thread/idToRow.ts';
 
 it('property: IdToRow returns the row of every id, for any gaps', () => {
   fc.assert(

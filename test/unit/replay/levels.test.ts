@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';

@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
-import { selfTimes, waitLength } from '../../../src/analysis/selfTime.ts';
-import { traceTime } from '../../../src/model/standstills.ts';
-import { Times } from '../../../src/model/times.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { selfTimes, waitLength } from '../../../src/analysis/time/selfTime.ts';
+import { traceTime } from '../../../src/model/trace/standstills.ts';
+import { Times } from '../../../src/model/trace/times.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';

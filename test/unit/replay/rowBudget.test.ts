@@ -1,8 +1,8 @@
 // The budget of rows: it ends the replay of a dense trace with a notice, and never that of an ordinary one.
 
 import { describe, expect, it } from 'vitest';
-import { type RecordedRun, readRun } from '../../../src/model/recordedRun.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { type RecordedRun, readRun } from '../../../src/model/stored/recordedRun.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
-import type { Frame } from '../../../src/model/segment.ts';
+import type { Frame } from '../../../src/model/stored/segment.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';

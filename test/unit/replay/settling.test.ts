@@ -1,9 +1,9 @@
 // Finding the waker of a wait: the event that settled the awaited promise.
 
 import { describe, expect, it } from 'vitest';
-import { findWaitCauses, wakerOf } from '../../../src/analysis/waits.ts';
-import { waitsOf } from '../../../src/model/taskHistory.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { findWaitCauses, wakerOf } from '../../../src/analysis/causes/waits.ts';
+import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 import { eventToText, tasksToText, taskToText } from '../../support/traceToText.ts';
 

@@ -1,8 +1,8 @@
 // What had to wait during a stall.
 
 import { describe, expect, it } from 'vitest';
-import { findStalls } from '../../../src/analysis/stalls/findStalls.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { findStalls } from '../../../src/analysis/rules/event-loop-blocked/findStalls.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { TaskRows } from '../../../src/replay/rows/taskRows.ts';
-import { type StackFrame, TaskStack } from '../../../src/replay/taskStack.ts';
+import { type StackFrame, TaskStack } from '../../../src/replay/thread/taskStack.ts';
 
 const frameOf = (task: number): StackFrame => ({ task, slice: 0, event: 0, forAwaitSite: -1, lastAwaited: 0, awaitCandidates: [] });
 

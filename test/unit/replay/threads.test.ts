@@ -1,7 +1,7 @@
 // Replay of several threads: their creators, their names, and lost records.
 
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';

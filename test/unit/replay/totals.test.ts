@@ -2,16 +2,16 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { totalsOfTrace } from '../../../src/analysis/totalsOfTrace.ts';
-import type { RunTotals } from '../../../src/model/runTotals.ts';
+import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
+import type { RunTotals } from '../../../src/model/trace/runTotals.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../src/replay/replay.ts';
-import { RowBudget } from '../../../src/replay/rowBudget.ts';
+import { RowBudget } from '../../../src/replay/rows/rowBudget.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import type { RowLimit } from '../../../src/replay/totals/settledRows.ts';
 import { replayTotals } from '../../../src/replay/totals/threadTotals.ts';
-import { TraceTexts } from '../../../src/replay/traceTexts.ts';
+import { TraceTexts } from '../../../src/replay/assemble/traceTexts.ts';
 import { samplerSegment } from '../../support/counters.ts';
 import { programFrames, randomProgram } from '../../support/randomProgram.ts';
 import { type RandomRecord, randomRecords, withoutStops, writeRandomRecords } from '../../support/randomRecords.ts';

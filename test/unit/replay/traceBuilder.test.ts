@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { threadOfEvent } from '../../../src/model/threadEvents.ts';
+import { threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
 import { codeOf, transports } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { checkStableIndexes } from '../../support/checkStableIndexes.ts';

@@ -5,7 +5,7 @@ import type { Recorder } from '../../../src/tracer/recorder.ts';
 
 // Before the import, which captures it.
 const waitAsync = vi.spyOn(Atomics, 'waitAsync');
-const { startFlushTimer } = await import('../../../src/tracer/flushTimer.ts');
+const { startFlushTimer } = await import('../../../src/tracer/recording/flushTimer.ts');
 afterAll(() => waitAsync.mockRestore());
 
 /** Starts the timer of a thread that was last active at time 0, and waits for its first run. */

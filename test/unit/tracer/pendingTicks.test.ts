@@ -1,7 +1,7 @@
 // Ticks that have not run yet: a bounded queue of their ids.
 
 import { describe, expect, it } from 'vitest';
-import { PendingTicks } from '../../../src/tracer/pendingTicks.ts';
+import { PendingTicks } from '../../../src/tracer/tasks/pendingTicks.ts';
 
 describe('PendingTicks', () => {
   it('takes only the oldest tick', () => {

@@ -1,6 +1,6 @@
 // Records of a segment as lines of text: `name arguments`, without times.
 
-import { checkSegmentHeader, readFrames, segmentHeaderBytes } from '../../../src/model/segment.ts';
+import { checkSegmentHeader, readFrames, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
 import { recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import type { Checkpoint, Records } from '../../../src/model/wire/records.ts';

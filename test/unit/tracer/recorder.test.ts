@@ -4,11 +4,11 @@ import { closeSync, ftruncateSync, mkdirSync, mkdtempSync, openSync, readFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { writeManifest } from '../../../src/host/runFolder.ts';
-import { noLimits, type RecordingLimits } from '../../../src/model/launch.ts';
-import { readFrameHeader, segmentHeaderBytes } from '../../../src/model/segment.ts';
+import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { noLimits, type RecordingLimits } from '../../../src/model/contract/launch.ts';
+import { readFrameHeader, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
 import { Clock } from '../../../src/tracer/clock.ts';
-import { PromiseStamp } from '../../../src/tracer/promiseStamp.ts';
+import { PromiseStamp } from '../../../src/tracer/tasks/promiseStamp.ts';
 import { Recorder } from '../../../src/tracer/recorder.ts';
 import type { Mapping } from '../../../src/tracer/recording/mapping.ts';
 import { testManifest } from '../../support/recordStream.ts';

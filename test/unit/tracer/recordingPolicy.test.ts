@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, unlinkSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { pauseRecording, resumeRecording } from '../../../src/host/pauseAndResume.ts';
-import { noLimits } from '../../../src/model/launch.ts';
+import { pauseRecording, resumeRecording } from '../../../src/host/runFolder/pauseAndResume.ts';
+import { noLimits } from '../../../src/model/contract/launch.ts';
 import { RecordingPolicy } from '../../../src/tracer/recording/recordingPolicy.ts';
 
 const second = 1e9;

@@ -1,6 +1,6 @@
 // The output of the transform in forms that are easy to compare.
 
-import { applyEdits } from '../../../src/model/edits.ts';
+import { applyEdits } from '../../../src/model/source/edits.ts';
 import { siteKinds } from '../../../src/model/vocabulary.ts';
 import { type Transformed, type TransformRequest, transform } from '../../../src/transform/transform.ts';
 

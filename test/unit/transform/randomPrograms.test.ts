@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyEdits, textOf } from '../../../src/model/edits.ts';
+import { applyEdits, textOf } from '../../../src/model/source/edits.ts';
 import { instrument, transformed } from './instrument.ts';
 import { program } from './randomProgram.ts';
 import { createTaskModel, runProgram } from './taskModel.ts';

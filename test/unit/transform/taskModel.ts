@@ -1,6 +1,6 @@
 // A minimal implementation of the probes that knows which task runs, and a way to run a program with it.
 
-import { runtimeGlobal } from '../../../src/model/launch.ts';
+import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
 
 export interface TaskModel {
   /** The functions that instrumented code calls. */

@@ -1,7 +1,7 @@
 // The transform: instrumented code, compiled TypeScript, and the quick check for files that need neither.
 
 import { describe, expect, it } from 'vitest';
-import { mayHaveDecorators, needsTransform } from '../../../src/model/needsTransform.ts';
+import { mayHaveDecorators, needsTransform } from '../../../src/model/source/needsTransform.ts';
 import { instrument, transformed } from './instrument.ts';
 
 const body = (code: string): string => `try{${code}}catch(__tc$e){__tc$.c(__tc$c);throw __tc$e}finally{__tc$.x(__tc$c)}`;

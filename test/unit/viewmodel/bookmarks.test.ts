@@ -1,10 +1,10 @@
 // Bookmarks find the same items and rows in a replay of the run that numbers them differently.
 
 import { expect, it } from 'vitest';
-import { readRecordedRun } from '../../../src/host/readRecordedRun.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { RunReplay } from '../../../src/replay/runReplay.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from '../../../src/viewmodel/bookmarks.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { Selection } from '../../../src/protocol/selection.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';

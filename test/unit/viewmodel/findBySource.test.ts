@@ -1,7 +1,7 @@
 // From a line of source code to the tasks and waits that were recorded there.
 
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { SourceMatches } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { findBySource } from '../../../src/viewmodel/findBySource.ts';

@@ -3,8 +3,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { rowKey } from '../../../src/layout/rows/rowKey.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
-import { slicesOf } from '../../../src/model/taskHistory.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { slicesOf } from '../../../src/model/trace/taskHistory.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { Detail, Selection, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';

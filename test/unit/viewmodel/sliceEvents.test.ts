@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import type { Column, MessageIndex } from '../../../src/model/indexes.ts';
-import { slicesOf } from '../../../src/model/taskHistory.ts';
+import type { Column, MessageIndex } from '../../../src/model/trace/indexes.ts';
+import { slicesOf } from '../../../src/model/trace/taskHistory.ts';
 import { eventsOfSlice, messagesOfTask } from '../../../src/viewmodel/detail/sliceEvents.ts';
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
-import { threadOfEvent } from '../../../src/model/threadEvents.ts';
+import { threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
 import type { Area, Ranking } from '../../../src/protocol/statistics.ts';
 import { plainText } from '../../../src/viewmodel/labels.ts';
 import { queryOfBucket } from '../../../webview/statistics/bucketLimits.ts';

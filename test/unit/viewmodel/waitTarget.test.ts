@@ -1,7 +1,7 @@
 // The text that explains what a wait was for.
 
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../src/model/trace.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { aggregateModes, codeOf, waitReasons } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';

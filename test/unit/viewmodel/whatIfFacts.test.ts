@@ -1,8 +1,8 @@
 // The prediction in the details of a wait.
 
 import { expect, it } from 'vitest';
-import { waitsOf } from '../../../src/model/taskHistory.ts';
-import type { Trace } from '../../../src/model/trace.ts';
+import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as Vscode from 'vscode';
-import { readRun } from '../../../src/model/recordedRun.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 import { runProgram, timelineTabs } from './hostTests.ts';
 

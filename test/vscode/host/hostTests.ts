@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
-import { manifestFileName } from '../../../src/model/launch.ts';
-import { readRun } from '../../../src/model/recordedRun.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { manifestFileName } from '../../../src/model/contract/launch.ts';
+import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 
 const id = 'trace-concurrency.trace-concurrency';

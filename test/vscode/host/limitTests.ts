@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadTrace } from '../../../src/host/loadTrace.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { type HostTest, type HostTestContext, waitFor, withSettings } from './hostTest.ts';
 import { runProgram } from './hostTests.ts';
 

@@ -3,7 +3,7 @@
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
 import type { Interval, ShareColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
-import { countBefore } from '../../../src/model/binarySearch.ts';
+import { countBefore } from '../../../src/model/columns/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { fillColumns } from '../fillColumns.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';

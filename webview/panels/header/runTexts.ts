@@ -1,6 +1,6 @@
 // What the header and the footer say about a run: its recording state, its counts, and what the timeline lacks.
 
-import type { RunExcerpt } from '../../../src/model/launch.ts';
+import type { RunExcerpt } from '../../../src/model/contract/launch.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';

@@ -1,7 +1,7 @@
 // The status of the run: one line for the header, a notice about missing data for the footer, and a dialog with both in full.
 
-import { runDuration } from '../../../src/model/excerpt.ts';
-import { stoodStillNs } from '../../../src/model/standstills.ts';
+import { runDuration } from '../../../src/model/trace/excerpt.ts';
+import { stoodStillNs } from '../../../src/model/trace/standstills.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../../../src/text/format.ts';

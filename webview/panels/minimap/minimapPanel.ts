@@ -1,6 +1,6 @@
 // The minimap as a control for the visible time range, which can be moved, resized or drawn with the pointer, and moved by keyboard.
 
-import { runDuration } from '../../../src/model/excerpt.ts';
+import { runDuration } from '../../../src/model/trace/excerpt.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';

@@ -1,6 +1,6 @@
 // The steps in the minimap's bands: their hover card, and how the pointer and the keyboard select them.
 
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { BandSegment, RunStory, StoryItem } from '../../../src/protocol/runStory.ts';
 import { formatCount, formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';

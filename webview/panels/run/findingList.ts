@@ -1,7 +1,7 @@
 // The numbered findings: as a list, and one of them in full.
 
-import { type Severity, withoutRepeatedSuggestions } from '../../../src/analysis/finding.ts';
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { type Severity, withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { NumberedFinding, RangeStory } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translatable, translateText } from '../../../src/text/translate.ts';

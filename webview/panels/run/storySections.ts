@@ -1,6 +1,6 @@
 // The sections that the pages of the run and of a time range share: findings, where the time went, and who talked to whom.
 
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { ActionTotal, RangeStory, TimeSpent } from '../../../src/protocol/runStory.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';

@@ -1,7 +1,7 @@
 // The section "Waiting now": the calls and requests of a running program that have waited unusually long.
 
 import type { LongWait } from '../../../src/analysis/hangs/longWait.ts';
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateText } from '../../../src/text/translate.ts';
 import { disclosure } from '../../dom/disclosure.ts';

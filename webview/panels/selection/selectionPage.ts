@@ -1,6 +1,6 @@
 // The page of the selection: what it is, its causes and effects, its facts, the history of its task, and its vector clock.
 
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { Detail, TimelinePosition } from '../../../src/protocol/timelineSource.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';

@@ -1,6 +1,6 @@
 // The selection as text, for screen readers and the clipboard.
 
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { CauseStep, Causes, PairOrder } from '../../../src/protocol/causes.ts';
 import type { Detail } from '../../../src/protocol/timelineSource.ts';
 import { t } from '../../../src/text/translate.ts';

@@ -1,6 +1,6 @@
 // A list of steps, each with the color of its thread, its source location and its time.
 
-import { shortLocation } from '../../../src/model/sourceLocation.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { CauseStep } from '../../../src/protocol/causes.ts';
 import { element } from '../../dom/element.ts';
 import { cssHue } from '../../theme/theme.ts';

@@ -1,7 +1,7 @@
 // The time axis above the lanes.
 
 import { timeAxis } from '../../../src/layout/timeAxis.ts';
-import { type Standstill, stoodStillNs } from '../../../src/model/standstills.ts';
+import { type Standstill, stoodStillNs } from '../../../src/model/trace/standstills.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';

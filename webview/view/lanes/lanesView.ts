@@ -1,7 +1,7 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
 import type { Tile } from '../../../src/layout/geometry.ts';
-import type { Standstill } from '../../../src/model/standstills.ts';
+import type { Standstill } from '../../../src/model/trace/standstills.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
 import { causeShapes } from '../../draw/focus/causeShapes.ts';

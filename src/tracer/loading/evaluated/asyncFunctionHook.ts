@@ -1,6 +1,6 @@
 // Instruments modules that Vite's module runner evaluates with `new AsyncFunction(…names, code)`.
 
-import { type RegisterPatch, replaceFunction } from '../../patchMethod.ts';
+import { type RegisterPatch, replaceFunction } from '../../patching/patchMethod.ts';
 import type { ModuleScope } from '../moduleScope.ts';
 import type { InstrumentEvaluated } from './evaluatedSource.ts';
 

@@ -2,7 +2,7 @@
 
 import { isAbsolute, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runtimeGlobal } from '../../../model/launch.ts';
+import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import type { SourceFormat } from '../editCache.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 

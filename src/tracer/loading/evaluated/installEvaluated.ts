@@ -3,10 +3,10 @@
 // Other programs don't get these patches. They would put the probes into the program's own contexts, and change the file that
 // `import()` resolves from in the result of `new AsyncFunction`.
 
-import { runtimeGlobal } from '../../../model/launch.ts';
-import { findVitestMap } from '../../../model/vitestSourceMap.ts';
-import { vm } from '../../nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../../patchMethod.ts';
+import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
+import { vm } from '../../patching/nodeModules.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../../patching/patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';

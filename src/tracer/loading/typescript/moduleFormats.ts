@@ -4,7 +4,7 @@
 // default import means something else across the two formats. So the decision is made for a file together with all that it imports.
 
 import { dirname } from 'node:path';
-import type { ImportTarget, ModuleFacts, ModuleFormat, Project } from '../../../model/typeScript.ts';
+import type { ImportTarget, ModuleFacts, ModuleFormat, Project } from '../../../model/source/typeScript.ts';
 
 export interface FormatDependencies {
   /** See `LaunchContract.replacesTool`. */

@@ -1,9 +1,9 @@
 // Decides how a TypeScript or JSX file runs that no loader of the program has compiled: its format, and whether it is compiled first.
 
 import { dirname } from 'node:path';
-import { mayHaveDecorators } from '../../../model/needsTransform.ts';
-import { isJsxFile, isTypeScriptFile, type ModuleFacts, type ModuleFormat, type Project } from '../../../model/typeScript.ts';
-import { Module } from '../../nodeModules.ts';
+import { mayHaveDecorators } from '../../../model/source/needsTransform.ts';
+import { isJsxFile, isTypeScriptFile, type ModuleFacts, type ModuleFormat, type Project } from '../../../model/source/typeScript.ts';
+import { Module } from '../../patching/nodeModules.ts';
 import { readSource } from '../sourceFiles.ts';
 import { ModuleFormats } from './moduleFormats.ts';
 import type { Compile, FactFinder, Resolver } from './tools.ts';

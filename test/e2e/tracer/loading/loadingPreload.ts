@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import * as threads from 'node:worker_threads';
-import { runtimeGlobal } from '../../../../src/model/launch.ts';
+import { runtimeGlobal } from '../../../../src/model/contract/launch.ts';
 import { installLoading } from '../../../../src/tracer/loading/installLoading.ts';
 import { moduleScope } from '../../../../src/tracer/loading/moduleScope.ts';
 

@@ -8,7 +8,7 @@ import { parseProcessorTimes, SampledMachine } from '../../../../src/host/sampli
 import { SampledProcess } from '../../../../src/host/sampling/sampledProcess.ts';
 import { SeriesLog } from '../../../../src/host/sampling/seriesLog.ts';
 import { estimateShares } from '../../../../src/host/sampling/timeShares.ts';
-import type { SampledSeries } from '../../../../src/replay/sampledSeries.ts';
+import type { SampledSeries } from '../../../../src/replay/counters/sampledSeries.ts';
 import { makeTemporaryFolder } from '../recordedFolder.ts';
 import { countersOf, SimulatedProc } from './samplerRuns.ts';
 

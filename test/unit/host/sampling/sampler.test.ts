@@ -3,8 +3,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Pace } from '../../../../src/host/pace.ts';
-import { listSegments } from '../../../../src/host/runFolder.ts';
+import { Pace } from '../../../../src/host/launch/pace.ts';
+import { listSegments } from '../../../../src/host/runFolder/runFolder.ts';
 import { startSampling } from '../../../../src/host/sampling/sampler.ts';
 import { toRecordedShare } from '../../../../src/host/sampling/timeShares.ts';
 import { makeTemporaryFolder } from '../recordedFolder.ts';

@@ -2,9 +2,9 @@
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSegment } from '../../../../src/host/segmentFrames.ts';
+import { readSegment } from '../../../../src/host/runFolder/segmentFrames.ts';
 import { RecordReader } from '../../../../src/model/wire/readRecords.ts';
-import { type SampledSeries, SegmentCounters } from '../../../../src/replay/sampledSeries.ts';
+import { type SampledSeries, SegmentCounters } from '../../../../src/replay/counters/sampledSeries.ts';
 import { recordLog } from '../../../support/recordLog.ts';
 
 export class SimulatedProc {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeriesLog } from '../../../../src/host/sampling/seriesLog.ts';
-import type { SampledSeries } from '../../../../src/replay/sampledSeries.ts';
+import type { SampledSeries } from '../../../../src/replay/counters/sampledSeries.ts';
 import { makeTemporaryFolder } from '../recordedFolder.ts';
 import { countersOf, valueAt } from './samplerRuns.ts';
 

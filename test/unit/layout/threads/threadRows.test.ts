@@ -6,7 +6,7 @@ import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
 import type { BusyColumns } from '../../../../src/layout/threads/threadGeometry.ts';
 import { layoutTile } from '../../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
-import type { Trace } from '../../../../src/model/trace.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { replay } from '../../../../src/replay/replay.ts';
 import { segmentOf, testManifest } from '../../../support/recordStream.ts';
 import { syntheticTrace } from '../../../support/syntheticTrace.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodePeerThread, encodeStdio, nodeInternal, noListener } from '../../../../src/model/nodePorts.ts';
+import { encodePeerThread, encodeStdio, nodeInternal, noListener } from '../../../../src/model/wire/nodePorts.ts';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { Choices, pairsOf, type RecordPosition, SimulatedRun } from './simulatedRun.ts';
 

@@ -1,9 +1,9 @@
 // Threads that sleep in Atomics.wait, the notifies that wake them, and the shared memory that both use.
 
 import { describe, expect, it } from 'vitest';
-import { slicesOf, waitsOf } from '../../../../src/model/taskHistory.ts';
-import { threadOfEvent } from '../../../../src/model/threadEvents.ts';
-import type { Trace } from '../../../../src/model/trace.ts';
+import { slicesOf, waitsOf } from '../../../../src/model/trace/taskHistory.ts';
+import { threadOfEvent } from '../../../../src/model/trace/threadEvents.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { codeOf, eventKinds, transports, unmatchedReasons, waitReasons } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay, type SegmentInput } from '../../../../src/replay/replay.ts';

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { columnEditsOf, originalColumn } from '../../../../src/model/columnEdits.ts';
-import { applyEdits, type Edit } from '../../../../src/model/edits.ts';
-import { lineStarts } from '../../../../src/model/lines.ts';
+import { columnEditsOf, originalColumn } from '../../../../src/model/source/columnEdits.ts';
+import { applyEdits, type Edit } from '../../../../src/model/source/edits.ts';
+import { lineStarts } from '../../../../src/model/source/lines.ts';
 import { undoEdits } from '../../../../src/tracer/loading/undoEdits.ts';
 
 interface Edited {

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RowOptions } from '../../../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../../../src/layout/rows.ts';
-import type { RecordedRun } from '../../../../src/model/recordedRun.ts';
+import type { RecordedRun } from '../../../../src/model/stored/recordedRun.ts';
 import type { TraceChange } from '../../../../src/protocol/liveSource.ts';
 import type { TimelineSource } from '../../../../src/protocol/timelineSource.ts';
 import { LiveTrace } from '../../../../src/viewmodel/live/liveTrace.ts';

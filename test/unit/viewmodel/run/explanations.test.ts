@@ -1,14 +1,14 @@
 // What the story of a run blames for its failure and its duration.
 
 import { expect, it } from 'vitest';
-import type { Finding } from '../../../../src/analysis/finding.ts';
+import type { Finding } from '../../../../src/analysis/findings/finding.ts';
 import { withoutPauses } from '../../../../src/analysis/pausable.ts';
 import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
 import { layoutTile } from '../../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import { observationKinds } from '../../../../src/model/kinds/observationKinds.ts';
-import { Times } from '../../../../src/model/times.ts';
-import type { Trace } from '../../../../src/model/trace.ts';
+import { Times } from '../../../../src/model/trace/times.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';

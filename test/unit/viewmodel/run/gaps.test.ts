@@ -1,14 +1,14 @@
 // What the totals and findings of a run say if a part of it has no records.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../../src/analysis/findings.ts';
-import { summarize } from '../../../../src/analysis/summary.ts';
-import { totalsOfTrace } from '../../../../src/analysis/totalsOfTrace.ts';
-import { colorsFor } from '../../../../src/cli/colors.ts';
-import { summaryLines } from '../../../../src/cli/summaryText.ts';
+import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
+import { summarize } from '../../../../src/analysis/summary/summary.ts';
+import { totalsOfTrace } from '../../../../src/analysis/summary/totalsOfTrace.ts';
+import { colorsFor } from '../../../../src/cli/terminal/colors.ts';
+import { summaryLines } from '../../../../src/cli/summary/summaryText.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
-import type { RunManifest } from '../../../../src/model/launch.ts';
-import type { Trace } from '../../../../src/model/trace.ts';
+import type { RunManifest } from '../../../../src/model/contract/launch.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, type GapReason, gapReasons, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';

@@ -1,12 +1,12 @@
 // The story of a run: its headline, bands, findings and messages, also for a time range.
 
 import { describe, expect, it } from 'vitest';
-import { collectFindings } from '../../../../src/analysis/findings.ts';
+import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
 import { withoutPauses } from '../../../../src/analysis/pausable.ts';
-import { loadTrace } from '../../../../src/host/loadTrace.ts';
+import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
-import type { RunManifest } from '../../../../src/model/launch.ts';
-import type { Trace } from '../../../../src/model/trace.ts';
+import type { RunManifest } from '../../../../src/model/contract/launch.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import {
   type ActivityOutcome,
   activityOutcomes,

@@ -1,8 +1,8 @@
 // Selecting what the editor asks for, one match after another.
 
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../../src/analysis/finding.ts';
-import { translatableText } from '../../../../src/model/translatableText.ts';
+import type { Finding } from '../../../../src/analysis/findings/finding.ts';
+import { translatableText } from '../../../../src/model/texts/translatableText.ts';
 import type { Selection, TimelineSource } from '../../../../src/protocol/timelineSource.ts';
 import { createShowTargets, type ItemTarget, type ShowTargets } from '../../../../webview/view/showTargets.ts';
 

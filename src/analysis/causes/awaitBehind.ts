@@ -1,0 +1,26 @@
+// Finds the `await` in user code that waits for the work of a library or a timer.
+
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
+
+const functionCodes = taskCodesOf('function');
+const maxAncestors = 64;
+const maxLaterWaits = 10_000;
+
+/** The wait that a function began right after it started the work that led to `task`, if it still lasted at `timeNs`; otherwise −1. */
+export function awaitBehind({ tasks, waits }: Trace, task: TaskIndex, timeNs: Nanoseconds): WaitIndex {
+  let child = task;
+  for (let step = 0; step < maxAncestors && tasks.parent[child] >= 0 && !functionCodes.has(tasks.kind[tasks.parent[child]]); step++)
+    child = tasks.parent[child];
+  const parent = tasks.parent[child];
+  if (parent < 0 || !functionCodes.has(tasks.kind[parent])) return -1;
+  let found = -1;
+  let wait = tasks.lastWait[parent];
+  for (let step = 0; step < maxLaterWaits && wait >= 0 && waits.startNs.at(wait) >= tasks.createdNs.at(child); step++) {
+    found = wait;
+    wait = waits.previous[wait];
+  }
+  return found >= 0 && waits.source[found] !== 0 && waits.startNs.at(found) <= timeNs && !(waits.endNs.at(found) < timeNs) ? found : -1;
+}

@@ -1,0 +1,140 @@
+// Finds out why a task waited: the chain of events and tasks that made it ready, from the latest to the earliest.
+
+import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
+import { adjacentEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { codeOf, eventKinds, taskKinds, transports } from '../../model/vocabulary.ts';
+
+export type CauseHop =
+  /**
+   * An event that caused the previous hop: a settle, send, spawn, exit or create. Its time is never later than that of its effect, although
+   * the clocks of two threads may differ.
+   */
+  | {
+      readonly kind: 'event';
+      readonly event: EventIndex;
+      readonly task: TaskIndex;
+      readonly source: SourceIndex;
+      readonly timeNs: Nanoseconds;
+      readonly otherThread: boolean;
+    }
+  /** A wait of the task that performed the previous hop's event. It explains this part of the time. */
+  | {
+      readonly kind: 'wait';
+      readonly wait: WaitIndex;
+      readonly task: TaskIndex;
+      readonly source: SourceIndex;
+      readonly timeNs: Nanoseconds;
+      readonly durationNs: Nanoseconds;
+    };
+
+/** Maximum length of a chain. Longer chains are not readable. */
+const maxHops = 64;
+
+/** Maximum number of events to search for the message that started a slice. */
+const maxSearchedEvents = 10_000;
+
+const abortKind = codeOf(eventKinds, 'abort');
+const blockKind = codeOf(eventKinds, 'block');
+const createKind = codeOf(eventKinds, 'create');
+const wakeKind = codeOf(eventKinds, 'wake');
+const receiveKind = codeOf(eventKinds, 'receive');
+const atomics = codeOf(transports, 'atomics');
+const promiseKind = codeOf(taskKinds, 'promise');
+
+/**
+ * The causes of a wait, latest first. The chain ends at the first cause that precedes the wait or is unknown. Empty if the
+ * waker is unknown. O(hops × log waits of a task).
+ */
+export function findWaitCauses(trace: Trace, wait: WaitIndex): readonly CauseHop[] {
+  const { waits, events } = trace;
+  const startNs = waits.startNs.at(wait);
+  const hops: CauseHop[] = [];
+  let event = waits.wokenBy[wait];
+  let thread = threadOfEvent(trace, Math.max(0, event));
+  let timeNs = Number.isNaN(waits.endNs.at(wait)) ? Number.POSITIVE_INFINITY : waits.endNs.at(wait);
+  while (event >= 0 && hops.length < maxHops) {
+    const here = threadOfEvent(trace, event);
+    const task = events.task[event];
+    timeNs = Math.min(timeNs, events.timeNs.at(event));
+    hops.push({ kind: 'event', event, task, source: events.source[event], timeNs, otherThread: here !== thread });
+    thread = here;
+    if (events.timeNs.at(event) < startNs) break;
+    const cause = events.cause[event];
+    if (cause >= 0) {
+      event = cause;
+      continue;
+    }
+    const actor = actorOf(trace, event);
+    const received = receivedBefore(trace, event, actor);
+    if (received >= 0) {
+      event = received;
+      continue;
+    }
+    const before = actor < 0 ? -1 : lastWaitEndedBy(trace, actor, events.timeNs.at(event));
+    if (before < 0 || before === wait || waits.endNs.at(before) <= startNs) break;
+    const durationNs = waits.endNs.at(before) - waits.startNs.at(before);
+    hops.push({ kind: 'wait', wait: before, task: actor, source: waits.source[before], timeNs: waits.startNs.at(before), durationNs });
+    event = waits.wokenBy[before];
+  }
+  return hops;
+}
+
+/** The task that performed an event. For the creation of a task, that is its parent. */
+export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
+  const task = trace.events.task[event];
+  return task >= 0 && trace.events.kind[event] === createKind ? trace.tasks.parent[task] : task;
+}
+
+/**
+ * The last message that `actor` received in the slice in which `event` occurred, because that message made the task run. −1 if
+ * there is none. O(events of the slice), up to {@link maxSearchedEvents}.
+ */
+function receivedBefore(trace: Trace, event: EventIndex, actor: number): EventIndex {
+  const { events } = trace;
+  if (actor < 0) return -1;
+  for (
+    let at = adjacentEvent(trace, event, -1), searched = 0;
+    at >= 0 && searched < maxSearchedEvents;
+    at = adjacentEvent(trace, at, -1), searched++
+  ) {
+    if (events.task[at] !== actor) continue;
+    if (events.kind[at] === receiveKind) return at;
+    if (events.kind[at] === wakeKind) return -1;
+  }
+  return -1;
+}
+
+/**
+ * The event that users recognize as the waker: the nearest event in the chain that belongs to a function, a timer or an I/O
+ * callback, or the abort that caused it. Skips internal promises in between. −1 if unknown. O(hops).
+ */
+export function wakerOf(trace: Trace, wait: WaitIndex): EventIndex {
+  let event = trace.waits.wokenBy[wait];
+  for (let hops = 0; event >= 0 && hops < maxHops; hops++) {
+    const task = trace.events.task[event];
+    const cause = trace.events.cause[event];
+    if (task >= 0 && !isInternalStep(trace, event, task) && !isAtomicsWake(trace, event))
+      return cause >= 0 && trace.events.kind[cause] === abortKind ? cause : event;
+    if (cause < 0) return -1;
+    event = cause;
+  }
+  return -1;
+}
+
+/** Whether the event is the end of an `Atomics.wait`. It belongs to the task that slept; the waker is its cause. */
+function isAtomicsWake({ events }: Trace, event: EventIndex): boolean {
+  return events.kind[event] === receiveKind && events.detail[event] === atomics;
+}
+
+/**
+ * Whether the event only passes on a result: the settle of a reaction's own promise, the start of its wait for a promise that it
+ * returned, or any event of a reaction without a location in user code.
+ */
+function isInternalStep(trace: Trace, event: EventIndex, task: TaskIndex): boolean {
+  const { kind, source, settleEvent } = trace.tasks;
+  if (kind[task] !== promiseKind) return false;
+  return source[task] === 0 || settleEvent[task] === event || trace.events.kind[event] === blockKind;
+}

@@ -1,0 +1,49 @@
+// Happens-before edges between threads, grouped by the thread of the effect.
+
+import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+
+/** The edges into thread t have the indexes [first[t], first[t + 1]), in the order of `into`. */
+export interface CrossThreadEdges {
+  readonly first: Uint32Array;
+  /** The effect: an event of the thread by which the edges are grouped. */
+  readonly into: Uint32Array;
+  /** The cause: an event of another thread. */
+  readonly from: Uint32Array;
+  /** Thread of `from`. */
+  readonly fromThread: Uint16Array;
+}
+
+/** Collects the events whose cause is in another thread, such as receives, starts and joins. O(events). */
+export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
+  const { events, threads } = trace;
+  const into: number[] = [];
+  const from: number[] = [];
+  const first = new Uint32Array(threads.length + 1);
+  for (let t = 0; t < threads.length; t++) {
+    for (const range of threads[t].eventRanges) {
+      for (let event = range.first; event < range.end; event++) {
+        const cause = events.cause[event];
+        if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
+        into.push(event);
+        from.push(cause);
+      }
+    }
+    first[t + 1] = into.length;
+  }
+  const fromThread = Uint16Array.from(from, (event) => threadOfEvent(trace, event));
+  return { first, into: Uint32Array.from(into), from: Uint32Array.from(from), fromThread };
+}
+
+/** End index, within `edges`, of the edges into `thread` that lead to `event` or an earlier event. O(log edges). */
+export function edgesUpTo(edges: CrossThreadEdges, thread: ThreadIndex, event: EventIndex): number {
+  let low = edges.first[thread];
+  let high = edges.first[thread + 1];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (edges.into[middle] <= event) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

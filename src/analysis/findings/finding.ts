@@ -1,0 +1,52 @@
+// Findings: problems that a trace proves, with their source location and the rows of the trace that show them.
+
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
+
+export type Severity = 'error' | 'warning' | 'information';
+
+/** A row of the trace that shows the problem. The index is valid only in this trace. */
+export interface Evidence {
+  readonly kind: 'task' | 'wait' | 'event' | 'span';
+  readonly index: number;
+}
+
+/** A problem with its explanation, as users see it. */
+export interface Finding {
+  /** Unique within a trace, and the same for the same finding in every trace of the program, including live traces. */
+  readonly id: string;
+  readonly severity: Severity;
+  /** The function that the finding is about: `top-level code` outside of functions, empty if unknown. */
+  readonly name: string;
+  /** Null if unknown. */
+  readonly location: SourceLocation | null;
+  /** Number of occurrences at this location. */
+  readonly count: number;
+  /** At least one row, the most relevant first. */
+  readonly evidence: readonly Evidence[];
+  /** Name of the rule that found it. */
+  readonly rule: string;
+  /** One sentence. */
+  readonly message: TranslatableText;
+  /** What to try next, in one sentence. */
+  readonly suggestion: TranslatableText | null;
+  /** Other source locations that are part of the problem. */
+  readonly related: readonly { readonly message: TranslatableText; readonly location: SourceLocation }[];
+}
+
+/** Builds a finding's id from its kind, location and name. */
+export function findingId(kind: string, location: SourceLocation | null, name: string): string {
+  return location === null ? `${kind} ${name}` : `${kind} ${location.file}:${location.line}:${location.column} ${name}`;
+}
+
+/** For lists: keeps the suggestion of the first finding of each rule. */
+export function withoutRepeatedSuggestions<Listed extends { readonly rule: string; readonly suggestion: unknown }>(
+  findings: readonly Listed[],
+): readonly Listed[] {
+  const seen = new Set<string>();
+  return findings.map((finding) => {
+    const isRepeated = seen.has(finding.rule);
+    if (finding.suggestion !== null) seen.add(finding.rule);
+    return isRepeated ? { ...finding, suggestion: null } : finding;
+  });
+}

@@ -1,0 +1,34 @@
+// Recognizes errors that a test causes on purpose.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activityOutcomes, codeOf } from '../../model/vocabulary.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { testsOf } from '../tests.ts';
+
+const succeeded = codeOf(activityOutcomes, 'succeeded');
+
+/** The tests that passed, by start, each with the latest end so far. */
+const passedTests = oncePerTrace((trace) => {
+  const { spans } = trace;
+  let endNs = 0;
+  return testsOf(trace)
+    .filter((test) => spans.outcome[test] === succeeded)
+    .map((test) => {
+      endNs = Math.max(endNs, spans.endNs.at(test));
+      return { startNs: spans.startNs.at(test), endNs };
+    });
+});
+
+export function hasSucceeded({ header }: Trace): boolean {
+  return (header.ended?.code ?? header.excerpt?.exitCode) === 0;
+}
+
+/** Whether a test ran at this time in any process, and both the test and the run succeeded. O(log tests). */
+export function isProvokedByTest(trace: Trace, timeNs: Nanoseconds): boolean {
+  if (!hasSucceeded(trace)) return false;
+  const tests = passedTests(trace);
+  const started = countBefore(tests.length, (at) => tests[at].startNs <= timeNs);
+  return started > 0 && timeNs <= tests[started - 1].endNs;
+}

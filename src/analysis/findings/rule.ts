@@ -1,0 +1,44 @@
+// A rule finds one kind of problem in a trace and explains it.
+
+import type { Trace } from '../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Evidence, Finding, Severity } from './finding.ts';
+
+export interface Rule {
+  /** Identifies the rule in exports: `never-settled`. */
+  readonly name: string;
+  /** The question that the rule answers. English, for its page and for code scanning. */
+  readonly question: string;
+  /** What the problem means and how to solve it. English, for its page and for code scanning. */
+  readonly help: string;
+  /** The highest severity of its findings. */
+  readonly severity: Severity;
+  /** What to try next, in one sentence. Null if that depends on the program. */
+  readonly suggestion: TranslatableText | null;
+  /** Set if the rule concludes from what a trace lacks, or from counts. It is then applied only if no thread was at level `watch`. */
+  readonly needsFullDetail?: true;
+  /** Returns the most important findings first. */
+  readonly find: (trace: Trace) => readonly Found[];
+}
+
+/** A finding as its rule returns it. */
+export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {
+  /** Replaces the rule's suggestion. */
+  readonly suggestion?: TranslatableText | null;
+  /** Rows that are symptoms of this problem; a task includes its waits. Less important findings that have no other evidence are folded in. */
+  readonly explains?: readonly Evidence[];
+}
+
+/** The name of a function within a sentence. Top-level code has none. */
+export function functionName(name: string): TranslatableText | string {
+  return isTopLevel(name) ? translatableText('top-level code') : name;
+}
+
+/** The name of a function at the start of a sentence. */
+export function capitalizedFunctionName(name: string): TranslatableText | string {
+  return isTopLevel(name) ? translatableText('Top-level code') : name;
+}
+
+function isTopLevel(name: string): boolean {
+  return name === 'top-level code' || name === '';
+}

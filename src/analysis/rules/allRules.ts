@@ -1,0 +1,57 @@
+// The list of all rules. A new rule is a file in `rules/` and a line here.
+
+import type { Rule } from '../findings/rule.ts';
+import { answeredTwice } from './answered-twice/rule.ts';
+import { chattyMessages } from './chatty-messages/rule.ts';
+import { closedByPeer } from './closed-by-peer/rule.ts';
+import { contextLost } from './context-lost/rule.ts';
+import { deadlock } from './deadlock/rule.ts';
+import { eventLoopBlocked } from './event-loop-blocked/rule.ts';
+import { exitedEarly } from './exited-early/rule.ts';
+import { keepsProcessOpen } from './keeps-process-open/rule.ts';
+import { messageRace } from './message-race/rule.ts';
+import { neverSettled } from './never-settled/rule.ts';
+import { notAwaited } from './not-awaited/rule.ts';
+import { outOfMemory } from './out-of-memory/rule.ts';
+import { pendingPromisesGrow } from './pending-promises-grow/rule.ts';
+import { poolSize } from './pool-size/rule.ts';
+import { possibleDeadlock } from './possible-deadlock/rule.ts';
+import { readAwaitWrite } from './read-await-write/rule.ts';
+import { resourceExhausted } from './resource-exhausted/rule.ts';
+import { sequentialAwaits } from './sequential-awaits/rule.ts';
+import { slowAwait } from './slow-await/rule.ts';
+import { testFailed } from './test-failed/rule.ts';
+import { unboundedConcurrency } from './unbounded-concurrency/rule.ts';
+import { uncaughtException } from './uncaught-exception/rule.ts';
+import { unhandledRejection } from './unhandled-rejection/rule.ts';
+
+/** The most important first. */
+export const rules: readonly Rule[] = [
+  // The run failed.
+  outOfMemory,
+  deadlock,
+  resourceExhausted,
+  testFailed,
+  uncaughtException,
+  unhandledRejection,
+  exitedEarly,
+  neverSettled,
+  // The result may be wrong.
+  notAwaited,
+  readAwaitWrite,
+  contextLost,
+  messageRace,
+  answeredTwice,
+  closedByPeer,
+  // Harm.
+  pendingPromisesGrow,
+  unboundedConcurrency,
+  eventLoopBlocked,
+  keepsProcessOpen,
+  possibleDeadlock,
+  // Advice.
+  sequentialAwaits,
+  poolSize,
+  slowAwait,
+  chattyMessages,
+];

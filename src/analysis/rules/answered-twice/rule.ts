@@ -1,0 +1,63 @@
+// The rule `answered-twice`: HTTP responses that were written to after they had ended.
+
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { observationKinds } from '../../../model/kinds/observationKinds.ts';
+import { type SourceLocation, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { findingId } from '../../findings/finding.ts';
+import { observationsOf } from '../../observations.ts';
+import { isProvokedByTest } from '../../findings/provoked.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+
+export const answeredTwice: Rule = {
+  name: 'answered-twice',
+  question: 'Who answered the request first?',
+  help: [
+    'Code tried to answer an HTTP request whose response had already ended. The client only gets the first answer. The second one is lost, or throws `ERR_HTTP_HEADERS_SENT`.',
+    'Typical causes are a missing `return` after an error response, and a timeout that answers while the handler is still working.',
+    'The rule covers `node:http` and `node:https`, and frameworks that pass the second answer on to them. On a busy server, the place of the first answer is recorded only for some requests. The rule is silent during passing tests of a successful run.',
+  ].join('\n\n'),
+  severity: 'warning',
+  suggestion: translatableText('Return after the first answer, or check headersSent before the second one.'),
+  find(trace) {
+    const bySecond = Map.groupBy(findAnswers(trace), ({ second }) => findingId('answeredTwice', second, ''));
+    return Array.from(bySecond, ([id, alike]) => describeAnswers(id, alike));
+  },
+};
+
+interface Answers {
+  readonly first: SourceLocation | null;
+  readonly second: SourceLocation;
+  /** The function and the task of the second answer. */
+  readonly name: string;
+  readonly task: TaskIndex;
+}
+
+function findAnswers(trace: Trace): readonly Answers[] {
+  const { kind, source, task, timeNs } = trace.observations;
+  return observationsOf(trace, 'secondAnswer').flatMap((row) => {
+    const second = sourceLocation(trace, source[row]);
+    if (second === null || isProvokedByTest(trace, timeNs.at(row))) return [];
+    const hasFirst = observationKinds[kind[row - 1]] === 'firstAnswer' && task[row - 1] === task[row];
+    const first = hasFirst ? sourceLocation(trace, source[row - 1]) : null;
+    return [{ first, second, name: trace.strings[trace.sources.name[source[row]]], task: task[row] }];
+  });
+}
+
+function describeAnswers(id: string, alike: readonly Answers[]): Found {
+  const { first, second, name } = alike.find((each) => each.first !== null) ?? alike[0];
+  return {
+    id,
+    severity: 'warning',
+    name,
+    location: second,
+    count: alike.length,
+    evidence: alike.map(({ task }) => ({ kind: 'task', index: task })),
+    message:
+      first === null
+        ? translatableText('A request was answered again at {0}, after its response had ended.', shortLocation(second))
+        : translatableText('A request was answered twice: first at {0}, then at {1}.', shortLocation(first), shortLocation(second)),
+    related: first === null ? [] : [{ location: first, message: translatableText('The first answer was sent here') }],
+  };
+}

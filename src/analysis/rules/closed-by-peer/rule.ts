@@ -1,0 +1,97 @@
+// The rule `closed-by-peer`: clients that failed because a traced server closed their connection.
+
+import type { ObservationIndex } from '../../../model/trace/indexes.ts';
+import { observationKinds } from '../../../model/kinds/observationKinds.ts';
+import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
+import { findingId } from '../../findings/finding.ts';
+import { handlesOpenDuring } from '../../handles/openHandles.ts';
+import { observationsOf } from '../../observations.ts';
+import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+
+const suggestion = translatableText('Let requests finish before the server closes their connection, or retry them on a new one.');
+
+export const closedByPeer: Rule = {
+  name: 'closed-by-peer',
+  question: 'Who closed the socket?',
+  help: [
+    'A client got `ECONNRESET`, `EPIPE`, "socket hang up" or "other side closed", because the server closed a TCP connection that was in use. The finding shows the line that closed it. If that was a timeout or a library, it shows where the server was started.',
+    'Let requests finish before a shutdown, and give the server longer timeouts than its clients.',
+    'Both ends must be traced. The rule is silent if the process of the server dies, if a client goes away, and during passing tests of a successful run. If the run succeeds, the finding is information.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needsFullDetail: true,
+  suggestion,
+  find(trace) {
+    const { source } = trace.observations;
+    const byCloser = Map.groupBy(findCuts(trace), (cut) =>
+      findingId('closedByPeer', sourceLocation(trace, source[cut.closed] || source[cut.failed]), ''),
+    );
+    return Array.from(byCloser)
+      .slice(0, maxFindings)
+      .map(([id, alike]) => describeCuts(trace, id, alike))
+      .filter(({ location }) => location !== null);
+  },
+};
+
+interface Cut {
+  readonly closed: ObservationIndex;
+  readonly failed: ObservationIndex;
+}
+
+const maxFindings = 20;
+/** After this time, the same ports may belong to another connection. */
+const maxDelayNs = 10e9;
+
+/** Each end can have several observations, such as a shutdown and a close. The first one counts. O(n log n) for n observations. */
+function findCuts(trace: Trace): readonly Cut[] {
+  const { kind, object, source, timeNs } = trace.observations;
+  const failures = observationsOf(trace, 'connectionFailed');
+  const ports = new Set(failures.map((row) => object[row]));
+  const rows = observationsOf(trace, 'connectionClosed')
+    .filter((row) => ports.has(object[row]))
+    .concat(failures);
+  const closes = new Map<number, ObservationIndex>();
+  const cuts: Cut[] = [];
+  for (const row of rows.sort((a, b) => timeNs.at(a) - timeNs.at(b))) {
+    const closed = closes.get(object[row]);
+    const isRecent = closed !== undefined && timeNs.at(row) - timeNs.at(closed) < maxDelayNs;
+    if (observationKinds[kind[row]] === 'connectionClosed') closes.set(object[row], isRecent ? closed : row);
+    else if (closes.delete(object[row]) && isRecent && !isProvokedByTest(trace, timeNs.at(row))) cuts.push({ closed, failed: row });
+  }
+  // When many connections are closed at once, only the first ones have a stack.
+  const located = cuts.filter(({ closed }) => source[closed] !== 0);
+  return located.length > 0 ? located : cuts;
+}
+
+function describeCuts(trace: Trace, id: string, alike: readonly Cut[]): Found {
+  const { name, source, task } = trace.observations;
+  const [{ closed, failed }] = alike;
+  const code = trace.strings[name[failed]];
+  const client = sourceLocation(trace, source[failed]);
+  const isTimeout = source[closed] === 0 && taskKinds[trace.tasks.kind[task[closed]]] === 'timer';
+  const server = sourceLocation(trace, source[closed]) ?? onlyServer(trace, closed);
+  return {
+    id,
+    severity: hasSucceeded(trace) ? 'information' : 'warning',
+    name: trace.strings[trace.sources.name[source[closed]]],
+    location: server ?? client,
+    count: alike.length,
+    evidence: alike.map((cut) => ({ kind: 'task', index: task[cut.closed] })),
+    message: isTimeout
+      ? translatableText('A timeout of the server closed a connection that was in use, so the client got {0}.', code)
+      : translatableText('The server closed a connection that was in use, so the client got {0}.', code),
+    suggestion,
+    related: server === null || client === null ? [] : [{ location: client, message: translatableText('The client connected here') }],
+  };
+}
+
+function onlyServer(trace: Trace, row: ObservationIndex): SourceLocation | null {
+  const { task, timeNs } = trace.observations;
+  const handles = handlesOpenDuring(trace, trace.tasks.thread[task[row]], timeNs.at(row), timeNs.at(row));
+  const servers = handles.filter(({ kind }) => kind === 'server');
+  return servers.length === 1 ? servers[0].location : null;
+}

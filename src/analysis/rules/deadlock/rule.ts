@@ -1,0 +1,114 @@
+// The rule `deadlock`: functions, threads or processes that wait for each other.
+
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { isAsleep } from '../../hangs/addThreads.ts';
+import { isStreamWrite } from '../../hangs/addUnreadPipes.ts';
+import { type Step, stepsOf } from './cycleSteps.ts';
+import {
+  describeWaiters,
+  evidenceOf,
+  foundAt,
+  mergeAlike,
+  nameOfSource,
+  nameOfTask,
+  sourceOfWait,
+  tasksAmong,
+} from '../../hangs/describeWaits.ts';
+import { findCycles } from '../../hangs/findCycles.ts';
+import type { LockUse } from '../../hangs/lock.ts';
+import { NodeSet, waitingBehind } from '../../hangs/reachable.ts';
+import { waitGraphOf } from '../../hangs/waitGraph.ts';
+import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+
+export const deadlock: Rule = {
+  name: 'deadlock',
+  question: 'Who waits for whom in a cycle?',
+  help: [
+    'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
+    "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+  ].join('\n\n'),
+  severity: 'error',
+  suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
+  find(trace) {
+    const graph = waitGraphOf(trace);
+    const cycles = findCycles(graph).filter((cycle) => cycle.some((node) => graph.isTask(node)));
+    const listed = new NodeSet(graph, cycles.flat());
+    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)));
+  },
+};
+
+function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: NodeSet): Found {
+  const { trace } = graph;
+  const steps = stepsOf(graph, cycle);
+  const locks = cycle.map((node) => graph.holds.get(node)).filter((holds) => holds !== undefined);
+  const behind = waitingBehind(graph, cycle, listed);
+  const tasks = cycle.filter((node) => graph.isTask(node));
+  const others = tasks.filter((node) => sourceOfWait(graph, node) !== steps[0].source && graph.taskOf(node) !== steps[0].task);
+  const acquired = [...new Map(locks.map(([{ source, holder }]) => [source, holder]))].flatMap(([source, holder]) =>
+    relatedAt(
+      trace,
+      source,
+      translatableText('{0} holds what it got from {1}', capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, source)),
+    ),
+  );
+  return {
+    ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),
+    ...(describeSleepers(graph, cycle.concat(behind)) ?? explain(trace, steps, locks)),
+    severity: 'error',
+    count: 1,
+    evidence: evidenceOf(graph, tasks),
+    explains: tasksAmong(graph, cycle.concat(behind)),
+    related: describeWaiters(graph, others).concat(acquired, describeWaiters(graph, behind)),
+  };
+}
+
+/** Which of several threads should have woken another one is unknown. */
+function describeSleepers(graph: WaitGraph, nodes: readonly WaitNode[]): Pick<Found, 'message'> | null {
+  const count = nodes.filter((node) => isAsleep(graph, node)).length;
+  if (count < 2) return null;
+  return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
+}
+
+function describeReentry({ who, where }: Step, { 0: hold, length: count }: readonly LockUse[]): Pick<Found, 'message' | 'suggestion'> {
+  return {
+    message:
+      count === 1
+        ? translatableText('Deadlock: {0} waits at {1}, which is held by itself or by a function that waits for it.', who, where)
+        : translatableText('Deadlock: {0} waits at {1}, but all {2} slots are held by calls that wait for another slot.', who, where, {
+            count,
+          }),
+    suggestion:
+      hold.kind === 'job'
+        ? translatableText('Run the inner job directly, or queue it without waiting for it.')
+        : translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
+  };
+}
+
+function explain(trace: Trace, steps: readonly Step[], locks: readonly (readonly LockUse[])[]): Pick<Found, 'message' | 'suggestion'> {
+  if (locks.length === 1) return describeReentry(steps[0], locks[0]);
+  if (locks.length > 1)
+    return { message: cycleText(steps), suggestion: translatableText('Acquire the locks in the same order everywhere.') };
+  if (!steps.some(({ task }) => isStreamWrite(trace, task))) return { message: cycleText(steps) };
+  const parent = functionName(nameOfTask(trace, steps[0].task));
+  return {
+    message: translatableText(
+      'Deadlock: {0} waits for the end of a child process, which is blocked because nothing reads its output.',
+      parent,
+    ),
+    suggestion: translatableText('Read stdout and stderr of the child, or let it ignore or inherit them.'),
+  };
+}
+
+function cycleText({ 0: first, 1: second, length: count }: readonly Step[]): TranslatableText {
+  const { who, where } = first;
+  if (count === 1) return translatableText('Deadlock: {0} waits for a promise that depends on its own result.', who);
+  if (second.source === first.source && second.who === who)
+    return translatableText('Deadlock: {2} calls of {0} wait for each other at {1}.', who, where, { count });
+  if (count === 2)
+    return translatableText('Deadlock: {0} waits at {1} for {2}, which waits at {3} for {0}.', who, where, second.who, second.where);
+  return translatableText('Deadlock: {0} waits at {1} for {2}, in a cycle of {3} waits.', who, where, second.who, { count });
+}

@@ -1,0 +1,115 @@
+// Finds stalls, that is callbacks that blocked the event loop, grouped by function.
+
+import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { codeOf, spanKinds } from '../../../model/vocabulary.ts';
+import { findingId } from '../../findings/finding.ts';
+import type { Found } from '../../findings/rule.ts';
+import { testsOf } from '../../tests.ts';
+import { createFrameFinder, type StallFrame } from '../../stalls/stallFrames.ts';
+
+interface Stall {
+  readonly span: SpanIndex;
+  readonly durationNs: Nanoseconds;
+  /** The part in which the thread waited for a CPU. */
+  readonly waitedNs: Nanoseconds;
+  /** −1 if no task is known to have run. */
+  readonly task: TaskIndex;
+  /** Whether something else is known to have waited. */
+  readonly delays: boolean;
+}
+
+/** The stalls of one function. */
+export interface StallGroup extends Omit<Found, 'message' | 'related'> {
+  readonly longestNs: Nanoseconds;
+  readonly totalNs: Nanoseconds;
+  /** The part of `totalNs` in which the thread waited for a CPU, because the machine was busy. */
+  readonly waitedNs: Nanoseconds;
+  /** Empty if no stack was sampled. */
+  readonly frames: readonly StallFrame[];
+}
+
+type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
+
+const stallKind = codeOf(spanKinds, 'stall');
+const requestKind = codeOf(spanKinds, 'request');
+/** From this length on, users notice the delay. Without the time in which the thread waited for a CPU. */
+const noticeableNs = 200e6;
+
+/** The main scripts of dev servers that compile modules while requests wait. The last one is that of `next dev`. */
+const devServerName = /^(?:vite|nuxt|nuxi|start-server)(?:\.m?js)?(?: |$)/;
+
+function isInDevServer({ lanes, threads, spans }: Trace, { span }: Stall): boolean {
+  return devServerName.test(lanes[lanes[threads[spans.thread[span]].lane].parent]?.name ?? '');
+}
+
+/** At level `watch`, it is unknown what had to wait. A stall that starts with a request keeps its server from answering others. */
+function createRequestTest({ header, spans }: Trace): (stall: SpanIndex) => boolean {
+  const keyOf = (span: SpanIndex, laterMs: number): string => `${spans.thread[span]} ${Math.floor(spans.startNs.at(span) / 1e6) + laterMs}`;
+  const starts = new Set<string>();
+  for (let span = 0; header.level !== 'full' && span < spans.count; span++)
+    if (spans.kind[span] === requestKind) starts.add(keyOf(span, 0));
+  return (stall) => starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1));
+}
+
+/** Longest first. O(spans). */
+function stallsOf(trace: Trace): readonly Stall[] {
+  const { spans } = trace;
+  const startsRequest = createRequestTest(trace);
+  const stalls: Stall[] = [];
+  // These have findings of their own.
+  const endlessStarts = new Set(trace.header.endlessStalls?.map(({ startNs }) => startNs));
+  // The record that a server listens is among the first that expire.
+  const servers = trace.header.dropped === 0 ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
+  for (let span = 0; span < spans.count; span++) {
+    if (spans.kind[span] !== stallKind || endlessStarts.has(spans.startNs.at(span))) continue;
+    const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
+    stalls.push({
+      span,
+      durationNs,
+      waitedNs: spans.waitedNs[span],
+      task: spans.task[span],
+      delays: spans.delayed[span] >= 0 || startsRequest(span) || servers.has(spans.thread[span]),
+    });
+  }
+  return stalls.sort((a, b) => b.durationNs - a.durationNs);
+}
+
+/**
+ * One finding per function, the longest stall first. Ignores tasks without a location if nothing had to wait for them, or if they ran no user code in a dev
+ * server or a test run: that is how tools load their modules and do their work. O(spans).
+ */
+export function findStalls(trace: Trace): readonly StallGroup[] {
+  const isTestRun = testsOf(trace).length > 0;
+  const framesOf = createFrameFinder(trace);
+  /** By the source of a task. A short stall may have no samples. */
+  const knownFrames = new Map<SourceIndex, readonly StallFrame[]>();
+  const blamed = stallsOf(trace).flatMap((stall) => {
+    const source = stall.task < 0 ? 0 : trace.tasks.source[stall.task];
+    const frames = framesOf(stall.span);
+    if (source === 0 && (!stall.delays || (frames.length === 0 && (isTestRun || isInDevServer(trace, stall))))) return [];
+    if (source !== 0 && frames.length > 0) knownFrames.set(source, frames);
+    return [{ ...stall, culprit: culpritOf(trace, stall.task, knownFrames.get(source) ?? frames) }];
+  });
+  return Array.from(Map.groupBy(blamed, ({ culprit }) => culprit.id).values(), (stalls) => ({
+    ...stalls[0].culprit,
+    severity: stalls.some(({ durationNs, waitedNs }) => durationNs - waitedNs >= noticeableNs) ? 'warning' : 'information',
+    count: stalls.length,
+    longestNs: stalls[0].durationNs,
+    totalNs: stalls.reduce((sum, { durationNs }) => sum + durationNs, 0),
+    waitedNs: stalls.reduce((sum, { waitedNs }) => sum + waitedNs, 0),
+    evidence: stalls.map(({ span }) => ({ kind: 'span', index: span })),
+  }));
+}
+
+function culpritOf(trace: Trace, task: TaskIndex, frames: readonly StallFrame[]): Culprit {
+  const taskName = task < 0 ? '' : trace.strings[trace.tasks.name[task]];
+  const definition = task < 0 ? null : sourceLocation(trace, trace.tasks.source[task]);
+  const location = frames[0]?.location ?? definition;
+  const named = frames.find(({ name }) => name !== '');
+  if (named === undefined) return { id: findingId('stall', definition ?? location, taskName), name: taskName, location, frames };
+  // Without the line, because the busiest line of a function can differ between its stalls.
+  return { id: findingId('stall', null, `${named.location.file} ${named.name}`), name: named.name, location, frames };
+}

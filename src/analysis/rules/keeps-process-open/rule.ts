@@ -1,0 +1,108 @@
+// The rule `keeps-process-open`: the handles because of which a process did not exit.
+
+import type { HandleKind } from '../../../model/kinds/handleKinds.ts';
+import { shortLocation } from '../../../model/trace/sourceLocation.ts';
+import { eventAt } from '../../../model/trace/threadEvents.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { type Finding, findingId } from '../../findings/finding.ts';
+import { findLingering, type Lingering } from './lingeringTimeouts.ts';
+import type { OpenHandle } from '../../handles/openHandles.ts';
+import { findStops, type Stop } from '../../handles/stoppedProcesses.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+
+const suggestion = translatableText('If the process should end by itself, close or clear these handles, or call unref() on them.');
+
+export const keepsProcessOpen: Rule = {
+  name: 'keeps-process-open',
+  question: 'Why does the process not exit?',
+  help: [
+    'Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by a second or more and then had no visible effect, such as the loser of a `Promise.race`.',
+    'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
+    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needsFullDetail: true,
+  suggestion,
+  find(trace) {
+    const found = findStops(trace)
+      .map((stop) => describeStop(trace, stop))
+      .concat(findLingering(trace).map(describeLingering));
+    return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
+  },
+};
+
+const labels: Readonly<Record<HandleKind, TranslatableText>> = {
+  server: translatableText('a server'),
+  worker: translatableText('a worker'),
+  child: translatableText('a child process'),
+  watcher: translatableText('a file watcher'),
+  stdin: translatableText('a reader of stdin'),
+  socket: translatableText('a socket'),
+  port: translatableText('a message port'),
+  interval: translatableText('an interval'),
+  timeout: translatableText('a timeout'),
+  connection: translatableText('a client connected to the server'),
+};
+
+const servicesByPort: ReadonlyMap<string, string> = new Map([
+  ['3306', 'MySQL'],
+  ['5432', 'PostgreSQL'],
+  ['5672', 'AMQP'],
+  ['6379', 'Redis'],
+  ['9092', 'Kafka'],
+  ['27017', 'MongoDB'],
+]);
+
+function labelOf({ kind, port }: OpenHandle): TranslatableText {
+  if (port === '') return labels[kind];
+  return translatableText('a connection to port {0}', servicesByPort.has(port) ? `${port} (${servicesByPort.get(port)})` : port);
+}
+
+function describeStop({ threads }: Trace, { thread, overdue, handles }: Stop): Found {
+  const [{ kind, location }] = handles;
+  return {
+    id: findingId('open', location, kind),
+    severity: overdue === null ? 'information' : 'warning',
+    name: '',
+    location,
+    count: 1,
+    evidence: [{ kind: 'event', index: eventAt(threads[thread], threads[thread].eventCount) }],
+    message: stopText(overdue, listOf(handles)),
+    related: handles.flatMap(placesOf).slice(1),
+  };
+}
+
+function stopText(overdue: Stop['overdue'], list: TranslatableText): TranslatableText {
+  if (overdue === 'tests') return translatableText('After its tests had finished, the process was kept open by {0}.', list);
+  if (overdue === 'signal') return translatableText('After the signal to stop, the process was kept open by {0}.', list);
+  return translatableText('Until it was stopped, the process was kept open by {0}.', list);
+}
+
+function listOf(handles: readonly OpenHandle[]): TranslatableText {
+  const [first, second, third] = handles.map((handle) => translatableText('{0} at {1}', labelOf(handle), shortLocation(handle.location)));
+  if (handles.length === 1) return first;
+  if (handles.length === 2) return translatableText('{0} and {1}', first, second);
+  const rest = handles.length === 3 ? third : translatableText('{0} more handles', { count: handles.length - 2 });
+  return translatableText('{0}, {1} and {2}', first, second, rest);
+}
+
+function placesOf(handle: OpenHandle): Finding['related'] {
+  const { location, caller } = handle;
+  const own = { location, message: translatableText('Also open: {0}', labelOf(handle)) };
+  return caller === null ? [own] : [own, { location: caller, message: translatableText('Called from here') }];
+}
+
+function describeLingering({ timer, handle, durationNs, isForgotten }: Lingering): Found {
+  return {
+    id: findingId('lingering', handle.location, ''),
+    severity: isForgotten ? 'warning' : 'information',
+    name: '',
+    location: handle.location,
+    count: 1,
+    evidence: [{ kind: 'task', index: timer }],
+    message: translatableText('A timeout kept the process open for {0} after its other work was done.', { ns: durationNs }),
+    suggestion: translatableText('Call clearTimeout when the timeout is no longer needed.'),
+    related: placesOf(handle).slice(1),
+  };
+}

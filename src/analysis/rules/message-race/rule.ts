@@ -1,0 +1,73 @@
+// The rule `message-race`: the order in which two results or messages arrived decided the value of shared state.
+
+import type { EventIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { eventKinds } from '../../../model/vocabulary.ts';
+import { areConcurrent, indexClocks } from '../../clocks/clocks.ts';
+import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+import type { Rule } from '../../findings/rule.ts';
+
+export const messageRace: Rule = {
+  name: 'message-race',
+  question: 'Did the order of two messages decide a result?',
+  help: [
+    'Two results or messages overwrote the same state with different values, so the one that arrived last won. It is a warning if the result of an older call replaced that of a newer one, as in a search box that shows the hits for an earlier query. It is information if two `message` handlers did so, and neither message was sent before the other according to their vector clocks: another run can have the other result.',
+    'Number the requests or messages and ignore outdated ones, cancel the older request, or keep one value for each sender.',
+    'The rule is silent if the code reads the old value or checks shared state first, and for names such as `lastResult`, which are meant to hold whatever came last. It sees only assignments in the function that receives the result or message, and for results also in setters of the same file.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needsFullDetail: true,
+  suggestion: translatableText('Number the requests or messages, and ignore those that are out of date.'),
+  find: (trace) => accessFindings(trace, 'messageRace', [...staleResults(trace), ...unorderedMessages(trace)]),
+};
+
+const maxMessagePairs = 200;
+/** Between a receive and the write of its handler. */
+const maxEvents = 32;
+
+function staleResults(trace: Trace): readonly Occurrence[] {
+  return conflictsOf(trace)
+    .filter(({ kind, second, other }) => kind === 'response' && trace.tasks.parent[other.task] !== second.task)
+    .map(({ second: { source, task }, other }) => ({
+      source,
+      severity: 'warning',
+      message: translatableText('The late result of an older call overwrote that of a newer call in {0}.', accessedName(trace, source)),
+      tasks: [task, other.task],
+      related: [],
+    }));
+}
+
+function unorderedMessages(trace: Trace): readonly Occurrence[] {
+  const conflicts = conflictsOf(trace).filter(({ kind }) => kind === 'message');
+  // A gap can hide the message that orders two others.
+  if (conflicts.length === 0 || trace.threads.length < 2 || !trace.threads.every(({ complete }) => complete)) return [];
+  const clocks = indexClocks(trace);
+  const isRace = ({ thread, second, other }: Conflict): boolean => {
+    const [earlier, later] = [sendBefore(trace, thread, other.timeNs), sendBefore(trace, thread, second.timeNs)];
+    return earlier >= 0 && later >= 0 && areConcurrent(clocks, earlier, later);
+  };
+  return conflicts
+    .slice(0, maxMessagePairs)
+    .filter(isRace)
+    .map(({ second: { source, task }, other }) => ({
+      source,
+      severity: 'information',
+      message: translatableText('The value of {0} depends on which of two concurrent messages arrives last.', accessedName(trace, source)),
+      suggestion: messageRace.suggestion,
+      tasks: [task, other.task],
+      related: [[other.source, translatableText('The other write is here.')]],
+    }));
+}
+
+/** The send of the last message that the thread received before a time; −1 if unknown. */
+function sendBefore(trace: Trace, thread: ThreadIndex, timeNs: number): EventIndex {
+  const last = countEventsBefore(trace, trace.threads[thread], timeNs);
+  for (let sequence = last; sequence > Math.max(0, last - maxEvents); sequence--) {
+    const event = eventAt(trace.threads[thread], sequence);
+    if (eventKinds[trace.events.kind[event]] === 'receive') return trace.events.cause[event];
+  }
+  return -1;
+}

@@ -1,0 +1,76 @@
+// The rule `never-settled`: calls of async functions that wait for something that did not happen.
+
+import { isDetached } from '../../../model/contract/launch.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { isStop } from '../../handles/stoppedProcesses.ts';
+import { withCause } from '../../hangs/describeCause.ts';
+import { describeObstacles } from '../../hangs/describeObstacles.ts';
+import { describeOpenRequests } from '../../hangs/describeOpenRequests.ts';
+import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
+import { mergeAlike } from '../../hangs/describeWaits.ts';
+import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
+import { waitGraphOf } from '../../hangs/waitGraph.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+
+export const neverSettled: Rule = {
+  name: 'never-settled',
+  question: 'Which async calls never finished?',
+  help: [
+    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first.',
+    'A typical cause is a promise whose `resolve` or `reject` is not called on every path. The finding names these other causes: an event that was emitted before the listener was added, a worker that failed before it answered, a stream that does not call its callback or has no reader, a child process whose stdin stays open, and a handler that does not respond. A handler is a function with the parameters `req` and `res`, or one that is passed to a router or to `createServer`.',
+    'The rule ignores consumers that wait for their next job, calls that a newer call has replaced, and the losers of a `Promise.race`. If the program was stopped, it reports only waits of at least a second, as information.',
+    'In a trace that was saved while the program ran, the rule reports the requests that had been without a response for at least a second. A long poll may be meant to stay open.',
+  ].join('\n\n'),
+  severity: 'warning',
+  suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
+  find(trace) {
+    const waits = findUnsettled(trace).flatMap((each) =>
+      each.ending === 'exitedEarly' || each.ending === 'running' ? [] : [withCause(trace, each, describe(trace, each))],
+    );
+    return mergeAlike(describeObstacles(trace, 'never-settled').concat(waits)).concat(describeOpenRequests(trace));
+  },
+};
+
+function describe(trace: Trace, unsettled: Unsettled): Found {
+  const found = describeUnsettled(trace, unsettled);
+  const awaited = describeAwaited(trace, unsettled);
+  if (unsettled.ending !== 'stopped') return { ...found, severity: 'warning', message: neverSettledText(found, awaited) };
+  const { threads, waits } = trace;
+  const graph = waitGraphOf(trace);
+  const ns = unsettled.waiting.reduce(
+    (longest, node) => Math.max(longest, threads[graph.threadOf(node)].endNs - waits.startNs.at(graph.waitOf(node))),
+    0,
+  );
+  return { ...found, severity: 'information', message: stillWaitingText(found, awaited, ns, describeEnd(trace)) };
+}
+
+function describeEnd({ header: { ended } }: Trace): TranslatableText {
+  const hasFailed = ended !== null && !isDetached(ended) && ended.code !== 0 && !isStop(ended);
+  return hasFailed ? translatableText('when the program failed') : translatableText('when the program was stopped');
+}
+
+function neverSettledText({ name, count }: Pick<Found, 'name' | 'count'>, awaited: TranslatableText | null): TranslatableText {
+  if (awaited !== null)
+    return count === 1
+      ? translatableText('{0} never settled: it was still waiting for {1}.', capitalizedFunctionName(name), awaited)
+      : translatableText('{2} calls of {0} never settled: they were still waiting for {1}.', functionName(name), awaited, { count });
+  return count === 1
+    ? translatableText('{0} never settled: it was still waiting when the program ended.', capitalizedFunctionName(name))
+    : translatableText('{1} calls of {0} never settled: they were still waiting when the program ended.', functionName(name), { count });
+}
+
+/** For a program that was stopped or has failed, so that the wait might have ended later. */
+function stillWaitingText(
+  { name, count }: Pick<Found, 'name' | 'count'>,
+  awaited: TranslatableText | null,
+  ns: Nanoseconds,
+  end: TranslatableText,
+): TranslatableText {
+  if (awaited !== null)
+    return translatableText('{0} had been waiting {1} for {2} {3}.', capitalizedFunctionName(name), { ns }, awaited, end);
+  return count === 1
+    ? translatableText('{0} had been waiting for {1} {2}.', capitalizedFunctionName(name), { ns }, end)
+    : translatableText('{2} calls of {0} had been waiting for up to {1} {3}.', functionName(name), { ns }, { count }, end);
+}

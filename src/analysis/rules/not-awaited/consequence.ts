@@ -1,0 +1,123 @@
+// Decides whether it mattered that a call was not awaited, or whether it was meant to run in the background.
+
+import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { isProvokedByTest } from '../../findings/provoked.ts';
+import { outlivedInput } from './listeners.ts';
+import { callersOf, isCutOff, missedValueMeanwhile, printedMeanwhile, testOf } from './milestones.ts';
+import { announcesEnd, type Purpose } from '../../awaits/purpose.ts';
+import type { UnawaitedCall } from './unawaitedCalls.ts';
+
+/** The most certain first. */
+export const consequences = [
+  'predicate',
+  'predicateResult',
+  'value',
+  'noPromise',
+  'noPause',
+  'notCaught',
+  'cleanedUp',
+  'notReturned',
+  'listener',
+  'cutOff',
+  'testEnded',
+  'overtaken',
+  'inconsistent',
+] as const;
+export type Consequence = (typeof consequences)[number];
+
+/** By source: whether some call of that function was awaited. */
+const awaitedFunctions = oncePerTrace(({ sources, tasks }) => {
+  const isAwaited = new Uint8Array(sources.count);
+  for (let task = 0; task < tasks.count; task++) isAwaited[tasks.source[task]] |= tasks.isObserved[task];
+  return isAwaited;
+});
+
+/** The tasks with a `for await`, which observes the promises of an array without a record. */
+const iterating = oncePerTrace(({ waits }) => {
+  const found = new Set<number>();
+  for (let wait = 0; wait < waits.count; wait++) if (waitReasons[waits.reason[wait]] === 'for await') found.add(waits.task[wait]);
+  return found;
+});
+
+/** Null if nothing shows that the call should have been awaited. */
+export function consequenceOf(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
+  const { use } = call;
+  if (use === 'predicate') return 'predicate';
+  if (use === 'listener') return outlivedInput(trace, call) ? 'listener' : null;
+  if (use === 'reducer') return trace.header.ended !== null && outcomes[trace.tasks.outcome[call.caller]] === 'fulfilled' ? 'value' : null;
+  if (use === 'predicate result') return 'predicateResult';
+  if (use === 'awaited callback API') return 'noPromise';
+  if (use === 'returned before cleanup') return call.settledNs <= call.returnedNs ? null : 'cleanedUp';
+  if (use === 'returned in try') return hasEscaped(trace, call) ? 'notCaught' : null;
+  return mayBeAwaitedLater(trace, call) ? null : consequenceOfIgnoring(trace, call, purpose);
+}
+
+function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
+  const { use, task } = call;
+  if (use === 'used as value') return 'value';
+  if (use === 'dropped in try' && outcomes[trace.tasks.outcome[task]] === 'rejected') return 'notCaught';
+  if (call.settledNs <= call.returnedNs || isEndlessLoop(trace, call)) return null;
+  if (purpose === 'pause' && testOf(trace, call) < 0) return 'noPause';
+  if (isCutOff(trace, call) && (purpose !== 'background' || !hasWaitedSince(trace, call))) return 'cutOff';
+  if (purpose === 'background' && use !== 'iteration') return null;
+  if (use === 'not returned') return 'notReturned';
+  if (purpose === 'setup' && call.name.includes('.') && missedValueMeanwhile(trace, call)) return 'overtaken';
+  return testOf(trace, call) < 0 ? consequenceForCaller(trace, call, purpose) : consequenceForTest(trace, call, purpose);
+}
+
+/** A test that passes shows that the error is meant to reach the caller. */
+function hasEscaped(trace: Trace, { task, caller, returnedNs }: UnawaitedCall): boolean {
+  return [task, caller].some((each) => outcomes[trace.tasks.outcome[each]] === 'rejected') && !isProvokedByTest(trace, returnedNs);
+}
+
+/** The promises from `map` are kept in an array. Their caller may be about to await them, or have failed before it got to that. */
+function mayBeAwaitedLater(trace: Trace, call: UnawaitedCall): boolean {
+  if (call.use !== 'iteration' || !/[mM]ap\(async/.test(call.name) || isCutOff(trace, call)) return false;
+  const { tasks, header } = trace;
+  if (!endedFirst(trace, call) || callersOf(trace, call.caller).some((task) => iterating(trace).has(task))) return true;
+  return header.ended === null || outcomes[tasks.outcome[call.caller]] === 'rejected' || awaitedFunctions(trace)[call.source] === 1;
+}
+
+/** Tests often leave calls pending on purpose. */
+function consequenceForTest(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
+  const { spans, tasks } = trace;
+  const test = testOf(trace, call);
+  if (Number.isNaN(spans.endNs.at(test))) return null;
+  const hasFailed = activityOutcomes[spans.outcome[test]] === 'failed' || outcomes[tasks.outcome[call.task]] === 'rejected';
+  const isOvertaken = endedFirst(trace, call);
+  if (call.settledNs <= spans.endNs.at(test)) return hasFailed && isOvertaken ? 'overtaken' : null;
+  return isOvertaken && (hasFailed || call.use === 'iteration' || purpose === 'assertion' || purpose === 'change') ? 'testEnded' : null;
+}
+
+function consequenceForCaller(trace: Trace, call: UnawaitedCall, purpose: Purpose): Consequence | null {
+  const { tasks } = trace;
+  const hasReturned = taskKinds[tasks.kind[call.caller]] === 'async function' && endedFirst(trace, call);
+  const hasMisled = hasReturned && tasks.isObserved[call.caller] === 1;
+  const output = printedMeanwhile(trace, call);
+  if (call.use === 'iteration' || purpose === 'change') return hasReturned || output !== null ? 'overtaken' : null;
+  if (purpose === 'setup' && hasReturned && outcomes[tasks.outcome[call.caller]] === 'rejected') return 'overtaken';
+  if (hasMisled && outcomes[tasks.outcome[call.task]] === 'rejected') return 'overtaken';
+  if (hasReturned && announcesEnd(output ?? '') && !hasWaitedSince(trace, call)) return 'overtaken';
+  const isAwaitedElsewhere =
+    taskKinds[tasks.kind[call.task]] === 'async function' && awaitedFunctions(trace)[tasks.source[call.task]] === 1;
+  return hasMisled && isAwaitedElsewhere && tasks.source[call.task] !== tasks.source[call.caller] ? 'inconsistent' : null;
+}
+
+function endedFirst({ tasks }: Trace, { caller, settledNs }: UnawaitedCall): boolean {
+  return tasks.settledNs.at(caller) < (Number.isNaN(settledNs) ? Number.POSITIVE_INFINITY : settledNs);
+}
+
+function hasWaitedSince({ tasks, waits }: Trace, { caller, returnedNs }: UnawaitedCall): boolean {
+  return tasks.lastWait[caller] >= 0 && waits.startNs.at(tasks.lastWait[caller]) >= returnedNs;
+}
+
+function isEndlessLoop({ tasks, waits }: Trace, { task, settledNs }: UnawaitedCall): boolean {
+  const last = task < 0 || !Number.isNaN(settledNs) ? -1 : tasks.lastWait[task];
+  if (last < 0) return false;
+  for (let wait = waits.previous[last], step = 0; wait >= 0 && step < maxWaitsPerRound; wait = waits.previous[wait], step++)
+    if (waits.source[wait] === waits.source[last]) return true;
+  return waitReasons[waits.reason[last]] === 'for await';
+}

@@ -1,0 +1,77 @@
+// Finds what a program did while a call was pending: it printed, failed, ended a test, or exited.
+
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
+import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { codeOf, eventKinds, markKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { createTestFinder } from '../../tests.ts';
+
+const mark = codeOf(eventKinds, 'mark');
+const exitMark = codeOf(markKinds, 'process.exit');
+const consoleMark = codeOf(markKinds, 'console');
+const asyncFunction = codeOf(taskKinds, 'async function');
+const reaction = codeOf(taskKinds, 'promise');
+const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
+const missingValue = /Cannot read properties of (?:undefined|null)/;
+const maxCallers = 16;
+
+interface Marks {
+  readonly exits: ReadonlyMap<ThreadIndex, TaskIndex>;
+  readonly missingValueNs: number;
+  readonly prints: ReadonlyMap<TaskIndex, readonly EventIndex[]>;
+}
+
+export const marksOf: (trace: Trace) => Marks = oncePerTrace(({ events, tasks, strings }) => {
+  const exits = new Map<ThreadIndex, TaskIndex>();
+  const prints: EventIndex[] = [];
+  let missingValueNs = Number.NaN;
+  for (let event = 0; event < events.count; event++) {
+    if (events.kind[event] !== mark) continue;
+    if (failureMarks.includes(events.detail[event]) && missingValue.test(strings[events.name[event]]))
+      missingValueNs ||= events.timeNs.at(event);
+    if (events.task[event] < 0) continue;
+    if (events.detail[event] === exitMark) exits.set(tasks.thread[events.task[event]], events.task[event]);
+    else if (events.detail[event] === consoleMark) prints.push(event);
+  }
+  return { exits, missingValueNs, prints: Map.groupBy(prints, (event) => events.task[event]) };
+});
+const testFinderOf = oncePerTrace(createTestFinder);
+
+/** What the caller printed next, if the call was still pending then. */
+export function printedMeanwhile(trace: Trace, { caller, returnedNs, settledNs }: IgnoredPromise): string | null {
+  const { timeNs } = trace.events;
+  const prints = marksOf(trace).prints.get(caller) ?? [];
+  const next = prints[countBefore(prints.length, (at) => timeNs.at(prints[at]) < returnedNs)];
+  return next === undefined || settledNs <= timeNs.at(next) ? null : trace.strings[trace.events.name[next]];
+}
+
+/** Whether the program failed on an undefined value while the call was pending. */
+export function missedValueMeanwhile(trace: Trace, { returnedNs, settledNs }: IgnoredPromise): boolean {
+  const { missingValueNs } = marksOf(trace);
+  return returnedNs < missingValueNs && !(settledNs <= missingValueNs);
+}
+
+/** Whether code that could have awaited the call has called `process.exit` before it settled. */
+export function isCutOff(trace: Trace, { caller, settledNs }: IgnoredPromise): boolean {
+  const { tasks, waits } = trace;
+  const exiting = marksOf(trace).exits.get(tasks.thread[caller]);
+  if (exiting === undefined || !Number.isNaN(settledNs)) return false;
+  // `main().then(() => process.exit())`
+  const finished = tasks.kind[exiting] === reaction ? waits.awaited[tasks.lastWait[exiting]] : exiting;
+  return callersOf(trace, caller).some((task) => task === exiting || task === finished);
+}
+
+/** The test in which the call was made; −1 if there is none. */
+export function testOf(trace: Trace, { caller, returnedNs }: IgnoredPromise): SpanIndex {
+  return testFinderOf(trace)(trace.tasks.thread[caller], returnedNs);
+}
+
+/** The task and its callers, up to the first one that is not an async function. */
+export function callersOf({ tasks }: Trace, task: TaskIndex): readonly TaskIndex[] {
+  const callers = [task];
+  for (let at = task; tasks.kind[at] === asyncFunction && tasks.parent[at] >= 0 && callers.length < maxCallers; at = tasks.parent[at])
+    callers.push(tasks.parent[at]);
+  return callers;
+}

@@ -1,0 +1,87 @@
+// The rule `not-awaited`: promises that nothing waited for, although it mattered.
+
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { type Consequence, consequenceOf, consequences } from './consequence.ts';
+import { purposeOf } from '../../awaits/purpose.ts';
+import { type UnawaitedCall, unawaitedCalls } from './unawaitedCalls.ts';
+import { findingId } from '../../findings/finding.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { type Found, functionName, type Rule } from '../../findings/rule.ts';
+
+export const notAwaited: Rule = {
+  name: 'not-awaited',
+  question: 'Where is an await missing?',
+  help: [
+    'A call returned a promise that nothing awaited, and that had a consequence: the promise was used instead of its result, an error bypassed a `try` block, or the caller, its test or the process ended before the work was done. `forEach`, `filter` and event emitters never wait for an async callback. `return` without `await` leaves a `try` block at once, and `await` does not wait for `pipe` or for a function that takes a callback.',
+    'Add `await`. For an array, use `for … of` or `await Promise.all(items.map(…))`. If the call is meant to run in the background, write `void` before it or add a `catch` handler.',
+    'That a call outlives its caller is reported only for array callbacks, for names that suggest a change (such as `save`), if the caller prints that it is done or fails before a setup (such as `connect`) has finished, and for functions that are awaited elsewhere. The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
+  ].join('\n\n'),
+  severity: 'warning',
+  suggestion: translatableText('Add await, or void if the call is meant to run in the background.'),
+  find: (trace) =>
+    [...Map.groupBy(unawaitedCalls(trace), ({ source }) => source).values()]
+      .flatMap((calls) => {
+        const purpose = purposeOf(calls[0].name);
+        const byConsequence = Map.groupBy(calls, (call) => consequenceOf(trace, call, purpose));
+        const rank = consequences.findIndex((each) => byConsequence.has(each));
+        return rank < 0 ? [] : [{ rank, calls: byConsequence.get(consequences[rank])! }];
+      })
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ rank, calls }) => findingOf(trace, consequences[rank], calls)),
+};
+
+const messages: Record<Consequence, (name: string, caller: TranslatableText | string) => TranslatableText> = {
+  predicate: (name) => translatableText('{0} does not await its callback: it tests the promise instead of the result.', name),
+  value: (name) => translatableText('{0} is not awaited: its promise is used instead of its result.', name),
+  predicateResult: (name) => translatableText('{0} returns a promise, which the array method tests instead of the result.', name),
+  noPromise: (name) => translatableText('{0} returns no promise, so await did not wait for it to finish.', name),
+  cleanedUp: (name) => translatableText('{0} is returned without await, so the finally block ran before it had finished.', name),
+  notReturned: (name) => translatableText('The callback does not return the promise of {0}, so nothing waited for it.', name),
+  listener: (name) =>
+    translatableText('{0} does not await its listener: the program reached its end while the listener was still waiting.', name),
+  noPause: (name, caller) => translatableText('{0} is not awaited, so {1} did not pause.', name, caller),
+  notCaught: (name) => translatableText('{0} is not awaited, so the try block did not catch its error.', name),
+  cutOff: (name) => translatableText('{0} is not awaited: process.exit ended the program before it had finished.', name),
+  testEnded: (name) => translatableText('{0} is not awaited: the test ended before it had finished.', name),
+  overtaken: (name, caller) => translatableText('{0} is not awaited: {1} continued before it had finished.', name, caller),
+  inconsistent: (name, caller) => translatableText('{0} is awaited elsewhere, but {1} returned without waiting for it.', name, caller),
+};
+
+const awaitFirst = translatableText('Get the results with await Promise.all(items.map(…)) first, and then test them.');
+const returnAwait = translatableText('Write return await.');
+const suggestions: Record<UnawaitedCall['use'], Rule['suggestion']> = {
+  dropped: notAwaited.suggestion,
+  'dropped in try': translatableText('Add await, or a catch handler if the call is meant to run in the background.'),
+  'used as value': notAwaited.suggestion,
+  iteration: translatableText('Use a for…of loop, or await Promise.all(items.map(…)).'),
+  listener: translatableText('Read a stream with for await…of, and finish async work before the process exits.'),
+  reducer: translatableText('Await the accumulator and the result, or use a for…of loop.'),
+  predicate: awaitFirst,
+  'predicate result': awaitFirst,
+  'not returned': translatableText('Add return.'),
+  'returned in try': returnAwait,
+  'returned before cleanup': returnAwait,
+  'awaited callback API': translatableText(
+    'Use a version that returns a promise, such as pipeline from node:stream/promises, events.once or util.promisify.',
+  ),
+};
+
+function findingOf(trace: Trace, consequence: Consequence, calls: readonly UnawaitedCall[]): Found {
+  const { tasks, strings } = trace;
+  const [{ source, name, caller, task, use }] = calls;
+  const location = sourceLocation(trace, source);
+  const isCallback = name.endsWith(')');
+  return {
+    id: findingId('notAwaited', location, name),
+    severity: consequence === 'inconsistent' ? 'information' : 'warning',
+    name,
+    location,
+    count: calls.length,
+    message: messages[consequence](isCallback ? name : `${name}()`, functionName(strings[tasks.name[caller]])),
+    suggestion: suggestions[use],
+    evidence: calls.map((call) => ({ kind: 'task', index: call.task < 0 ? call.caller : call.task })),
+    related: isCallback || task < 0 ? [] : relatedAt(trace, tasks.source[task], translatableText('The promise comes from here')),
+  };
+}

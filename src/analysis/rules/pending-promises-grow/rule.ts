@@ -1,0 +1,110 @@
+// The rule `pending-promises-grow`: lines that keep creating promises faster than these settle.
+
+import type { Backlog } from '../../../model/trace/promiseFacts.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { siteKinds } from '../../../model/vocabulary.ts';
+import { findingId } from '../../findings/finding.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
+
+/** If the promises do settle, a shorter growth is only a burst. */
+const minGrowthNs = 300e6;
+const minSlowdown = 10;
+const maxBacklogs = 50;
+const race = /^Promise\.(?:race|any)$/;
+
+export const pendingPromisesGrow: Rule = {
+  name: 'pending-promises-grow',
+  question: 'Which pending promises pile up?',
+  help: [
+    'The number of pending promises from one line kept growing. Each of them holds its callbacks and their variables in memory. Typical causes are requests that never get a reply, a producer that is faster than its consumer, and `Promise.race` with a long-lived promise, which keeps the result of every race.',
+    'Settle each promise on every path, for example after a timeout. Let a producer wait while its queue is full. Instead of racing against a long-lived promise, add an abort listener and remove it afterwards.',
+    'The rule needs at least 200 pending promises, level `full` and a recording without gaps. It is silent for a batch that is created at once, for promises that wait for a timer, and for those that have lost a race. It can’t see whether a pending promise was garbage collected.',
+  ].join('\n\n'),
+  severity: 'warning',
+  suggestion: translatableText('Settle each promise, also if no reply arrives, or let the producer wait for the consumer.'),
+  find(trace) {
+    const growing = trace.promises.backlogs
+      .filter((each) => isGrowing(each) && (race.test(nameOf(trace, each)) || fallsBehind(each)))
+      .slice(0, maxBacklogs);
+    const groups: Backlog[][] = [];
+    // The sort is stable, and later sites are further inside.
+    for (const backlog of growing.reverse().sort((a, b) => rankOf(trace, a) - rankOf(trace, b))) {
+      const group = groups.find(([first]) => growTogether(trace, first, backlog));
+      if (group !== undefined) group.push(backlog);
+      else if (!isOneBatch(trace, backlog)) groups.push([backlog]);
+    }
+    return groups.map((group) => findingOf(trace, group)).sort((a, b) => b.count - a.count);
+  },
+};
+
+function isGrowing({ pending }: Backlog): boolean {
+  const rises = pending.filter((count, at) => count > (pending[at - 1] ?? 0)).length;
+  return rises * 2 > pending.length && pending.at(-1)! >= Math.max(1.2 * pending[2], 0.9 * Math.max(...pending));
+}
+
+function fallsBehind({ startNs, endNs, firstLifetimeNs, longestLifetimeNs }: Backlog): boolean {
+  return Number.isNaN(firstLifetimeNs) || (endNs - startNs >= minGrowthNs && longestLifetimeNs >= minSlowdown * firstLifetimeNs);
+}
+
+/** Whether the promises were created in a few runs of synchronous code. */
+function isOneBatch({ slices, tasks }: Trace, { startNs, endNs, task, pending }: Backlog): boolean {
+  const parts = new Set<number>();
+  for (let slice = 0; slice < slices.count; slice++) {
+    if (slices.depth[slice] !== 0 || tasks.thread[slices.task[slice]] !== tasks.thread[task]) continue;
+    const share = (slices.startNs.at(slice) - startNs) / (endNs - startNs);
+    if (share > 0 && share < 1 && parts.add(Math.floor(share * pending.length)).size * 2 > pending.length) return false;
+  }
+  return true;
+}
+
+/** Functions and reactions wait for the promise that is the cause. */
+function rankOf(trace: Trace, backlog: Backlog): number {
+  if (nameOf(trace, backlog) === 'Promise') return 0;
+  return siteKinds[trace.sources.kind[backlog.source]] === 'call' ? 1 : 2;
+}
+
+function growTogether({ tasks }: Trace, a: Backlog, b: Backlog): boolean {
+  return tasks.thread[a.task] === tasks.thread[b.task] && Math.abs(a.pending.at(-1)! / b.pending.at(-1)! - 1) < 0.2;
+}
+
+function nameOf({ sources, strings }: Trace, { source }: Backlog): string {
+  return strings[sources.name[source]];
+}
+
+function findingOf(trace: Trace, group: readonly Backlog[]): Found {
+  const [backlog, ...others] = group;
+  const name = nameOf(trace, backlog);
+  const location = sourceLocation(trace, backlog.source);
+  const related = others.flatMap(({ source }) => relatedAt(trace, source, translatableText('Promises pile up here too')));
+  return {
+    id: findingId('pendingPromisesGrow', location, name),
+    severity: 'warning',
+    name,
+    location,
+    count: backlog.pending.at(-1)!,
+    message: messageOf(name, backlog),
+    suggestion: race.test(name)
+      ? translatableText('Use a new promise for each race, or an abort listener that you remove afterwards.')
+      : pendingPromisesGrow.suggestion,
+    evidence: group.map(({ task }) => ({ kind: 'task', index: task })),
+    related: related.concat(
+      relatedAt(
+        trace,
+        group.find(({ ignoredAt }) => ignoredAt !== 0)?.ignoredAt ?? 0,
+        translatableText('The producer does not wait for them here'),
+      ),
+    ),
+  };
+}
+
+function messageOf(name: string, { pending, startNs, endNs }: Backlog): TranslatableText {
+  const count = { count: pending.at(-1)! };
+  if (race.test(name)) return translatableText('{0} leaks memory: {1} calls left a handler on a promise that stayed pending.', name, count);
+  const creator = name === 'Promise' ? 'new Promise' : name;
+  return translatableText('Promises from {0} are created faster than they settle: {1} were pending after {2}.', creator, count, {
+    ns: endNs - startNs,
+  });
+}

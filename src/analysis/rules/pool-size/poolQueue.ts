@@ -1,0 +1,54 @@
+// Reconstructs the queue of the libuv thread pool from the starts and ends of its requests.
+
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { isPoolWork } from '../../../model/trace/poolWork.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
+
+export interface PoolRequest {
+  readonly task: TaskIndex;
+  readonly createdNs: Nanoseconds;
+  /** When a thread of the pool took it. */
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds;
+}
+
+export interface PoolQueue {
+  readonly size: number;
+  /** In the order of the queue. */
+  readonly requests: readonly PoolRequest[];
+}
+
+const ioKind = codeOf(taskKinds, 'io');
+
+/** For each process with a request that took at least `minNs`. O(tasks + requests × log requests). */
+export function poolQueuesOf(trace: Trace, minNs: Nanoseconds): readonly PoolQueue[] {
+  const { tasks, slices, threads, lanes, header } = trace;
+  const isPoolLane = lanes.map(({ name }) => isPoolWork(name));
+  const all: TaskIndex[] = [];
+  for (let task = 0; task < tasks.count; task++) if (tasks.kind[task] === ioKind && isPoolLane[tasks.lane[task]]) all.push(task);
+  // A request without a callback may have been synchronous, like that of `pbkdf2Sync`.
+  const completed = all.filter((task) => tasks.lastSlice[task] >= 0);
+  const endOf = (task: TaskIndex): Nanoseconds => slices.startNs.at(tasks.lastSlice[task]);
+  const sizes = new Map(header.processes.map(({ pid, threadPoolSize }) => [pid, threadPoolSize]));
+  return [...Map.groupBy(completed, (task) => threads[tasks.thread[task]].pid)].flatMap(([pid, own]) => {
+    const size = sizes.get(pid);
+    if (size === undefined || own.every((task) => endOf(task) - tasks.createdNs.at(task) < minNs)) return [];
+    const ends = Float64Array.from(own, endOf).sort();
+    own.sort((a, b) => tasks.createdNs.at(a) - tasks.createdNs.at(b));
+    // First in, first out: a request starts when all but `size − 1` of those before it have ended.
+    const requests = own.map((task, at) => {
+      const createdNs = tasks.createdNs.at(task);
+      return { task, createdNs, startNs: Math.max(createdNs, ends[at - size] ?? 0), endNs: endOf(task) };
+    });
+    // Otherwise the pool is larger than recorded: the program has set its size itself.
+    const overtaking = requests.filter(({ startNs, endNs }) => startNs - endNs > minNs);
+    return overtaking.length > 0 ? [] : [{ size, requests }];
+  });
+}
+
+/** The requests that ran while another one was queued. O(requests). */
+export function occupantsDuring({ requests }: PoolQueue, queued: PoolRequest): readonly PoolRequest[] {
+  return requests.filter(({ startNs, endNs }) => startNs < queued.startNs && endNs > queued.createdNs);
+}

@@ -1,0 +1,72 @@
+// The rule `possible-deadlock`: two mutexes that concurrent calls acquire in opposite orders (the GoodLock algorithm, Havelund 2000).
+
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { foundAt, mergeAlike, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
+import { entryOf } from '../../hangs/entryOf.ts';
+import type { Lock, LockUse } from '../../hangs/lock.ts';
+import { findLockOrders, type LockOrder } from './lockOrders.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+
+/** For each pair of locks and each order. */
+const maxCompared = 16;
+
+export const possibleDeadlock: Rule = {
+  name: 'possible-deadlock',
+  question: 'Which lock orders can deadlock in another run?',
+  help: [
+    'One call acquired lock A and then B, and another one B and then A. This run was lucky. With other timing, each gets its first lock and waits forever for the second.',
+    'Acquire the locks in the same order everywhere, for example sorted by an id, or protect both places with one lock.',
+    'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needsFullDetail: true,
+  suggestion: translatableText('Acquire the locks in the same order everywhere.'),
+  find(trace) {
+    const earlier = new Map<Lock, Map<Lock, LockOrder[]>>();
+    const ordersOf = (from: LockUse, to: LockUse): LockOrder[] =>
+      entryOf(
+        entryOf(earlier, from.lock, () => new Map()),
+        to.lock,
+        () => [],
+      );
+    const found = new Map<string, Found>();
+    for (const order of findLockOrders(trace).toSorted((a, b) => a.second.requestedNs - b.second.requestedNs)) {
+      ordersOf(order.first, order.second).push(order);
+      const opposite = ordersOf(order.second, order.first)
+        .slice(-maxCompared)
+        .find((other) => canCollide(trace, order, other));
+      if (opposite === undefined) continue;
+      const [one, other] = [order, opposite].sort((a, b) => trace.sources.line[b.second.source] - trace.sources.line[a.second.source]);
+      entryOf(found, `${one.second.source} ${other.second.source}`, () => describe(trace, one, other));
+    }
+    return mergeAlike([...found.values()]);
+  },
+};
+
+function canCollide({ tasks, strings }: Trace, one: LockOrder, other: LockOrder): boolean {
+  const [a, b] = [one.callers.at(-1)!, other.callers.at(-1)!];
+  if (a === b || one.held.some((lock) => other.held.includes(lock))) return false;
+  if ([a, b].every((task) => strings[tasks.name[tasks.parent[task]]] === 'http request')) return true;
+  // A caller that starts the other call decides when that runs.
+  if (one.callers.includes(tasks.parent[b]) || other.callers.includes(tasks.parent[a])) return false;
+  return !(tasks.settledNs.at(a) <= tasks.createdNs.at(b) || tasks.settledNs.at(b) <= tasks.createdNs.at(a));
+}
+
+function describe(trace: Trace, { first, second }: LockOrder, other: LockOrder): Found {
+  return {
+    ...foundAt(trace, 'lockOrder', first.requester, second.source),
+    severity: 'warning',
+    count: 1,
+    evidence: [second, other.second].map(({ requester }) => ({ kind: 'task', index: requester })),
+    message: translatableText(
+      '{0} calls {1} and then {2}, and a call of {3} takes the same locks in the opposite order: they can deadlock.',
+      capitalizedFunctionName(nameOfTask(trace, first.requester)),
+      nameOfSource(trace, first.source),
+      nameOfSource(trace, second.source),
+      functionName(nameOfTask(trace, other.first.requester)),
+    ),
+    related: relatedAt(trace, other.second.source, translatableText('The opposite order is here')),
+  };
+}

@@ -1,0 +1,79 @@
+// The rule `read-await-write`: a call relied on shared state across an `await`, while another call changed it.
+
+import type { AccessKind } from '../../../model/kinds/accessKinds.ts';
+import { baseName } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+import { findFileConflicts } from './fileConflicts.ts';
+import type { Rule } from '../../findings/rule.ts';
+
+export const readAwaitWrite: Rule = {
+  name: 'read-await-write',
+  question: 'Who changed this between my read and my write?',
+  help: [
+    'Other code runs at every `await`, so what a function has read before it can be out of date after it. This causes lost updates (`total += await price()`), checks that several calls pass (double spending, double initialization, a cache stampede), and calls that continue with the data of another call (a module-level `currentUser`). The rule covers variables, fields, entries of maps and sets, pairs of calls such as `get` and `set`, and files, also between processes.',
+    'Read and write without an `await` in between, or hold a lock around both. In a cache, store the promise instead of its result.',
+    'The rule reports only calls that overlapped in this run. It is silent if the function checks shared state again after the `await`. It needs both accesses in one function, its callbacks, or a short helper or middleware of the same file. Of SQL, it sees only a `SELECT` by one key, followed by an `UPDATE` or `INSERT`. It does not see objects behind getters and proxies.',
+  ].join('\n\n'),
+  severity: 'warning',
+  suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
+  find: (trace) => accessFindings(trace, 'readAwaitWrite', [...betweenThreads(trace), ...withinThreads(trace)]),
+};
+
+type Texts = Pick<Occurrence, 'message' | 'suggestion'>;
+
+const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> = {
+  update: (name) => ({
+    message: translatableText('An update of {0} was lost: another call changed it between this call’s read and write.', name),
+  }),
+  storeUpdate: (name) => ({
+    message: translatableText('Updates can be lost: another call wrote the same data between {0} and this write.', name),
+  }),
+  act: (name) => ({
+    message: translatableText('Several calls passed the check of {0} at once, because it changes only after they have waited.', name),
+    suggestion: translatableText('Make the change before waiting, or hold a lock. In a cache, store the promise instead of its result.'),
+  }),
+  clear: (name) => ({
+    message: translatableText('Items can be lost: they were added to {0} after it was read and before it was emptied.', name),
+    suggestion: translatableText('Take the items out before waiting.'),
+  }),
+  use: (name) => ({
+    message: translatableText('A call set {0}, waited, and then read the value of another call.', name),
+    suggestion: translatableText('Keep the value in a local variable or an AsyncLocalStorage.'),
+  }),
+};
+
+function withinThreads(trace: Trace): readonly Occurrence[] {
+  return conflictsOf(trace).flatMap((conflict) => {
+    const texts = textsByKind[conflict.kind]?.(accessedName(trace, conflict.second.source));
+    return texts === undefined || isOwnWrite(trace, conflict) ? [] : [occurrenceOf(conflict, texts)];
+  });
+}
+
+function betweenThreads(trace: Trace): readonly Occurrence[] {
+  const messageOf = (file: string): TranslatableText =>
+    translatableText('Updates of {0} can be lost: another process or thread wrote it between this read and write.', baseName(file));
+  const suggestion = translatableText('Lock the file, or let only one process write it.');
+  return findFileConflicts(trace).map((each) => occurrenceOf(each, { message: messageOf(trace.strings[each.file]), suggestion }));
+}
+
+function occurrenceOf({ kind, first, second, other }: Conflict, texts: Texts): Occurrence {
+  const [write, read] = kind === 'use' ? [other, second] : [second, first];
+  const related: Occurrence['related'] = [
+    [read.source, translatableText('It is read here.')],
+    [kind === 'use' ? 0 : other.source, translatableText('The other write is here.')],
+  ];
+  return { ...texts, severity: 'warning', source: write.source, tasks: [second.task, other.task], related };
+}
+
+const maxCallDepth = 64;
+
+/** A function can expect the changes of the functions that it calls. But a recursive call of the same update is lost like any other. */
+function isOwnWrite({ tasks }: Trace, { kind, second, other }: Conflict): boolean {
+  if (kind === 'update' && other.source === second.source) return other.task === second.task;
+  let { task } = other;
+  for (let depth = 0; depth < maxCallDepth && task > second.task; depth++) task = tasks.parent[task];
+  return task === second.task;
+}

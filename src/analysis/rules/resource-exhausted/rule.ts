@@ -1,0 +1,120 @@
+// The rule `resource-exhausted`: calls that can't get a lock, a permit or a connection, and who holds them.
+
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { outcomes } from '../../../model/vocabulary.ts';
+import type { Evidence } from '../../findings/finding.ts';
+import { describeLease } from './describeLease.ts';
+import { describeObstacles } from '../../hangs/describeObstacles.ts';
+import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, tasksAmong } from '../../hangs/describeWaits.ts';
+import { type Lock, type LockUse, never } from '../../hangs/lock.ts';
+import { holdersAt, isLeaked, peakHolders, waitOfRequest } from '../../hangs/lockFacts.ts';
+import { locksOf } from '../../hangs/lockUses.ts';
+import { isOverdue } from '../../hangs/overdue.ts';
+import { NodeSet, waitingBehind } from '../../hangs/reachable.ts';
+import { findStalledLeases } from '../../hangs/stalledLeases.ts';
+import { waitGraphOf } from '../../hangs/waitGraph.ts';
+import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { seenUntil } from '../../traceEnd.ts';
+
+/** A request that fails sooner did not wait for a timeout. */
+const minTimeoutNs = 5e7;
+
+export const resourceExhausted: Rule = {
+  name: 'resource-exhausted',
+  question: 'Who holds the connections, permits or locks?',
+  help: [
+    'Calls could not get a lock, a permit or a connection: they are still waiting, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
+    "Release in a `finally` block, and don't hold a connection while waiting for something else.",
+    'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait.',
+  ].join('\n\n'),
+  severity: 'error',
+  suggestion: translatableText('Release it in a finally block, so that no path can skip the release.'),
+  find(trace) {
+    const graph = waitGraphOf(trace);
+    const listed = new NodeSet(graph);
+    const blocking = new Set(Array.from(graph.holds.values(), ([{ lock }]) => lock));
+    const failed = locksOf(trace).flatMap((lock) => (blocking.has(lock) ? [] : describeFailed(trace, lock)));
+    const stalled = findStalledLeases(trace).map((lease) => describeLease(trace, lease));
+    return mergeAlike(
+      [...graph.holds.keys()]
+        .flatMap((node) => describeBlocking(graph, node, listed))
+        .concat(failed, stalled, describeObstacles(trace, 'resource-exhausted')),
+    );
+  },
+};
+
+/** For a lock that had waiters at the end. */
+function describeBlocking(graph: WaitGraph, node: WaitNode, listed: NodeSet): readonly Found[] {
+  const { trace } = graph;
+  const [holds, thread] = [graph.holds.get(node)!, graph.threadOf(node)];
+  const lost = holds.filter((hold) => hold.kind === 'callback' || isLeaked(trace, hold));
+  const sinceNs = holds.reduce((last, { grantedNs }) => Math.max(last, grantedNs), 0);
+  const isSlow = !graph.stuck.has(node) && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, thread, sinceNs);
+  if (lost.length === 0 && !isSlow) return [];
+  const behind = waitingBehind(graph, [node], listed);
+  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, seenUntil(trace, thread));
+  return [{ ...found, explains: tasksAmong(graph, behind), related: found.related.concat(describeWaiters(graph, behind)) }];
+}
+
+/** For a lock whose request has failed after a while. */
+function describeFailed(trace: Trace, lock: Lock): readonly Found[] {
+  const endOf = (use: LockUse): Nanoseconds => {
+    const wait = waitOfRequest(trace, use);
+    return wait < 0 ? Number.NaN : trace.waits.endNs.at(wait);
+  };
+  const failed = lock.uses.findLast(
+    (use) => use.kind === 'direct' && use.grantedNs === never && endOf(use) - use.requestedNs >= minTimeoutNs,
+  );
+  if (failed === undefined) return [];
+  const holds = holdersAt(lock, endOf(failed));
+  if (holds.length === 0 || holds.length < peakHolders(lock) || holds.some(({ kind }) => kind === 'callback')) return [];
+  // A function that holds the lock itself, such as a test of the timeout, knows why its request fails.
+  if (holds.every(({ holder }) => holder === failed.requester)) return [];
+  const lost = holds.filter((hold) => isLeaked(trace, hold) && trace.tasks.settledNs.at(hold.holder) < endOf(failed));
+  const found = lost.length > 0 ? describeLeak(trace, lost) : describeHolders(trace, holds, endOf(failed));
+  const gaveUp = translatableText('{0} gave up waiting here', capitalizedFunctionName(nameOfTask(trace, failed.requester)));
+  return [{ ...found, related: found.related.concat(relatedAt(trace, failed.source, gaveUp)) }];
+}
+
+function describeLeak(trace: Trace, lost: readonly LockUse[]): Found {
+  const { tasks, waits } = trace;
+  const { hold, found } = describeMostFrequent(trace, lost);
+  const values = [capitalizedFunctionName(found.name), nameOfSource(trace, hold.source)];
+  const last = waits.source[tasks.lastWait[hold.holder]] ?? 0;
+  const isElsewhere = placeOf(trace, last) !== placeOf(trace, hold.source);
+  return {
+    ...found,
+    severity: 'error',
+    message:
+      outcomes[tasks.outcome[hold.holder]] === 'rejected'
+        ? translatableText('{0} threw an error and never released what it got from {1}, so later calls are blocked.', ...values)
+        : translatableText('{0} never released what it got from {1}, so later calls are blocked.', ...values),
+    related: isElsewhere ? relatedAt(trace, last, translatableText('This was its last await')) : [],
+  };
+}
+
+function describeHolders(trace: Trace, holds: readonly LockUse[], atNs: Nanoseconds): Found {
+  const { hold, found } = describeMostFrequent(trace, holds);
+  const wait = waitsOf(trace, hold.holder).findLast((each) => trace.waits.startNs.at(each) <= atNs);
+  const source = trace.waits.source[wait ?? -1] || hold.source;
+  const values = [nameOfSource(trace, hold.source), functionName(found.name), { count: found.count }, { count: holds.length }];
+  return {
+    ...found,
+    severity: 'information',
+    message: translatableText('Calls are blocked at {0}: {1} holds {2} of {3} while it waits at {4}.', ...values, placeOf(trace, source)),
+    related: relatedAt(trace, source, translatableText('{0} was still waiting here', capitalizedFunctionName(found.name))),
+  };
+}
+
+/** The line that acquired most of `holds`. */
+function describeMostFrequent(trace: Trace, holds: readonly LockUse[]) {
+  const alike = [...Map.groupBy(holds, ({ source }) => source).values()].reduce((most, each) => (each.length > most.length ? each : most));
+  const [hold] = alike;
+  const evidence = alike.map(({ holder }): Evidence => ({ kind: 'task', index: holder }));
+  return { hold, found: { ...foundAt(trace, 'exhausted', hold.holder, hold.source), count: alike.length, evidence } };
+}

@@ -1,0 +1,86 @@
+// Finds series of steps: awaits that ran one after another, although the transformer found no dependency between them.
+
+import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { siteKinds } from '../../../model/vocabulary.ts';
+import { idleTime } from '../../awaits/idleTime.ts';
+
+export interface Series {
+  /** The first wait of each step. */
+  readonly steps: readonly WaitIndex[];
+  readonly durationNs: Nanoseconds;
+  /** How much shorter it would be if the steps waited at the same time. */
+  readonly savingNs: Nanoseconds;
+}
+
+interface Step {
+  readonly wait: WaitIndex;
+  endNs: Nanoseconds;
+}
+
+const minSavingNs = 25e6;
+/** Of the duration of the series. */
+const minSavingShare = 0.25;
+/** Shorter waits, as for a cached file, are mostly work of other threads or a wait for a CPU. */
+const minMedianIdleNs = 1.5e6;
+const maxInnerSteps = 32;
+
+/** Those that are worth changing. O(waits + steps log slices). */
+export function findSeries(trace: Trace): readonly Series[] {
+  const { sources, waits } = trace;
+  const isRepeated = Uint8Array.from({ length: sources.count }, (_, source) =>
+    Number(/^(?:next|loop|possible loop) step$/.test(roleOf(trace, source))),
+  );
+  const tasks = new Set<TaskIndex>();
+  for (let wait = 0; wait < waits.count; wait++)
+    if (isRepeated[waits.source[wait]] === 1 && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs)
+      tasks.add(waits.task[wait]);
+  return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
+}
+
+/** The site with the role of an await follows that of the await. */
+function roleOf({ sources }: Trace, source: number): string {
+  return siteKinds[sources.kind[source + 1]] ?? '';
+}
+
+/** A function that awaits only queries is a query too. */
+function roleOfWait(trace: Trace, wait: WaitIndex): string {
+  const { waits } = trace;
+  const role = roleOf(trace, waits.source[wait]);
+  if (role !== 'possible loop step') return role;
+  let inner = trace.tasks.lastWait[waits.awaited[wait]] ?? -1;
+  for (let count = 0; count < maxInnerSteps && /^(?:first|next|loop|rest of) step$/.test(roleOf(trace, waits.source[inner])); count++) {
+    inner = waits.previous[inner];
+    if (inner < 0) return 'loop step';
+  }
+  return '';
+}
+
+function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly Step[])[] {
+  const { waits } = trace;
+  const all: Step[][] = [];
+  let steps: Step[] = [];
+  for (const wait of waitsOf(trace, task)) {
+    const endNs = waits.endNs.at(wait);
+    const role = Number.isNaN(endNs) ? '' : roleOfWait(trace, wait);
+    const last = steps.at(-1);
+    if (last !== undefined && role === 'rest of step') last.endNs = endNs;
+    else if (last !== undefined && (role === 'next step' || (role === 'loop step' && waits.source[last.wait] === waits.source[wait]))) {
+      if (steps.push({ wait, endNs }) === 2) all.push(steps);
+    } else steps = role === 'first step' || role === 'loop step' ? [{ wait, endNs }] : [];
+  }
+  return all;
+}
+
+/** Only the time in which the thread was idle can overlap. */
+function measure(trace: Trace, task: TaskIndex, steps: readonly Step[]): Series[] {
+  const { waits, tasks } = trace;
+  const durationNs = steps.at(-1)!.endNs - waits.startNs.at(steps[0].wait);
+  if (durationNs < minSavingNs) return [];
+  const idle = Float64Array.from(steps, ({ wait, endNs }) => idleTime(trace, tasks.thread[task], waits.startNs.at(wait), endNs)).sort();
+  const savingNs = idle.subarray(0, -1).reduce((sum, ns) => sum + ns, 0);
+  const isWorthwhile = savingNs >= Math.max(minSavingNs, durationNs * minSavingShare) && idle[idle.length >> 1] >= minMedianIdleNs;
+  return isWorthwhile ? [{ steps: steps.map(({ wait }) => wait), durationNs, savingNs }] : [];
+}

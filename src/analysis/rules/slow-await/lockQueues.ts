@@ -1,0 +1,87 @@
+// Finds the `await` because of which calls queued for a mutex.
+
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import type { WaitIndex } from '../../../model/trace/indexes.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
+import { purposeOf } from '../../awaits/purpose.ts';
+import { foundAt, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
+import { type LockUse, never } from '../../hangs/lock.ts';
+import { isMutex } from '../../hangs/lockFacts.ts';
+import { locksOf } from '../../hangs/lockUses.ts';
+import { wasIdle } from '../../path/idleTime.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
+import { waitLength } from '../../time/selfTime.ts';
+
+interface HeldWait {
+  readonly hold: LockUse;
+  readonly wait: WaitIndex;
+}
+
+const minQueuedNs = 500e6;
+const minWaitNs = 50e6;
+/** A single slow holder is often an initialization that the others need. */
+const minHolds = 3;
+const maxLocks = 5;
+
+const queuedNs = ({ requestedNs, grantedNs }: LockUse): number => (grantedNs < never ? grantedNs - requestedNs : 0);
+
+/** Checks the request of each mutex that was queued for longest. */
+export function findLockQueues(trace: Trace): readonly Found[] {
+  return locksOf(trace)
+    .filter((lock) => lock.uses.some((use) => queuedNs(use) >= minQueuedNs) && isMutex(trace, lock))
+    .map(({ uses }) => uses.reduce((a, b) => (queuedNs(b) > queuedNs(a) ? b : a)))
+    .sort((a, b) => queuedNs(b) - queuedNs(a))
+    .slice(0, maxLocks)
+    .flatMap((queued) => explainQueue(trace, queued) ?? []);
+}
+
+function explainQueue(trace: Trace, queued: LockUse): Found | null {
+  const { lock, requestedNs, grantedNs } = queued;
+  const slow = lock.uses
+    .filter(({ holder, releasedNs }) => holder >= 0 && requestedNs < releasedNs && releasedNs <= grantedNs)
+    .flatMap((hold) => waitsDuring(trace, hold))
+    .filter(({ wait }) => trace.waits.source[wait] !== 0 && waitLength(trace, wait) >= minWaitNs && !isPause(trace, wait));
+  const line = [...Map.groupBy(slow, ({ wait }) => trace.waits.source[wait]).values()].find(
+    (own) => own.reduce((sum, { wait }) => sum + waitLength(trace, wait), 0) > (queuedNs(queued) * 2) / 3,
+  );
+  if (line === undefined || new Set(line.map(({ hold }) => hold)).size < minHolds) return null;
+  return wasIdle(trace, lock.thread, requestedNs, grantedNs) ? describeQueue(trace, queued, line) : null;
+}
+
+function waitsDuring(trace: Trace, hold: LockUse): readonly HeldWait[] {
+  const own = waitsOf(trace, hold.holder);
+  const first = countBefore(own.length, (at) => trace.waits.startNs.at(own[at]) < hold.grantedNs);
+  const end = countBefore(own.length, (at) => trace.waits.endNs.at(own[at]) <= hold.releasedNs);
+  return own.slice(first, end).map((wait) => ({ hold, wait }));
+}
+
+/** A holder that sleeps limits a rate on purpose. */
+function isPause(trace: Trace, wait: WaitIndex): boolean {
+  const { waits, events, tasks } = trace;
+  const awaited = waits.awaited[wait];
+  if (taskKinds[tasks.kind[awaited]] === 'async function') return purposeOf(nameOfTask(trace, awaited)) === 'pause';
+  return taskKinds[tasks.kind[events.task[waits.wokenBy[wait]]]] === 'timer';
+}
+
+function describeQueue(trace: Trace, queued: LockUse, line: readonly HeldWait[]): Found {
+  const [{ hold, wait }] = line;
+  const found = foundAt(trace, 'slowAwait', hold.holder, trace.waits.source[wait]);
+  return {
+    ...found,
+    severity: 'information',
+    count: line.length,
+    message: translatableText(
+      '{0} holds {1} during this await, so other calls waited up to {2} for the lock.',
+      capitalizedFunctionName(found.name),
+      nameOfSource(trace, hold.source),
+      { ns: queuedNs(queued) },
+    ),
+    suggestion: translatableText('If this operation does not need the lock, release the lock first.'),
+    related: relatedAt(trace, queued.source, translatableText('They waited here')),
+    evidence: [{ kind: 'wait', index: wait }],
+  };
+}

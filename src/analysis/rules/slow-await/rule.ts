@@ -1,0 +1,152 @@
+// The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
+
+import type { SpanIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { findingId } from '../../findings/finding.ts';
+import { criticalPath } from '../../path/criticalPath.ts';
+import { type SlowLine, slowestLine } from './slowestLine.ts';
+import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
+import { findLockQueues } from './lockQueues.ts';
+import { handlerCalls } from '../../requests/handlerCalls.ts';
+import { slowestWatchedLine } from './watchedLine.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { testsOf } from '../../tests.ts';
+import { isWatched } from '../../watchedTime.ts';
+
+export const slowAwait: Rule = {
+  name: 'slow-await',
+  question: 'Which await is slow?',
+  help: `One \`await\` on the critical path took at least half of the time of a request (100 ms or more), of a test (1 s or more) or of the run (250 ms or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. The rule also reports an \`await\` during which three or more calls in turn held a mutex, if another call waited 500 ms or more for them.
+
+Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
+
+The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and waits during which the thread was busy. At level \`watch\`, it checks only requests, and only if the trace shows which calls handled them. If a call of a throttled thread may match by chance, the finding has no line. At that level, it ignores waits that stalls explain, but not those on a thread that was busy with many short callbacks.`,
+  severity: 'information',
+  suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
+  find(trace) {
+    if (!hasLongWait(trace)) return [];
+    const isFull = trace.header.level === 'full';
+    const found = [
+      ...(isFull ? findLockQueues(trace) : []),
+      ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
+      ...(isFull ? findInRun(trace) : []),
+    ];
+    return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
+  },
+};
+
+const minNs = { request: 100e6, test: 1e9, run: 250e6 };
+const maxFindings = 5;
+const maxActivities = 30;
+const maxActivitiesPerName = 3;
+const maxBlocks = { activity: 500, run: 5000 };
+const maxChain = 8;
+
+function hasLongWait({ waits }: Trace): boolean {
+  for (let wait = 0; wait < waits.count; wait++)
+    if (waits.source[wait] !== 0 && waits.endNs.at(wait) - waits.startNs.at(wait) >= minNs.request / 4) return true;
+  return false;
+}
+
+/** The slowest of each name. */
+function slowActivities({ spans }: Trace): readonly SpanIndex[] {
+  const lengthOf = (span: SpanIndex): number => spans.endNs.at(span) - spans.startNs.at(span);
+  // A test can fail by a timeout, so that its path leads to the runner's timer.
+  const hasCompleted = (span: SpanIndex): boolean => {
+    const outcome = activityOutcomes[spans.outcome[span]];
+    return outcome === 'succeeded' || (outcome === 'failed' && spanKinds[spans.kind[span]] === 'request');
+  };
+  const slow: SpanIndex[] = [];
+  for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= minNs.request) slow.push(span);
+  slow.sort((a, b) => lengthOf(b) - lengthOf(a));
+  const byName = Map.groupBy(slow, (span) => spans.name[span]);
+  return [...byName.values()].flatMap((own) => own.slice(0, maxActivitiesPerName)).slice(0, maxActivities);
+}
+
+function findInActivity(trace: Trace, span: SpanIndex): Found | null {
+  const { spans, strings } = trace;
+  const isTest = spanKinds[spans.kind[span]] === 'test';
+  const ns = spans.endNs.at(span) - spans.startNs.at(span);
+  if (isWatched(trace, span)) return isTest ? null : findInWatchedRequest(trace, span, ns);
+  const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
+  const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? minNs.test : minNs.request));
+  if (line === null || (isTest && isPlainSleep(trace, line))) return null;
+  const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
+  return findingOf(trace, line, subject, ns);
+}
+
+function findInWatchedRequest(trace: Trace, request: SpanIndex, ns: number): Found | null {
+  const [route, calls] = [trace.strings[trace.spans.name[request]], handlerCalls(trace, request)];
+  const line = slowestWatchedLine(trace, request, calls, Math.max(ns / 2, minNs.request));
+  if (line === null || !calls[0].mayBeChance) return line && findingOf(trace, line, route, ns);
+  return {
+    id: findingId('slowAwait', null, route),
+    severity: 'information',
+    name: '',
+    location: null,
+    count: 1,
+    message: translatableText('{0} took {1}, but the line at which it waited is unknown, because its thread was throttled.', route, { ns }),
+    suggestion: translatableText('To get the line, repeat the request during a closer look, or under less load.'),
+    related: [],
+    evidence: [{ kind: 'span', index: request }],
+  };
+}
+
+function findInRun(trace: Trace): readonly Found[] {
+  if (trace.header.ended?.code !== 0 || trace.header.excerpt !== null || testsOf(trace).length > 0) return [];
+  const path = [...criticalPath(trace, { kind: 'run' }, maxBlocks.run)];
+  const startUpNs = path.at(0)?.what === 'started' ? (path.find(({ location }) => location !== null)?.startNs ?? 0) : 0;
+  const line = slowestLine(trace, path, Math.max(minNs.run, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
+  if (line === null || isPlainSleep(trace, line)) return [];
+  const found = findingOf(trace, line, translatableText('The run'), trace.header.durationNs);
+  if (!canPredictQuickly(trace)) return [found];
+  const ns = savingIfHalved(trace, waitsAtLine(trace, found.location!));
+  // Something else takes as long, so this line is not the reason.
+  if (ns < line.ns / 10) return [];
+  return [
+    { ...found, suggestion: translatableText('If the waits at this line were half as long, the run would end {0} earlier.', { ns }) },
+  ];
+}
+
+/** A timer that the outermost function awaits takes as long as its author wants. */
+function isPlainSleep(trace: Trace, { chain, cause }: SlowLine): boolean {
+  return taskKinds[trace.tasks.kind[trace.waits.task[cause]]] !== 'io' && (chain.outer === null || waiterOf(trace, chain.wait) === 'main');
+}
+
+function findingOf(trace: Trace, { chain, ns }: SlowLine, subject: TranslatableText | string, totalNs: number): Found {
+  const { waits } = trace;
+  const name = waiterOf(trace, chain.wait);
+  const location = sourceLocation(trace, waits.source[chain.wait])!;
+  const related: Found['related'][number][] = [];
+  for (let inner = chain; inner.outer !== null && related.length < maxChain; inner = inner.outer) {
+    const [waiter, awaited] = [waiterOf(trace, inner.outer.wait), waiterOf(trace, inner.wait)];
+    related.push({
+      message: translatableText('{0} waited for {1}.', capitalizedFunctionName(waiter), functionName(awaited)),
+      location: sourceLocation(trace, waits.source[inner.outer.wait])!,
+    });
+  }
+  return {
+    id: findingId('slowAwait', location, name),
+    severity: 'information',
+    name,
+    location,
+    count: 1,
+    message: translatableText(
+      '{0} took {1}, of which {2} waited {3} at {4}.',
+      subject,
+      { ns: totalNs },
+      functionName(name),
+      { ns },
+      shortLocation(location),
+    ),
+    related,
+    evidence: [{ kind: 'wait', index: chain.wait }],
+  };
+}
+
+function waiterOf({ strings, tasks, waits }: Trace, wait: WaitIndex): string {
+  return strings[tasks.name[waits.task[wait]]];
+}

@@ -1,0 +1,89 @@
+// Finds the `await` that accounts for most of a critical path.
+
+import type { SourceIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { taskCodesOf, waitReasons } from '../../../model/vocabulary.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { waitLength } from '../../time/selfTime.ts';
+import { wasIdle } from '../../path/idleTime.ts';
+import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
+
+export interface SlowLine {
+  /** Starts with the longest wait at the line. */
+  readonly chain: WaitChain;
+  /** The wait of the timer or I/O callback that took this time; at level `watch`, the innermost wait. */
+  readonly cause: WaitIndex;
+  /** Of the longest wait. */
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds;
+  /** Of all waits at the line. */
+  readonly ns: Nanoseconds;
+}
+
+const callbackCodes = taskCodesOf('callback');
+/** These wait for the user, for clients, or for another thread whose part is unknown, such as a worker that starts. */
+const ignoredHandles = /^(?:signal|terminal|message|worker|(?:tcp|pipe) server|http request|fs\.watch(?:File)?)$/;
+/** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */
+const minLongestPart = 1 / 4;
+const maxWrappers = 8;
+
+/** The {@link dominantLine} of a path, if its thread was idle meanwhile. O(steps). */
+export function slowestLine(trace: Trace, path: Iterable<PathStep>, minNs: Nanoseconds): SlowLine | null {
+  const waited = Array.from(path, (step) => outsideWaitOf(trace, step)).filter((line) => line !== null);
+  const line = dominantLine(trace, waited, minNs);
+  return line !== null && wasIdle(trace, trace.tasks.thread[trace.waits.task[line.cause]], line.startNs, line.endNs) ? line : null;
+}
+
+/** Adds up the waits at each line. Null unless one line took at least `minNs`, and twice as long as any other. */
+export function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: Nanoseconds): SlowLine | null {
+  const lines = Array.from(Map.groupBy(waited, ({ chain }) => trace.waits.source[chain.wait]).values(), (own) => ({
+    longest: own.reduce((a, b) => (b.ns > a.ns ? b : a)),
+    ns: own.reduce((sum, { ns }) => sum + ns, 0),
+  })).sort((a, b) => b.ns - a.ns);
+  if (lines.length === 0) return null;
+  const { longest, ns } = lines[0];
+  if (ns < minNs || longest.ns < ns * minLongestPart || ns < 2 * (lines.at(1)?.ns ?? 0)) return null;
+  return { ...longest, ns };
+}
+
+function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): SlowLine | null {
+  const { waits, tasks, strings } = trace;
+  if (what !== 'waited' || row?.kind !== 'wait' || chain === null || waitReasons[waits.reason[chain.wait]] === 'for await') return null;
+  const callback = waits.task[row.index];
+  if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.test(strings[tasks.name[callback]])) return null;
+  const blamed = withoutWrappers(trace, chain);
+  const ns = Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait)));
+  return { chain: blamed, cause: row.index, startNs: endNs - ns, endNs, ns };
+}
+
+/** A function with one `await` that is quick for other callers, such as `query`, is as slow as its caller makes it. */
+export function withoutWrappers(trace: Trace, chain: WaitChain): WaitChain {
+  const { waits, tasks } = trace;
+  let inner = chain;
+  for (let depth = 0; depth < maxWrappers && inner.outer !== null; depth++) {
+    const task = waits.task[inner.wait];
+    const isOnlyWait = waits.previous[inner.wait] < 0 && tasks.lastWait[task] === inner.wait;
+    const isQuickElsewhere = (quickestUse(trace).get(tasks.source[task]) ?? Infinity) < waitLength(trace, inner.outer.wait) / 2;
+    if (!isOnlyWait || waits.awaited[inner.outer.wait] !== task || !isQuickElsewhere) break;
+    inner = inner.outer;
+  }
+  return inner;
+}
+
+/** By function: the longest wait for it, at the `await` where that is shortest. */
+const quickestUse = oncePerTrace((trace) => {
+  const { waits, tasks, sources } = trace;
+  const longestNs = new Float64Array(sources.count);
+  const awaited = new Uint32Array(sources.count);
+  for (let wait = 0; wait < waits.count; wait++) {
+    const place = waits.source[wait];
+    if (waits.awaited[wait] < 0 || place === 0 || waitLength(trace, wait) <= longestNs[place]) continue;
+    longestNs[place] = waitLength(trace, wait);
+    awaited[place] = tasks.source[waits.awaited[wait]];
+  }
+  const quickest = new Map<SourceIndex, Nanoseconds>();
+  for (const [place, source] of awaited.entries())
+    if (source !== 0) quickest.set(source, Math.min(longestNs[place], quickest.get(source) ?? Infinity));
+  return quickest;
+});

@@ -1,0 +1,60 @@
+// Finds the `await` that accounts for most of a request at level `watch`, which has no critical path.
+
+import type { SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
+import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
+import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
+import type { HandlerCall } from '../../requests/handlerCalls.ts';
+
+const maxWaits = 500;
+
+/** Null if there is none, or if stalls explain most of the wait. O(spans). */
+export function slowestWatchedLine(trace: Trace, request: SpanIndex, calls: readonly HandlerCall[], minNs: Nanoseconds): SlowLine | null {
+  const fromNs = trace.spans.startNs.at(request);
+  const found: SlowLine[] = [];
+  const budget = { waits: maxWaits };
+  for (const { task, untilNs } of calls) found.push(...innermostWaits(trace, task, fromNs, untilNs, null, budget));
+  const line = dominantLine(trace, found, minNs);
+  if (line === null) return null;
+  const timeIn = (...kinds: readonly SpanKind[]): Nanoseconds => timeInSpans(trace, request, kinds, line);
+  return timeIn('paused', 'gap') > 0 || timeIn('stall') >= (line.endNs - line.startNs) / 2 ? null : line;
+}
+
+/** The waits of a task in a time range. Those for a known call are replaced by the waits of that call. */
+function innermostWaits(
+  trace: Trace,
+  task: TaskIndex,
+  fromNs: Nanoseconds,
+  toNs: Nanoseconds,
+  outer: WaitChain | null,
+  budget: { waits: number },
+): readonly SlowLine[] {
+  const { waits, tasks } = trace;
+  const found: SlowLine[] = [];
+  for (let wait = lastWaitEndedBy(trace, task, toNs); wait >= 0 && budget.waits-- > 0; wait = waits.previous[wait]) {
+    const [waitStartNs, endNs] = [Math.max(fromNs, waits.startNs.at(wait)), waits.endNs.at(wait)];
+    if (!(endNs > fromNs)) break;
+    if (waitReasons[waits.reason[wait]] !== 'await') continue;
+    const chain = extendChain(trace, outer, wait);
+    const callee = waits.awaited[wait];
+    const isCall = callee >= 0 && tasks.parent[callee] === task && tasks.settledNs.at(callee) <= endNs;
+    if (isCall) found.push(...innermostWaits(trace, callee, waitStartNs, endNs, chain, budget));
+    // A call that returns a promise ends before the wait for it.
+    const startNs = isCall ? Math.max(waitStartNs, tasks.settledNs.at(callee)) : waitStartNs;
+    if (chain !== null) found.push({ chain: withoutWrappers(trace, chain), cause: wait, startNs, endNs, ns: endNs - startNs });
+  }
+  return found;
+}
+
+/** How much of the longest wait at a line lies in spans of the request's thread. */
+function timeInSpans({ spans }: Trace, request: SpanIndex, kinds: readonly SpanKind[], { startNs, endNs }: SlowLine): Nanoseconds {
+  let ns = 0;
+  for (let span = 0; span < spans.count; span++) {
+    if (spans.thread[span] !== spans.thread[request] || !kinds.includes(spanKinds[spans.kind[span]])) continue;
+    ns += Math.max(0, Math.min(endNs, spans.endNs.at(span)) - Math.max(startNs, spans.startNs.at(span))) || 0;
+  }
+  return ns;
+}

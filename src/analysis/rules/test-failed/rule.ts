@@ -1,0 +1,88 @@
+// The rule `test-failed`: tests that failed or never finished.
+
+import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { activityOutcomes } from '../../../model/vocabulary.ts';
+import { findingId } from '../../findings/finding.ts';
+import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { type OpenWait, testsOf, waitsAtEndOf } from '../../tests.ts';
+
+/** After Ctrl+C. */
+const interruptedExitCode = 130;
+
+export const testFailed: Rule = {
+  name: 'test-failed',
+  question: 'Which tests failed or hung?',
+  help: 'The test runner reported a test as failed, or the test was still running when its thread ended. The related locations show where functions that started during the test were still waiting.',
+  severity: 'error',
+  suggestion: null,
+  find(trace) {
+    const tests = testsOf(trace).filter((test) => isProblem(trace, test));
+    const waits = waitsAtEndOf(trace, tests);
+    const found = tests.map((test) => describeTest(trace, test, waits.get(test) ?? []));
+    const fixed = findFixed(trace);
+    return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({
+      ...(fixed.has(alike[0].name) ? asFixed(alike[0]) : alike[0]),
+      count: alike.length,
+      evidence: alike.flatMap(({ evidence }) => evidence),
+    }));
+  },
+};
+
+/** The names whose last test has passed, as in watch mode after a fix. None if the run has failed, because names need not be unique. */
+function findFixed(trace: Trace): ReadonlySet<string> {
+  const { header, spans, strings } = trace;
+  const fixed = new Set<string>();
+  const exitCode = header.ended?.code ?? header.excerpt?.exitCode ?? 0;
+  if (exitCode !== 0 && exitCode !== interruptedExitCode) return fixed;
+  for (const test of testsOf(trace)) {
+    if (activityOutcomes[spans.outcome[test]] === 'succeeded') fixed.add(strings[spans.name[test]]);
+    else if (isProblem(trace, test)) fixed.delete(strings[spans.name[test]]);
+  }
+  return fixed;
+}
+
+function asFixed(found: Found): Found {
+  return {
+    ...found,
+    severity: 'information',
+    message: translatableText('Test "{0}" did not pass, but a later test with this name did.', found.name),
+  };
+}
+
+function isProblem({ spans, header }: Trace, test: SpanIndex): boolean {
+  const outcome = activityOutcomes[spans.outcome[test]];
+  return outcome === 'failed' || (outcome === 'unfinished' && header.ended !== null && !Number.isNaN(spans.endNs.at(test)));
+}
+
+function describeTest(trace: Trace, test: SpanIndex, waits: readonly OpenWait[]): Found {
+  const { spans, strings } = trace;
+  const name = strings[spans.name[test]];
+  const hasFailed = activityOutcomes[spans.outcome[test]] === 'failed';
+  const location = sourceLocation(trace, spans.source[test]) ?? waits[0]?.location ?? null;
+  const duration = { ns: spans.endNs.at(test) - spans.startNs.at(test) };
+  return {
+    id: findingId('test', location, name),
+    severity: hasFailed ? 'error' : 'warning',
+    name,
+    location,
+    count: 1,
+    evidence: [{ kind: 'span', index: test }],
+    message: hasFailed
+      ? failureText(name, strings[spans.detail[test]])
+      : translatableText('Test "{0}" did not finish: it had been running for {1} when it was stopped.', name, duration),
+    related: waits.map((wait) => ({
+      location: wait.location,
+      message: translatableText('{0} was still waiting here', capitalizedFunctionName(wait.name)),
+    })),
+  };
+}
+
+/** `error` is the first line of a message, which can announce the next ones with a colon. */
+function failureText(name: string, error: string): TranslatableText {
+  return error === ''
+    ? translatableText('Test "{0}" failed.', name)
+    : translatableText('Test "{0}" failed: {1}', name, error.replace(/:$/, '.'));
+}

@@ -1,0 +1,54 @@
+// Finds the code that has started many operations at once: where the tree of their ancestors branches.
+
+import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { isUserTask } from '../../../model/userCode.ts';
+
+export interface FanOut {
+  readonly starter: TaskIndex;
+  /** The line that starts the operations. */
+  readonly source: SourceIndex;
+  /** The operations, and their ancestors below the starter. */
+  readonly started: readonly TaskIndex[];
+}
+
+/** Null unless one function of the user has started most of them. A server's clients, for example, are not its choice. O(tasks). */
+export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
+  const { tasks } = trace;
+  const tree = withAncestors(trace, operations);
+  const forks = [...Map.groupBy(tree, (task) => tasks.parent[task])].filter(([parent, children]) => parent >= 0 && children.length > 1);
+  // A recursive function, such as a crawler, branches a little in each of its calls.
+  const widest = [...Map.groupBy(forks, ([parent]) => tasks.lane[parent]).values()].find(
+    (own) => own.reduce((sum, [, children]) => sum + children.length - 1, 0) * 2 >= operations.length,
+  );
+  if (widest === undefined) return null;
+  const [starter, children] = widest.reduce((a, b) => (b[1].length > a[1].length ? b : a));
+  const source = startingSource(trace, starter, children[children.length >> 1]);
+  return source === 0 ? null : { starter, source, started: tree.filter((task) => task > starter) };
+}
+
+function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly TaskIndex[] {
+  const tree = leaves.slice();
+  const isListed = new Uint8Array(tasks.count);
+  for (const task of leaves) isListed[task] = 1;
+  for (const task of tree) {
+    const parent = tasks.parent[task];
+    if (parent < 0 || isListed[parent] === 1) continue;
+    isListed[parent] = 1;
+    tree.push(parent);
+  }
+  return tree;
+}
+
+function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {
+  const { tasks, waits, strings, promises } = trace;
+  if (/server$|^http2? /.test(strings[tasks.name[starter]]) && tasks.source[starter] === 0) return 0;
+  if (strings[tasks.name[child]].endsWith('async …)')) return tasks.source[child];
+  const createdNs = tasks.createdNs.at(child);
+  const next = waitsOf(trace, starter).find((wait) => waits.startNs.at(wait) >= createdNs);
+  const untilNs = next === undefined ? Number.POSITIVE_INFINITY : waits.startNs.at(next);
+  const call = promises.ignored.find(({ caller, returnedNs }) => caller === starter && returnedNs >= createdNs && returnedNs <= untilNs);
+  const isUserCode = isUserTask(trace, starter);
+  return call?.source || (next === undefined ? 0 : waits.source[next]) || tasks.source[starter] || (isUserCode ? tasks.source[child] : 0);
+}

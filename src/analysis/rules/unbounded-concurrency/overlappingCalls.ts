@@ -1,0 +1,47 @@
+// Finds periodic jobs that an interval starts again while they still run.
+
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
+import { wordsOf } from '../../../model/wordsOf.ts';
+
+const asyncFunction = codeOf(taskKinds, 'async function');
+/** Such a job takes whatever work is left. Other calls, such as those of a load generator, are meant to overlap. */
+const jobWords = /\b(?:poll|sync|sweep|reconcile|pending|due|outbox|unsent|unprocessed|jobs)\b/;
+/** A single one can be due to a busy machine. */
+const minOverlaps = 2;
+
+/** For each such interval and function, the calls that started too early. O(sources + tasks + waits). */
+export function findOverlappingCalls(trace: Trace): readonly (readonly TaskIndex[])[] {
+  const { tasks, sources, strings } = trace;
+  const isInterval = Array.from({ length: sources.count }, (_, source) => strings[sources.name[source]].endsWith('setInterval'));
+  if (!isInterval.includes(true)) return [];
+  const calls: TaskIndex[] = [];
+  for (let task = 0; task < tasks.count; task++)
+    if (tasks.kind[task] === asyncFunction && tasks.lastWait[task] >= 0 && isInterval[tasks.source[tasks.parent[task]]]) calls.push(task);
+  return [...Map.groupBy(calls, (task) => `${tasks.parent[task]} ${tasks.source[task]}`).values()]
+    .filter((all) => isJob(trace, all[0]) && all.length <= countTicks(trace, tasks.parent[all[0]], all.length))
+    .map((all) => all.filter((task, at) => at > 0 && overlaps(trace, all[at - 1], task)))
+    .filter((early) => early.length >= minOverlaps);
+}
+
+/** Counts up to `max`. More calls than ticks work on different items. */
+function countTicks({ tasks, slices }: Trace, interval: TaskIndex, max: number): number {
+  let count = 0;
+  for (let slice = tasks.lastSlice[interval]; slice >= 0 && count < max; slice = slices.previous[slice]) count++;
+  return count;
+}
+
+function isJob(trace: Trace, task: TaskIndex): boolean {
+  const { tasks, waits, strings } = trace;
+  const [first] = waitsOf(trace, task);
+  return [task, waits.awaited[first]].some((each) => each >= 0 && jobWords.test(wordsOf(strings[tasks.name[each]])));
+}
+
+/** A call that waits for a lock, or finds nothing to do, does not get to a second wait in that time. */
+function overlaps(trace: Trace, earlier: TaskIndex, later: TaskIndex): boolean {
+  const [, second] = waitsOf(trace, later);
+  const { tasks, waits } = trace;
+  return second !== undefined && waits.startNs.at(second) < waits.readyNs.at(tasks.lastWait[earlier]);
+}

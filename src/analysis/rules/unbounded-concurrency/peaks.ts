@@ -1,0 +1,78 @@
+// Finds the moments at which a thread had the most operations of one kind in progress.
+
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { isPoolWork } from '../../../model/trace/poolWork.ts';
+import { slicesOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { codeOf, outcomes, taskKinds } from '../../../model/vocabulary.ts';
+import { sortTimes } from '../../time/orderByTime.ts';
+
+/** `calls`: those of one async function, of which many have failed. */
+export type Resource = 'pool' | 'connections' | 'processes' | 'calls';
+
+export interface Peak {
+  readonly resource: Resource;
+  /** In the order of their rows. */
+  readonly operations: readonly TaskIndex[];
+  readonly atNs: Nanoseconds;
+  readonly longestNs: Nanoseconds;
+}
+
+const io = codeOf(taskKinds, 'io');
+const rejected = codeOf(outcomes, 'rejected');
+const mayBeSynchronous = /^crypto |^zlib$|request$/;
+const minOperations = 50;
+const minRejected = 20;
+
+/** O(tasks + operations log operations). */
+export function findPeaks(trace: Trace): readonly Peak[] {
+  const { tasks, lanes } = trace;
+  const failures = new Uint32Array(lanes.length);
+  for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === rejected) failures[tasks.lane[task]]++;
+  const groups = new Map<string, { readonly resource: Resource; readonly operations: TaskIndex[] }>();
+  const byLane = lanes.map(({ name, source, thread }, lane) => {
+    const resource = failures[lane] >= minRejected ? 'calls' : resourceOf(source === 0 ? name : '');
+    const key = `${resource} ${resource === 'calls' ? lane : thread}`;
+    if (resource !== null && !groups.has(key)) groups.set(key, { resource, operations: [] });
+    return groups.get(key)?.operations;
+  });
+  for (let task = 0; task < tasks.count; task++) byLane[tasks.lane[task]]?.push(task);
+  return [...groups.values()]
+    .map(({ resource, operations }) => peakOf(trace, resource, operations))
+    .filter(({ operations }) => operations.length >= minOperations)
+    .sort((a, b) => Number(a.resource === 'calls') - Number(b.resource === 'calls') || b.operations.length - a.operations.length);
+}
+
+function resourceOf(name: string): Resource | null {
+  if (name === 'tcp connect') return 'connections';
+  if (name === 'child process') return 'processes';
+  return isPoolWork(name) || name === 'zlib' ? 'pool' : null;
+}
+
+function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Peak {
+  const starts = new Float64Array(all.map((task) => trace.tasks.createdNs.at(task)));
+  const ends = new Float64Array(all.map((task) => endOf(trace, task)));
+  const sortedEnds = sortTimes(ends.slice());
+  let [ended, most, atNs] = [0, 0, 0];
+  sortTimes(starts.slice()).forEach((startNs, started) => {
+    while (sortedEnds[ended] <= startNs) ended++;
+    if (started + 1 - ended > most) [most, atNs] = [started + 1 - ended, startNs];
+  });
+  const operations = all.filter((_, at) => starts[at] <= atNs && atNs < ends[at]);
+  const longestNs = operations.reduce((longest, task) => Math.max(longest, endOf(trace, task) - trace.tasks.createdNs.at(task)), 0);
+  return { resource, operations, atNs, longestNs };
+}
+
+/** An operation whose end may be in a gap does not count. */
+function endOf(trace: Trace, task: TaskIndex): Nanoseconds {
+  const { tasks, slices, threads } = trace;
+  if (tasks.kind[task] === io && tasks.lastSlice[task] >= 0) return slices.startNs.at(slicesOf(trace, task)[0]);
+  // A request without a callback may have been synchronous, like that of `scryptSync`.
+  if (tasks.kind[task] === io && mayBeSynchronous.test(trace.strings[tasks.name[task]])) return tasks.createdNs.at(task);
+  const thread = tasks.thread[task];
+  return (
+    tasks.settledNs.at(task) ||
+    (trace.promises.hasGaps[thread] ? tasks.createdNs.at(task) : threads[thread].endNs || trace.header.durationNs)
+  );
+}

@@ -1,0 +1,126 @@
+// The rule `unbounded-concurrency`: code that starts more operations at once than a resource can serve.
+
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { outcomes } from '../../../model/vocabulary.ts';
+import { type FanOut, findFanOut } from './fanOut.ts';
+import { idleTime } from '../../awaits/idleTime.ts';
+import { findOverlappingCalls } from './overlappingCalls.ts';
+import { findPeaks, type Peak, type Resource } from './peaks.ts';
+import { findingId } from '../../findings/finding.ts';
+import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+
+const errors: Record<Resource, RegExp | null> = {
+  pool: /\bE[MN]FILE\b/,
+  connections: /\b(?:E[MN]FILE|EADDRNOTAVAIL|ENOBUFS|ECONNRESET|UND_ERR_CONNECT_TIMEOUT)\b|^(?:429|503)(?= for )/,
+  processes: /\b(?:E[MN]FILE|EAGAIN|ENOMEM)\b/,
+  calls: null,
+};
+/** The number of operations that is worth a finding without any error. */
+const excessive: Record<Resource, number> = { pool: 500, connections: 300, processes: 100, calls: Number.POSITIVE_INFINITY };
+const longQueueNs = 1e9;
+/** Each takes a pass over the tasks. */
+const maxPeaks = 10;
+
+export const unboundedConcurrency: Rule = {
+  name: 'unbounded-concurrency',
+  question: 'What starts too much at once?',
+  help: [
+    'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
+    'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
+    'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a job such as `poll` or `sync` overlap, because `setInterval` does not wait for them.',
+  ].join('\n\n'),
+  severity: 'warning',
+  needsFullDetail: true,
+  suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
+  find(trace) {
+    const bySource = new Map<number, Found>();
+    for (const peak of findPeaks(trace).slice(0, maxPeaks)) {
+      const harm = harmOf(trace, peak);
+      const fanOut = harm !== null || peak.operations.length >= excessive[peak.resource] ? findFanOut(trace, peak.operations) : null;
+      if (fanOut === null) continue;
+      const known = bySource.get(fanOut.source);
+      if (known === undefined || (known.severity === 'information' && harm !== null))
+        bySource.set(fanOut.source, findingOf(trace, peak, fanOut, harm));
+    }
+    const overlaps = findOverlappingCalls(trace).flatMap((calls) => calls.map((call) => overlapOf(trace, call)));
+    return [...bySource.values(), ...accessFindings(trace, 'unboundedConcurrency', overlaps)];
+  },
+};
+
+function overlapOf({ tasks, strings }: Trace, call: TaskIndex): Occurrence {
+  return {
+    source: tasks.source[tasks.parent[call]],
+    severity: 'information',
+    message: translatableText(
+      'Calls of {0} overlap: the interval starts the next one before the last has finished.',
+      strings[tasks.name[call]],
+    ),
+    suggestion: translatableText('Skip a call while another one runs, or start the next one with setTimeout when it has finished.'),
+    tasks: [call],
+    related: [],
+  };
+}
+
+function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
+  const { resource, operations, atNs, longestNs } = peak;
+  const error = errorAfter(trace, peak);
+  if (error !== undefined) return translatableText('{0} followed', /^\d/.test(error) ? `HTTP ${error}` : error);
+  if (resource === 'pool') {
+    // If the thread is busy or paused, it delays the callbacks itself.
+    const isLong = longestNs >= longQueueNs && idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= longQueueNs;
+    return isLong ? translatableText('they took up to {0}', { ns: longestNs }) : null;
+  }
+  const failed = operations.map((task) => outcomes[trace.tasks.outcome[task]] === 'rejected');
+  const isOverloaded = !failed.slice(0, 4).includes(true) && !failed.slice(-20).includes(false);
+  return isOverloaded ? translatableText('{0} of them failed', { count: failed.filter(Boolean).length }) : null;
+}
+
+/** The code of an error that the thread printed, threw or received soon after the peak. */
+function errorAfter({ strings, events, tasks }: Trace, { resource, operations, atNs, longestNs }: Peak): string | undefined {
+  const codes = strings.map((text) => errors[resource]?.exec(text)?.[0]);
+  if (!codes.some(Boolean)) return undefined;
+  for (const { first, end } of events.ranges.filter(({ thread }) => thread === tasks.thread[operations[0]])) {
+    for (let event = first; event < end; event++) {
+      const sinceNs = codes[events.name[event]] === undefined ? -1 : events.timeNs.at(event) - atNs;
+      if (sinceNs >= 0 && sinceNs <= 4 * longestNs + longQueueNs) return codes[events.name[event]];
+    }
+  }
+  return undefined;
+}
+
+function findingOf(
+  trace: Trace,
+  { resource, operations }: Peak,
+  { starter, source, started }: FanOut,
+  harm: TranslatableText | null,
+): Found {
+  const { tasks, strings } = trace;
+  const name = strings[tasks.name[starter]];
+  const location = sourceLocation(trace, source);
+  const count = { count: operations.length };
+  const what = {
+    pool: translatableText('{0} requests to the libuv thread pool', count),
+    connections: translatableText('{0} connections', count),
+    processes: translatableText('{0} child processes', count),
+    calls: translatableText('{0} calls of {1}', count, strings[tasks.name[operations[0]]]),
+  }[resource];
+  return {
+    id: findingId('unboundedConcurrency', location, name),
+    severity: harm === null ? 'information' : 'warning',
+    name,
+    location,
+    count: 1,
+    message:
+      harm === null
+        ? translatableText('{0} started {1} at once.', capitalizedFunctionName(name), what)
+        : translatableText('{0} started {1} at once, and {2}.', capitalizedFunctionName(name), what, harm),
+    suggestion: unboundedConcurrency.suggestion,
+    evidence: operations.map((index) => ({ kind: 'task', index })),
+    explains: started.map((index) => ({ kind: 'task', index })),
+    related: [],
+  };
+}

@@ -1,0 +1,22 @@
+// The rule `uncaught-exception`: errors that no code caught.
+
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { findFailures } from '../../failures/findFailures.ts';
+import type { Rule } from '../../findings/rule.ts';
+
+export const uncaughtException: Rule = {
+  name: 'uncaught-exception',
+  question: 'Which errors were not caught?',
+  help: [
+    'An error was thrown in a callback or in top-level code, and no `try` block caught it. By default, Node.js then ends the process. A `try` block around the call that scheduled a callback does not help: catch the error inside the callback.',
+    'The finding shows where the error was created. Its related locations lead back through the callers and emitters on the stack, and through the timers, ticks and async functions that started the work.',
+    'The finding is only a warning if the run succeeded anyway. It is information if the error ended a worker whose creator listens for `error`, or happened during a passing test in a successful run.',
+  ].join('\n\n'),
+  severity: 'error',
+  suggestion: null,
+  find: (trace) =>
+    findFailures(trace, 'uncaughtException').map((found) => ({
+      ...found,
+      message: translatableText('Uncaught error: {0}', found.error),
+    })),
+};

@@ -1,0 +1,40 @@
+// The rule `unhandled-rejection`: promises that were rejected without a handler.
+
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { type Failure, findFailures } from '../../failures/findFailures.ts';
+import { functionName, type Rule } from '../../findings/rule.ts';
+
+export const unhandledRejection: Rule = {
+  name: 'unhandled-rejection',
+  question: 'Which rejected promises had no handler?',
+  help: [
+    'A promise was rejected, and no code was waiting for it or had added a `catch` handler. By default, Node.js then ends the process.',
+    'The finding shows where the error was created. Its related locations lead back through the callers and emitters on the stack, and through the timers, ticks and async functions that started the work.',
+    'The finding is only a warning if the run succeeded anyway. It is information if the error ended a worker whose creator listens for `error`, or happened during a passing test in a successful run.',
+  ].join('\n\n'),
+  severity: 'error',
+  suggestion: translatableText('Await the promise in a try block, or add a catch handler.'),
+  find: (trace) =>
+    findFailures(trace, 'unhandledRejection').map((found) => ({
+      ...found,
+      message: messageOf(found),
+      ...(found.location === null && { suggestion: null }),
+      ...(isInvalidModule(found) && { message: translatableText('Uncaught error: {0}', found.error), suggestion: null }),
+    })),
+};
+
+/** Node.js also reports a module that fails to compile or link as a rejection. */
+function isInvalidModule({ name, error, location }: Failure): boolean {
+  return (
+    /^SyntaxError: (?:The requested module|Named export) /.test(error) ||
+    (error.startsWith('SyntaxError') && name === '' && location === null)
+  );
+}
+
+function messageOf({ name, error, count }: Failure): TranslatableText {
+  const once =
+    name === ''
+      ? translatableText('Unhandled rejection: {0}', error)
+      : translatableText('Unhandled rejection in {0}: {1}', functionName(name), error);
+  return count === 1 ? once : translatableText('{0} ({1} times)', once, { count });
+}

@@ -1,0 +1,64 @@
+// Parses command-line arguments into options and positional arguments.
+
+import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
+import { suggest } from './suggest.ts';
+import { UsageError } from './usageError.ts';
+
+/** A `flag` has no value; a `value` is the next argument or follows `=`. */
+export type OptionKinds = Readonly<Record<string, 'flag' | 'value'>>;
+
+export interface ParsedOptions {
+  readonly flags: ReadonlySet<string>;
+  readonly values: ReadonlyMap<string, string>;
+  /** In order, without the `--` before them. */
+  readonly positionals: readonly string[];
+  /** Whether `--` came before the positional arguments. */
+  readonly hasSeparator: boolean;
+}
+
+const shortNames: Readonly<Record<string, string>> = { '-o': '--out', '-h': '--help' };
+
+/**
+ * `kinds`: options by name, without dashes. With `stopAtPositional`, everything from the first positional argument on is returned unparsed.
+ * @throws UsageError for an option that is unknown, given twice, or without its value
+ */
+export function parseOptions(args: readonly string[], kinds: OptionKinds, stopAtPositional: boolean): ParsedOptions {
+  const flags = new Set<string>();
+  const values = new Map<string, string>();
+  const positionals: string[] = [];
+  for (let at = 0; at < args.length; at++) {
+    const argument = args[at]!;
+    if (argument === '--') return { flags, values, positionals: [...positionals, ...args.slice(at + 1)], hasSeparator: true };
+    if (!argument.startsWith('-') || argument === '-') {
+      if (stopAtPositional) return { flags, values, positionals: args.slice(at), hasSeparator: false };
+      positionals.push(argument);
+      continue;
+    }
+    const [given, attached] = splitOption(argument);
+    const name = currentName(deprecatedNames.options, given);
+    const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
+    if (kind === undefined) throw new UsageError(unknownOption(argument, kinds));
+    if (kind === 'flag') {
+      if (attached !== undefined) throw new UsageError(`--${given} takes no value, found ${JSON.stringify(attached)}`);
+      flags.add(name);
+    } else {
+      const value = attached ?? args[++at];
+      if (value === undefined || value === '') throw new UsageError(`--${given} needs a value`);
+      if (values.has(name)) throw new UsageError(`--${name} is given twice`);
+      values.set(name, value);
+    }
+  }
+  return { flags, values, positionals, hasSeparator: false };
+}
+
+/** `--out=F` → `out` and `F`; `-o` → `out`. */
+function splitOption(argument: string): [name: string, attached: string | undefined] {
+  const equals = argument.indexOf('=');
+  const name = equals < 0 ? argument : argument.slice(0, equals);
+  return [(shortNames[name] ?? name).replace(/^--/, ''), equals < 0 ? undefined : argument.slice(equals + 1)];
+}
+
+function unknownOption(argument: string, kinds: OptionKinds): string {
+  const near = suggest(splitOption(argument)[0], Object.keys(kinds));
+  return `unknown option ${argument.split('=', 1)[0]}${near === null ? '' : `; did you mean --${near}?`}`;
+}

@@ -1,0 +1,67 @@
+// The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
+
+import type { RunRequest } from '../../host/launch/runTraced.ts';
+import { parseLevel } from '../../model/deprecatedNames.ts';
+import { defaultLimits, type RecordingLimits, type WriteMode } from '../../model/contract/launch.ts';
+import { defaultLevel, levelOptions } from '../../model/contract/levels.ts';
+import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
+import type { OptionKinds, ParsedOptions } from './options.ts';
+import { parseSaveOn } from './saveOnOption.ts';
+import { UsageError } from './usageError.ts';
+
+export const recordingOptions: OptionKinds = {
+  level: 'value',
+  'write-mode': 'value',
+  keep: 'value',
+  limit: 'value',
+  rate: 'value',
+  'save-on': 'value',
+  paused: 'flag',
+  'no-output': 'flag',
+};
+
+/** The default of `--keep` with `--save-on`. */
+const savedNs = 30e9;
+
+/** @throws UsageError for an invalid value */
+export function readRecordingOptions({
+  values,
+  flags,
+}: ParsedOptions): Pick<RunRequest, 'level' | 'writeMode' | 'limits' | 'startPaused' | 'recordsOutput'> {
+  const level = parseLevel(values.get('level') ?? defaultLevel);
+  if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
+  const quantity = readQuantity.bind(null, { values });
+  const saveOn = values.get('save-on');
+  const limits: RecordingLimits = {
+    keepNs: quantity('keep', parseDuration, 'a duration such as 30s, 500ms or 2m') ?? (saveOn === undefined ? null : savedNs),
+    bytes: quantity('limit', parseSize, 'a size such as 500MB or 2GiB') ?? defaultLimits.bytes,
+    recordsPerSecond: quantity('rate', parseCount, 'a number such as 50000 or 200k'),
+    ...(saveOn === undefined ? {} : { saveOn: parseSaveOn(saveOn) }),
+  };
+  return {
+    level,
+    writeMode: parseWriteMode(values.get('write-mode')),
+    limits,
+    startPaused: flags.has('paused'),
+    recordsOutput: !flags.has('no-output'),
+  };
+}
+
+function parseWriteMode(mode: string | undefined): WriteMode | undefined {
+  if (mode === undefined || mode === 'mapped' || mode === 'buffered') return mode;
+  throw new UsageError(`unknown write mode "${mode}", expected mapped or buffered`);
+}
+
+/** Returns null if the option is not given. @throws UsageError if `parse` returns null */
+export function readQuantity(
+  { values }: Pick<ParsedOptions, 'values'>,
+  option: string,
+  parse: (text: string) => number | null,
+  expected: string,
+): number | null {
+  const text = values.get(option);
+  if (text === undefined) return null;
+  const value = parse(text);
+  if (value === null) throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
+  return value;
+}

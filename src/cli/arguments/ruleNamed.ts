@@ -1,0 +1,19 @@
+// Finds the rule that an argument names.
+
+import type { Rule } from '../../analysis/findings/rule.ts';
+import { rules } from '../../analysis/rules/allRules.ts';
+import { suggest } from './suggest.ts';
+import { UsageError } from './usageError.ts';
+
+/** @throws UsageError if there is none */
+export function ruleNamed(name: string): Rule {
+  const rule = rules.find((each) => each.name === name);
+  if (rule !== undefined) return rule;
+  const near = suggest(
+    name,
+    rules.map((each) => each.name),
+  );
+  throw new UsageError(
+    `unknown rule ${JSON.stringify(name)}; ${near === null ? '"trace-concurrency explain" lists the rules' : `did you mean ${near}?`}`,
+  );
+}

@@ -1,0 +1,161 @@
+// The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
+
+import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
+import type { Finding, Severity } from '../../analysis/findings/finding.ts';
+import { collectFindings } from '../../analysis/findings/collectFindings.ts';
+import type { LongWait } from '../../analysis/hangs/longWait.ts';
+import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
+import { criticalPath } from '../../analysis/path/criticalPath.ts';
+import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
+import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
+import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
+import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
+import { evidenceId } from '../../interchange/evidenceId.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { OlderLayout, RunExcerpt } from '../../model/contract/launch.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { translateText } from '../../text/translate.ts';
+import { describeOutcome } from './outcome.ts';
+import { missingTexts } from '../summary/summaryText.ts';
+
+/** Fields may be added, but not removed or changed, without a new version. */
+export interface CheckReport {
+  readonly version: 1;
+  /** The message of the first finding; without findings, the outcome. */
+  readonly headline: string;
+  /** One sentence: how the run ended, how long it took, and where most of the time went. */
+  readonly outcome: string;
+  /** The most important first. */
+  readonly findings: readonly ReportedFinding[];
+  /** The requests that a server answered with an error, by route and status. The most frequent first. */
+  readonly failedRequests: readonly FailedRequests[];
+  /** Only if the program is running: what has waited unusually long, the most suspicious first. */
+  readonly waiting?: readonly ReportedWait[];
+  /** Empty if unknown, in a trace that was saved while the program ran, and in a part of the run of a server. */
+  readonly criticalPath: readonly ReportedStep[];
+  /** How much earlier the run would end if the waits at a line were half as long. */
+  readonly whatIf: readonly Prediction[];
+  /** What is missing from the trace, one text each. Problems may be missing too. */
+  readonly missing: readonly string[];
+}
+
+export interface ReportedFinding {
+  readonly rule: string;
+  readonly severity: Severity;
+  readonly message: string;
+  readonly place: SourceLocation | null;
+  readonly related: readonly { readonly message: string; readonly place: SourceLocation }[];
+  readonly count: number;
+  /** The time of the first row of evidence. `endNs` is null if it had not ended. */
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds | null;
+  /** Ids of the NDJSON export. */
+  readonly evidence: readonly string[];
+  /** The part of the run that `count` and `evidence` refer to; undefined if it is the whole run. */
+  readonly excerpt?: TimeRange;
+  readonly suggestion: string | null;
+}
+
+interface ReportedWait {
+  readonly message: string;
+  readonly place: SourceLocation | null;
+  readonly count: number;
+  /** Of the oldest. */
+  readonly ns: Nanoseconds;
+  /** Whether it looks like a consumer, a long poll or the life of a server. */
+  readonly mayBeIdle: boolean;
+}
+
+export interface ReportedStep {
+  readonly what: PathPart['what'];
+  readonly name: string;
+  readonly place: SourceLocation | null;
+  readonly ns: Nanoseconds;
+}
+
+const maxEvidence = 100;
+
+const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
+  first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
+};
+
+/** For a report without findings. A trace with missing parts does not prove that there are no problems. */
+export function withoutFindings({ missing, waiting, failedRequests }: CheckReport): string {
+  if (failedRequests.length > 0) return 'No findings that explain the failed requests';
+  if (missing.length > 0) return 'No findings in the checked part';
+  return waiting === undefined ? 'No findings' : 'No findings so far';
+}
+
+/** `2 requests to GET /cart failed with HTTP 500` */
+export function failedRequestsText({ route, status, count }: FailedRequests): string {
+  const requests = count === 1 ? '1 request' : `${formatCount(count)} requests`;
+  return route === '' ? `${requests} failed without a record of the route` : `${requests} to ${route} failed${status && ` with ${status}`}`;
+}
+
+/** `damage`: why a part of the trace could not be read; null if all of it was. `checkedFromNs`: if earlier excerpts were checked too. */
+export function createCheckReport(trace: Trace, damage: string | null, checkedFromNs?: number): CheckReport {
+  const path = endsArbitrarily(trace) ? [] : condensePath(criticalPath(trace));
+  const outcome = describeOutcome(trace.header, path);
+  const findings = [...reportFindings(trace).values()];
+  return {
+    version: 1,
+    headline: findings[0]?.message ?? outcome,
+    outcome,
+    findings,
+    failedRequests: findFailedRequests(trace),
+    ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
+    criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
+    whatIf: predictLongestWaits(trace, path),
+    missing: [
+      ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
+      ...(trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
+      ...missingTexts(trace.header),
+      ...(trace.header.convertedFrom === undefined ? [] : [olderLayoutTexts[trace.header.convertedFrom]]),
+    ],
+  };
+}
+
+function reportWait({ message, location, count, ns, mayBeIdle }: LongWait): ReportedWait {
+  return { message: translateText(message), place: location, count, ns: Math.round(ns), mayBeIdle };
+}
+
+export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {
+  return { ...report, headline: findings[0]?.message ?? report.outcome, findings };
+}
+
+function uncheckedTexts({ fromNs, toNs, runNs }: RunExcerpt, checkedFromNs = fromNs): readonly string[] {
+  const describe = (startNs: number, endNs: number): readonly string[] =>
+    startNs < endNs
+      ? [`The part from ${formatDuration(startNs)} to ${formatDuration(endNs)} was not checked. Choose it with --from and --to.`]
+      : [];
+  return [...describe(0, Math.min(checkedFromNs, runNs)), ...describe(toNs, runNs)];
+}
+
+/** By the id of the finding, the most important first. */
+export function reportFindings(trace: Trace): ReadonlyMap<string, ReportedFinding> {
+  return new Map(collectFindings(trace).map((finding) => [finding.id, reportFinding(trace, finding)]));
+}
+
+function reportFinding(
+  trace: Trace,
+  { rule, severity, message, location, related, count, evidence, suggestion }: Finding,
+): ReportedFinding {
+  const { excerpt } = trace.header;
+  const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
+  return {
+    rule,
+    severity,
+    message: translateText(message),
+    place: location,
+    related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
+    count,
+    startNs: Math.round(startNs),
+    endNs: Number.isNaN(endNs) ? null : Math.round(endNs),
+    evidence: evidence.slice(0, maxEvidence).map((row) => evidenceId(trace, row)),
+    ...(excerpt === null ? {} : { excerpt: { fromNs: excerpt.fromNs, toNs: excerpt.toNs } }),
+    suggestion: suggestion === null ? null : translateText(suggestion),
+  };
+}

@@ -1,0 +1,83 @@
+// The text output of `check`: all findings, the outcome, and the critical path.
+
+import type { Prediction } from '../../analysis/path/predictions.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { findingLines } from './findingLines.ts';
+import { printable } from '../terminal/printable.ts';
+import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { missingSection } from '../summary/summaryText.ts';
+import { type Column, tableLines } from '../terminal/table.ts';
+
+const maxSteps = 20;
+const stepColumns: readonly Column[] = [
+  { title: '', align: 'right' },
+  { title: '', align: 'left' },
+  { title: '', align: 'left', cut: 'end' },
+  { title: '', align: 'left', cut: 'start' },
+];
+
+export function checkLines(report: CheckReport, style: TextStyle): readonly string[] {
+  const { outcome, findings, criticalPath, missing } = report;
+  const outcomeLines = wrap(printable(outcome), style.width);
+  return [
+    ...(findings.length === 0
+      ? [...outcomeLines, '', withoutFindings(report)]
+      : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
+    ...(report.failedRequests.length === 0 ? [] : ['', ...failedRequestLines(report, maxSteps, style)]),
+    ...waitingSection(report, false, style),
+    ...waitingSection(report, true, style),
+    ...pathSection(criticalPath, style),
+    ...whatIfSection(report, style),
+    ...missingSection(missing, style),
+  ];
+}
+
+export function failedRequestLines({ failedRequests }: CheckReport, max: number, { colors, width }: TextStyle): readonly string[] {
+  const rest = failedRequests.length - max;
+  return [
+    ...failedRequests.slice(0, max).flatMap((each) => wrap(`${printable(failedRequestsText(each))}.`, width)),
+    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more kinds of failed requests`)] : []),
+  ];
+}
+
+function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, { colors, width }: TextStyle): readonly string[] {
+  const lines = waiting.flatMap(({ message, place, mayBeIdle }) => {
+    const at = place === null || message.includes(shortLocation(place)) ? '' : ` See ${shortLocation(place)}.`;
+    return mayBeIdle === isIdle ? wrap(printable(message + at), width - indent.length) : [];
+  });
+  return lines.length === 0
+    ? []
+    : ['', colors.heading(`${indent}${isIdle ? 'May be idle' : 'Waiting now'}`), ...lines.map((line) => indent + line)];
+}
+
+function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {
+  if (path.length === 0) return [];
+  const shown = longestSteps(path, maxSteps);
+  const rows = shown.map(({ ns, what, name, place }) => [formatDuration(ns), what, printable(name), formatLocation(place, style)]);
+  const [, ...lines] = tableLines(stepColumns, rows, style.width - indent.length);
+  const rest = path.length - shown.length;
+  return [
+    '',
+    style.colors.heading(`${indent}Critical path`),
+    ...lines.map((line) => indent + line),
+    ...(rest > 0 ? [style.colors.dim(`${indent}… and ${formatCount(rest)} shorter steps`)] : []),
+  ];
+}
+
+function whatIfSection({ whatIf }: CheckReport, style: TextStyle): readonly string[] {
+  const lines = whatIf.flatMap((each) => wrap(predictionText(each, formatLocation(each.place, style)), style.width - indent.length));
+  return lines.length === 0 ? [] : ['', ...lines.map((line) => indent + line)];
+}
+
+export function predictionText({ waits, savedNs }: Prediction, place: string): string {
+  const subject = waits === 1 ? 'the wait' : `the ${formatCount(waits)} waits`;
+  return `If ${subject} at ${place} were half as long, the run would end ${savedNs < 1e6 ? 'no' : formatDuration(savedNs)} earlier.`;
+}
+
+/** In the order of the path. */
+function longestSteps(path: readonly ReportedStep[], max: number): readonly ReportedStep[] {
+  const longest = new Set([...path].sort((a, b) => b.ns - a.ns).slice(0, max));
+  return path.filter((step) => longest.has(step));
+}

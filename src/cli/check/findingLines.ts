@@ -1,0 +1,30 @@
+// Formats findings for a terminal: severity and sentence, the source location, and the suggestion.
+
+import { type Severity, withoutRepeatedSuggestions } from '../../analysis/findings/finding.ts';
+import type { ReportedFinding } from './checkReport.ts';
+import type { Colors } from '../terminal/colors.ts';
+import { printable } from '../terminal/printable.ts';
+import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+
+const severityColors: Readonly<Record<Severity, keyof Colors>> = { error: 'bad', warning: 'heading', information: 'dim' };
+
+/** One entry per finding, each with one or more lines. The first message is the headline of the run. */
+export function findingLines(findings: readonly ReportedFinding[], style: TextStyle): readonly (readonly string[])[] {
+  const { colors, width } = style;
+  const indented = (text: string): readonly string[] => wrap(text, width - indent.length).map((line) => indent + line);
+  return withoutRepeatedSuggestions(findings).map(({ rule, severity, message, place, suggestion, related }, index) => {
+    const [first, ...more] = wrap(`${severity}: ${oneLine(message)}`, width);
+    const emphasize = (text: string): string => (index === 0 ? colors.heading(text) : text);
+    return [
+      colors[severityColors[severity]](severity) + emphasize(first!.slice(severity.length)),
+      ...more.map(emphasize),
+      `${indent}${place === null ? '' : `at ${formatLocation(place, style)} `}${colors.dim(`(${rule})`)}`,
+      ...related.flatMap((each) => indented(`${oneLine(each.message).replace(/\.$/, '')}: ${formatLocation(each.place, style)}`)),
+      ...(suggestion === null ? [] : indented(oneLine(suggestion)).map(colors.dim)),
+    ];
+  });
+}
+
+function oneLine(text: string): string {
+  return printable(text.replaceAll(/\s+/g, ' '));
+}

@@ -1,0 +1,114 @@
+// Findings as GitHub-flavored Markdown of limited size, for a job summary, a pull request or a coding agent.
+
+import { baseName } from '../../model/trace/sourceLocation.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { predictionText } from './checkText.ts';
+import { joinBlocks, markdownPlace, markdownText, section } from '../output/markdownText.ts';
+import { estimateTokens, fitList } from '../output/tokenBudget.ts';
+
+export interface MarkdownPage {
+  /** At least 2,000. */
+  readonly maxTokens: number;
+  /** Number of findings to skip. */
+  readonly offset: number;
+  /** Says how to get the findings from `offset` on. */
+  readonly describeNext: (offset: number) => string;
+}
+
+const firstPage: MarkdownPage = { maxTokens: 2000, offset: 0, describeNext: () => '`trace-concurrency check` lists all.' };
+/** In tokens. Together they leave room for at least one finding. */
+const limits = {
+  command: 80,
+  outcome: 200,
+  missing: 280,
+  waiting: 200,
+  failed: 120,
+  gap: 200,
+  message: 280,
+  suggestion: 180,
+  related: 340,
+  name: 140,
+  minPath: 80,
+};
+const maxIds = 2;
+const maxSteps = 5;
+
+/** The findings come first, and the critical path gets the remaining space. Each list says how many entries it omits. */
+export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
+  const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
+  const outcome = markdownText(report.outcome, limits.outcome);
+  const missing = joinBlocks(failedList(report), waitingList(report), missingList(report.missing));
+  const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
+  const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
+  const main = joinBlocks(title, outcome, findings, missing);
+  const whatIf = report.whatIf
+    .slice(0, 1)
+    .map((each) => predictionText(each, markdownPlace(each.place).trim()))
+    .join('');
+  const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
+  return joinBlocks(text, section('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
+}
+
+function failedList({ failedRequests }: CheckReport): string {
+  return section(
+    'Failed requests',
+    fitList(failedRequests, limits.failed, (each) => `- ${markdownText(failedRequestsText(each), limits.command)}`),
+  );
+}
+
+function waitingList({ waiting = [] }: CheckReport): string {
+  const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle);
+  return section(
+    'Waiting now',
+    fitList(unusual, limits.waiting, ({ message }) => `- ${markdownText(message, limits.name)}`),
+  );
+}
+
+export function missingList(missing: readonly string[]): string {
+  const list = fitList(missing, limits.missing, (text) => `- ${markdownText(text, limits.gap)}`);
+  return section('Missing from the trace', list);
+}
+
+function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {
+  const total = report.findings.length;
+  if (total === 0) return `${withoutFindings(report)}.`;
+  if (offset >= total) return `No more findings after the first ${formatCount(total)}.`;
+  const findings = report.findings.slice(offset);
+  const format = (finding: ReportedFinding, at: number): string =>
+    findingItem(finding.suggestion === findings[at - 1]?.suggestion ? { ...finding, suggestion: null } : finding);
+  return fitList(findings, maxTokens, format, (count) => {
+    const errors = findings.slice(-count).filter(({ severity }) => severity === 'error').length;
+    return `\nNot shown: ${formatCount(count)} of ${formatCount(total)} findings (errors: ${formatCount(errors)}). ${describeNext(total - count)}`;
+  });
+}
+
+function findingItem({ severity, rule, message, place, related, suggestion, evidence, excerpt }: ReportedFinding): string {
+  // The ids of an excerpt name other rows in the whole run.
+  const ids = excerpt === undefined ? ` (evidence: ${[...new Set(evidence)].slice(0, maxIds).join(', ')})` : '';
+  const lines = [
+    `- **${severity}** ${rule}${markdownPlace(place)}: ${markdownText(message, limits.message)}${ids}`,
+    fitList(
+      related,
+      limits.related,
+      (each) => `  - ${markdownText(each.message, limits.name)}${markdownPlace(each.place)}`,
+      (count) => `  - … and ${formatCount(count)} more`,
+    ),
+    suggestion === null ? '' : `  - Suggestion: ${markdownText(suggestion, limits.suggestion)}`,
+  ];
+  return lines.filter((line) => line !== '').join('\n');
+}
+
+/** Adds up the steps of the same code, such as those of a loop. */
+function stepList(path: readonly ReportedStep[], maxTokens: number): string {
+  const sums = new Map<string, ReportedStep>();
+  for (const step of path) {
+    const key = JSON.stringify([step.what, step.name, step.place]);
+    sums.set(key, { ...step, ns: step.ns + (sums.get(key)?.ns ?? 0) });
+  }
+  return fitList(
+    [...sums.values()].sort((a, b) => b.ns - a.ns).slice(0, maxSteps),
+    maxTokens,
+    ({ ns, what, name, place }) => `- ${formatDuration(ns)} ${what}: ${markdownText(name, limits.name)}${markdownPlace(place)}`,
+  );
+}

@@ -1,0 +1,130 @@
+// The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
+
+import { statSync } from 'node:fs';
+import { summarize } from '../../analysis/summary/summary.ts';
+import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
+import { loadTotals, loadTrace } from '../../host/traces/loadTrace.ts';
+import type { PackedRun } from '../../host/launch/superviseRun.ts';
+import { levelInJson } from '../../model/deprecatedNames.ts';
+import { endOfRun } from '../../model/trace/excerpt.ts';
+import { isDetached } from '../../model/contract/launch.ts';
+import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
+import type { TraceHeader } from '../../model/trace/trace.ts';
+import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
+import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
+import { failedRequestLines } from '../check/checkText.ts';
+import { findingLines } from '../check/findingLines.ts';
+import { endOf } from '../check/outcome.ts';
+import { printable } from '../terminal/printable.ts';
+import { indent, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
+import { summaryJson } from './summaryJson.ts';
+import { missingTexts } from './summaryText.ts';
+
+/** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
+const maxRecords = 1_000_000;
+/** Less than {@link maxRecords}, because a long run also takes time to pack. */
+const maxEndRecords = 500_000;
+const maxFindings = 5;
+/** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
+const otherLines = 17;
+const minFindings = 3;
+const maxMissing = 2;
+const maxFailedRoutes = 2;
+
+export type RunWithTrace = PackedRun & { readonly trace: string };
+
+/** False if the program has deleted the folder of the run. */
+export function hasTrace(result: PackedRun): result is RunWithTrace {
+  return result.trace !== null;
+}
+
+/**
+ * Writes the report as text, or the summary as one line of JSON.
+ * @param page - path of the HTML file, if it was written
+ * @param level - the value of `--level`
+ */
+export function reportRun(result: RunWithTrace, page: string | null, json: boolean, stream: NodeJS.WriteStream, level?: string): void {
+  const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxRecords ? run : endOfRun(run, maxEndRecords));
+  const { trace, damage } = loadTrace(result.trace, choosePart);
+  const report = createCheckReport(trace, damage);
+  const { header, threads } = trace;
+  const gaps = [
+    ...header.gaps,
+    ...result.stillRunning.map((pid) => `Process ${pid} was still running when the trace was written. Its later records are missing.`),
+  ];
+  if (json) {
+    const fields = {
+      trace: result.trace,
+      html: page,
+      ...summarize(loadTotals(result.trace, totalsOfTrace, choosePart).totals),
+      level: levelInJson(header, level),
+      gaps,
+      headline: report.headline,
+      findings: report.findings,
+    };
+    stream.write(`${summaryJson(fields)}\n`);
+    return;
+  }
+  const style = styleFor(stream);
+  const lines = [
+    ...outcomeLines(header, report, style),
+    ...(threads.length === 0 && header.dropped === 0
+      ? ['Nothing was recorded. The command did not start a supported Node.js, or it removed NODE_OPTIONS.']
+      : []),
+    ...excerptLines(header, showPath(result.trace), style),
+    ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
+    ...failedRequestLines(report, maxFailedRoutes, style),
+    ...missingSection(missingTexts({ ...header, gaps }), showPath(result.trace), style),
+    ...fileLines(result, page, style),
+  ];
+  stream.write(`\n${lines.join('\n')}\n`);
+}
+
+function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
+  const [first, ...more] = wrap(printable(report.outcome), width);
+  const end = endOf(header.ended);
+  return [`${colors[header.ended?.code === 0 || isDetached(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
+}
+
+function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextStyle): readonly string[] {
+  if (excerpt === null) return [];
+  const length = formatDuration(excerpt.toNs - excerpt.fromNs);
+  return [colors.dim(`${indent}Only the last ${length} were searched for problems. For more: trace-concurrency check ${trace}`)];
+}
+
+/** The first findings that fit into `maxLines`, at least {@link minFindings}. */
+function findingSection(report: CheckReport, trace: string, style: TextStyle, maxLines: number): readonly string[] {
+  const lines: string[] = [];
+  let shown = 0;
+  const first = report.findings
+    .slice(0, maxFindings)
+    .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
+  for (const entry of findingLines(first, style)) {
+    if (shown >= minFindings && lines.length + entry.length > maxLines) break;
+    lines.push(...entry);
+    shown++;
+  }
+  const rest = report.findings.length - shown;
+  return rest === 0 ? lines : [...lines, style.colors.dim(`${indent}… and ${formatCount(rest)} more: trace-concurrency check ${trace}`)];
+}
+
+function missingSection(texts: readonly string[], trace: string, { colors, width }: TextStyle): readonly string[] {
+  const rest = texts.length - maxMissing;
+  return [
+    ...texts
+      .slice(0, maxMissing)
+      .flatMap((text) => wrap(`missing: ${printable(text)}`, width - indent.length).map((line) => indent + line)),
+    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more: trace-concurrency info ${trace}`)] : []),
+  ];
+}
+
+function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colors }: TextStyle): readonly string[] {
+  const size = failure === null ? ` (${formatBytes(statSync(trace).size)})` : '';
+  return [
+    `${colors.heading('Trace')}     ${showPath(trace)}${size}`,
+    page === null
+      ? colors.dim('Timeline  trace-concurrency export <trace> --format html -o timeline.html')
+      : `${colors.heading('Timeline')}  ${showPath(page)}`,
+    colors.dim('Details   trace-concurrency info <trace>'),
+  ];
+}

@@ -1,0 +1,234 @@
+// Formats the summary of a run for a terminal.
+
+import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
+import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import { isDetached } from '../../model/contract/launch.ts';
+import type { TraceLevel } from '../../model/contract/levels.ts';
+import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
+import type { Colors } from '../terminal/colors.ts';
+import { warningTexts } from './machineText.ts';
+import { describeSave, endOf } from '../check/outcome.ts';
+import { printable } from '../terminal/printable.ts';
+import { fillLines, formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { type Column, tableLines } from '../terminal/table.ts';
+
+const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
+  full: [],
+  watch: ['Level watch omits short calls and waits, so some problems are found only with --level full.'],
+  mixed: ['Only part of the run has full detail, so some problems are found only with --level full.'],
+};
+
+const maxThreadRows = 8;
+const maxFunctions = 12;
+const maxCallbacks = 6;
+const maxStalls = 5;
+const maxPending = 8;
+
+/** Lines without line breaks. Each section starts with an empty line; empty sections are omitted. */
+export function summaryLines(summary: Summary, style: TextStyle): readonly string[] {
+  return [
+    ...overviewLines(summary, style),
+    ...threadSection(summary, style),
+    ...machineSection(summary.machine, style),
+    ...functionSection('Tasks by function', summary.functions.filter(isFunction), maxFunctions, style),
+    ...functionSection(
+      'Runtime callbacks',
+      summary.functions.filter((row) => !isFunction(row)),
+      maxCallbacks,
+      style,
+    ),
+    ...messageSection(summary.transports, style),
+    ...stallSection(summary.stalls, style),
+    ...pendingSection(summary.neverSettled, style),
+    ...missingSection(missingTexts(summary), style),
+  ];
+}
+
+function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly string[] {
+  const { machines, processes, threads, tasks, events, messages } = summary.counts;
+  const counts = [
+    formatQuantity(machines, 'machine'),
+    formatQuantity(processes, 'process', 'processes'),
+    formatQuantity(threads, 'thread'),
+    formatQuantity(tasks, 'task'),
+    formatQuantity(events, 'event'),
+    formatQuantity(messages, 'message'),
+  ];
+  const { ended, trigger } = summary;
+  return [
+    ...(ended === null && trigger !== undefined ? [] : [exitText(summary, colors)]),
+    ...(trigger === undefined ? [] : [printable(describeSave(trigger))]),
+    ...excerptLines(summary),
+    ...fillLines(counts, ' · ', width),
+  ];
+}
+
+function excerptLines({ excerpt }: Summary): readonly string[] {
+  if (excerpt === null) return [];
+  const { fromNs, toNs, runNs } = excerpt;
+  const range =
+    toNs < runNs ? `the time from ${formatDuration(fromNs)} to ${formatDuration(toNs)}` : `the last ${formatDuration(toNs - fromNs)}`;
+  return [`The following covers ${range}, and more of threads with few records:`];
+}
+
+function exitText({ ended, durationNs }: Summary, colors: Colors): string {
+  const duration = formatDuration(durationNs);
+  if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
+  return `${colors[ended.code === 0 || isDetached(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
+}
+
+function threadSection({ threads, level }: Summary, style: TextStyle): readonly string[] {
+  const hasGaps = threads.some(({ recordedNs, lifetimeNs }) => recordedNs < lifetimeNs);
+  const columns: Column[] = [
+    { title: 'Threads', align: 'left', cut: 'end' },
+    { title: 'pid', align: 'right' },
+    { title: 'lifetime', align: 'right' },
+    ...(hasGaps ? [{ title: 'recorded', align: 'right' } as const] : []),
+    { title: 'running', align: 'right' },
+    { title: '', align: 'right' },
+  ];
+  const rows = threads.map((thread) => [
+    printable(thread.name),
+    String(thread.pid),
+    formatDuration(thread.lifetimeNs),
+    ...(hasGaps ? [formatDuration(thread.recordedNs)] : []),
+    `${level === 'full' ? '' : '≥ '}${formatDuration(thread.runningNs)}`,
+    formatPercent(thread.recordedNs > 0 ? thread.runningNs / thread.recordedNs : 0),
+  ]);
+  return section(columns, rows, maxThreadRows, style);
+}
+
+function isFunction({ kind }: FunctionSummary): boolean {
+  return taskTraits[kind].role === 'function';
+}
+
+function functionSection(title: string, functions: readonly FunctionSummary[], maxRows: number, style: TextStyle): readonly string[] {
+  const columns: Column[] = [
+    { title, align: 'left', cut: 'end' },
+    { title: 'tasks', align: 'right' },
+    { title: 'running', align: 'right' },
+    { title: 'waiting', align: 'right' },
+    { title: '', align: 'left', cut: 'start' },
+  ];
+  const rows = functions.map((row) => [
+    nameOf(row.name, row.kind),
+    formatCount(row.tasks),
+    formatDuration(row.runningNs),
+    formatDuration(row.waitingNs),
+    formatLocation(row.source, style),
+  ]);
+  return section(columns, rows, maxRows, style);
+}
+
+function messageSection(transports: readonly TransportSummary[], style: TextStyle): readonly string[] {
+  const columns: Column[] = [
+    { title: 'Messages', align: 'left' },
+    { title: 'count', align: 'right' },
+    { title: 'size', align: 'right' },
+    { title: '', align: 'left', cut: 'end' },
+  ];
+  const rows = transports.map((row) => [
+    row.transport,
+    formatCount(row.messages),
+    row.bytes === null ? '' : formatBytes(row.bytes),
+    row.unmatched.map(({ reason, messages }) => `${formatCount(messages)} ${unmatchedTexts[reason]}`).join(', '),
+  ]);
+  return section(columns, rows, rows.length, style);
+}
+
+const unmatchedTexts = {
+  none: 'matched',
+  inFlight: 'in transit at the end',
+  peerNotTraced: 'with an untraced peer',
+  closed: 'to a closed receiver',
+  ambiguous: 'with an ambiguous sender',
+  lost: 'with lost records of the peer',
+} as const;
+
+function machineSection(machine: MachineUse | null, style: TextStyle): readonly string[] {
+  if (machine === null) return [];
+  const columns: Column[] = [
+    { title: 'Processes', align: 'left', cut: 'end' },
+    { title: 'pid', align: 'right' },
+    { title: 'on CPU', align: 'right' },
+    { title: 'waiting for CPU', align: 'right' },
+    { title: 'memory', align: 'right' },
+  ];
+  const rows = machine.processes.map(({ name, pid, runningNs, runnableNs, maxMemoryBytes }) => [
+    printable(name),
+    String(pid),
+    formatDuration(runningNs),
+    formatDuration(runnableNs),
+    maxMemoryBytes === null ? '' : formatBytes(maxMemoryBytes),
+  ]);
+  const warnings = warningTexts(machine).flatMap((text) => ['', ...wrap(text, style.width - indent.length).map((line) => indent + line)]);
+  return [...section(columns, rows, maxThreadRows, style), ...warnings];
+}
+
+function stallSection(stalls: readonly StallSummary[], style: TextStyle): readonly string[] {
+  const columns: Column[] = [
+    { title: 'Longest stalls', align: 'left' },
+    { title: 'at', align: 'right' },
+    { title: 'in', align: 'left', cut: 'end' },
+    { title: '', align: 'left', cut: 'end' },
+  ];
+  const rows = stalls.map((stall) => [
+    formatDuration(stall.durationNs),
+    formatDuration(stall.startNs),
+    stall.task === '' ? '–' : printable(stall.task),
+    printable(stall.thread),
+  ]);
+  return section(columns, rows, maxStalls, style);
+}
+
+function pendingSection(pending: readonly NeverSettled[], style: TextStyle): readonly string[] {
+  const columns: Column[] = [
+    { title: 'Waiting at the end', align: 'left', cut: 'end' },
+    { title: 'tasks', align: 'right' },
+    { title: 'waiting at', align: 'left', cut: 'start' },
+  ];
+  const rows = pending.map((row) => {
+    const at = row.awaiting.find((awaiting) => awaiting.source !== null);
+    return [nameOf(row.name, 'top-level code'), formatCount(row.tasks), formatLocation(at?.source ?? row.source, style)];
+  });
+  return section(columns, rows, maxPending, style);
+}
+
+/** `texts`: see {@link missingTexts}. */
+export function missingSection(texts: readonly string[], { colors, width }: TextStyle): readonly string[] {
+  if (texts.length === 0) return [];
+  const lines = texts.flatMap((text) => wrap(printable(text), width - indent.length));
+  return ['', colors.bad(`${indent}Missing from the trace`), ...lines.map((line) => indent + line)];
+}
+
+/** What is missing from a trace, one text each. */
+export function missingTexts({
+  level,
+  gaps,
+  lost,
+  lostAtMost,
+}: Pick<Summary, 'level' | 'gaps' | 'lost' | 'lostAtMost'>): readonly string[] {
+  // If the number is exact, the gaps contain it.
+  return [...gaps, ...(lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`]), ...levelTexts[level]];
+}
+
+function section(
+  columns: readonly Column[],
+  rows: readonly (readonly string[])[],
+  maxRows: number,
+  { colors, width }: TextStyle,
+): readonly string[] {
+  if (rows.length === 0) return [];
+  const [titles, ...lines] = tableLines(columns, rows.slice(0, maxRows), width - indent.length);
+  const rest = rows.length - maxRows;
+  return [
+    '',
+    colors.heading(`${indent}${titles}`),
+    ...lines.map((line) => indent + line),
+    ...(rest > 0 ? [colors.dim(`${indent}… and ${formatCount(rest)} more`)] : []),
+  ];
+}
+
+function nameOf(name: string, otherwise: string): string {
+  return name === '' ? `(${otherwise})` : printable(name);
+}

@@ -1,0 +1,40 @@
+// Reads parts of files. Opens the file for each part, so that nothing has to be closed later.
+
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import type { ByteSource } from '../../model/stored/byteSource.ts';
+import { TraceFormatError } from '../../model/errors.ts';
+
+/**
+ * @throws the Node.js system error if the file can't be read, also from `read`; TraceFormatError if it is a pipe or device, which could block or
+ * never end
+ */
+export function openSource(path: string): ByteSource {
+  const stats = statSync(path);
+  if (!stats.isFile()) throw new TraceFormatError('TRACE_NOT_A_TRACE', 'expected a file, found a pipe or device');
+  return { size: stats.size, read: (from, length) => readPart(path, from, length) };
+}
+
+/** The path of a file, or a descriptor that stays open. */
+export type FileToRead = string | number;
+
+/** Calls `read` with a descriptor of the file. @throws the Node.js system error if it can't be opened */
+export function withDescriptor<Result>(file: FileToRead, read: (descriptor: number) => Result): Result {
+  if (typeof file === 'number') return read(file);
+  const descriptor = openSync(file, 'r');
+  try {
+    return read(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Returns fewer bytes if the file ends earlier. @throws the Node.js system error if the file can't be read */
+export function readPart(path: FileToRead, from: number, length: number): Uint8Array {
+  return withDescriptor(path, (file) => {
+    // Not zeroed, which would take as long as reading.
+    const bytes = Buffer.allocUnsafeSlow(length);
+    let at = 0;
+    for (let count = -1; count !== 0 && at < length; at += count) count = readSync(file, bytes, at, length - at, from + at);
+    return bytes.subarray(0, at);
+  });
+}

@@ -1,0 +1,84 @@
+// Writes the manifest of a new run, and creates its launch contract.
+
+import { formatVersion } from '../../model/stored/container.ts';
+import { defaultLimits, type LaunchContract, type RecordingLimits, type RunManifest, type WriteMode } from '../../model/contract/launch.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
+import { openCacheFolder } from '../files/cacheFolder.ts';
+import { describeMachine } from '../system/machine.ts';
+import { pauseRecording } from '../runFolder/pauseAndResume.ts';
+import { writeManifest } from '../runFolder/runFolder.ts';
+import { rememberRun } from '../traces/runHistory.ts';
+
+export interface RecordingOptions
+  extends Pick<RunManifest, 'command' | 'cwd' | 'adopted'>,
+    Pick<LaunchContract, 'isDebugged' | 'replacesTool' | 'replacesOldNode'> {
+  readonly environment: NodeJS.ProcessEnv;
+  readonly level: LaunchContract['level'];
+  /** Default: `mapped`, or `buffered` where that is not supported. */
+  readonly writeMode?: WriteMode | undefined;
+  /** Default: no limits. */
+  readonly limits?: RecordingLimits | undefined;
+  /** Recording is paused until {@link resumeRecording}. */
+  readonly startPaused?: boolean | undefined;
+  /** Whether to record console, stdout and stderr lines. Default: true. */
+  readonly recordsOutput?: boolean | undefined;
+  /** Set if `cwd` is a copy of a folder. The trace then refers to the original. */
+  readonly original?: Pick<RunManifest, 'command' | 'cwd'>;
+  /** Default: {@link describeMachine}. */
+  readonly machine?: RunManifest['machine'];
+  /** Absolute path of the built preload. */
+  readonly preload: string;
+}
+
+/**
+ * @param nodeOptions - the program's own NODE_OPTIONS
+ * @throws the Node.js system error if the folder of the run can't be written
+ */
+export function prepareRun(
+  folder: string,
+  options: RecordingOptions,
+  nodeOptions?: string,
+): { manifest: RunManifest; contract: LaunchContract } {
+  const manifest = describeRun({ ...options, ...options.original });
+  writeManifest(folder, manifest);
+  if (options.startPaused === true) pauseRecording(folder);
+  const contract: LaunchContract = {
+    runId: manifest.runId,
+    folder,
+    preload: options.preload,
+    // Without a private cache folder, the cache lasts as long as the folder of the run.
+    cache: openCacheFolder(options.environment) ?? folder,
+    origin: manifest.origin,
+    level: options.level,
+    nodeOptions: nodeOptions ?? null,
+    recordsOutput: options.recordsOutput ?? true,
+    writeMode: options.writeMode ?? 'mapped',
+    limits: options.limits ?? defaultLimits,
+    ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
+    ...(options.isDebugged === true ? { isDebugged: true } : {}),
+    ...(options.replacesTool === true ? { replacesTool: true } : {}),
+    ...(options.replacesOldNode === true ? { replacesOldNode: true } : {}),
+  };
+  rememberRun(contract.cache, manifest);
+  return { manifest, contract };
+}
+
+function describeRun({ command, cwd, level, adopted, machine }: RecordingOptions): RunManifest {
+  return {
+    version: formatVersion,
+    runId: makeRunId(),
+    startedAt: new Date().toISOString(),
+    origin: String(process.hrtime.bigint()),
+    command: maskCommand(command),
+    cwd,
+    level,
+    machine: machine ?? describeMachine(),
+    ...(adopted === undefined ? {} : { adopted }),
+  };
+}
+
+/** A unique id. Does not use `node:crypto`, because loading it takes a tenth of the launcher's startup time. */
+export function makeRunId(): string {
+  const random = Array.from({ length: 2 }, () => Math.floor(Math.random() * 2 ** 52).toString(36));
+  return [Date.now().toString(36), process.pid.toString(36), ...random].join('-');
+}

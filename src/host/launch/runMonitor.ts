@@ -1,0 +1,91 @@
+// Watches the folder and the processes of a run while it is recorded: applies the limits to threads that have ended, and finds untraced
+// processes.
+
+import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '../../model/contract/launch.ts';
+import type { SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
+import { deleteExpired, measureSegments } from './expiredThreads.ts';
+import { KilledThreads } from './killedThreads.ts';
+import type { Pace } from './pace.ts';
+import { runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
+import { UntracedNodes } from './untracedNodes.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { isRunning } from '../runFolder/writers.ts';
+
+const minIntervalMs = 100;
+const maxIntervalMs = 5000;
+/** Maximum share of one CPU that monitoring may use. The interval grows to stay below it. */
+const maxCpuShare = 1 / 50;
+
+/** No method throws. Does not keep the process alive. */
+export class RunMonitor {
+  readonly #folder: string;
+  readonly #limits: RecordingLimits;
+  readonly #manifest: RunManifest;
+  readonly #untraced: UntracedNodes | null;
+  readonly #killed = new KilledThreads();
+  #expired: ExpiredThreads | undefined;
+  readonly #pace: Pace;
+  #cancel: () => void;
+
+  /** `program`: pid of the program, which has just been started; null if it has ended. */
+  constructor(folder: string, limits: RecordingLimits, manifest: RunManifest, program: number | null, pace: Pace) {
+    this.#pace = pace;
+    this.#folder = folder;
+    this.#limits = limits;
+    this.#manifest = manifest;
+    this.#expired = manifest.expired;
+    const ancestor = manifest.adopted?.pid ?? process.pid;
+    this.#untraced = process.platform === 'linux' && program !== null ? new UntracedNodes(ancestor, program, manifest.runId) : null;
+    this.#cancel = pace.after(minIntervalMs, () => this.#pass());
+  }
+
+  #pass(): void {
+    const before = process.cpuUsage();
+    try {
+      this.#check();
+    } catch {
+      // The folder was deleted, or a thread has just deleted a file. The next pass may succeed.
+    }
+    const { user, system } = process.cpuUsage(before);
+    const delayMs = Math.min(maxIntervalMs, Math.max(minIntervalMs, (user + system) / 1000 / maxCpuShare));
+    this.#cancel = this.#pace.after(delayMs, () => this.#pass());
+  }
+
+  #check(): void {
+    const files = measureSegments(this.#folder);
+    const writers = writersOf(files);
+    valueOrNull(() => this.#untraced?.look(writers));
+    const isKilled = (pid: number): boolean => this.#untraced?.hasOtherPids !== true && !isRunning(pid);
+    this.#killed.look(files, runTimeNs(this.#manifest), isKilled);
+    const expired = deleteExpired(files, this.#limits, this.#expired, isKilled);
+    if (expired === this.#expired) return;
+    this.#expired = expired;
+    // Written immediately, so that the trace is correct even if this process is killed.
+    writeManifest(this.#folder, this.#describe());
+  }
+
+  /** See {@link KilledThreads.endOf}. */
+  endOf(thread: SegmentName): number | undefined {
+    return this.#killed.endOf(thread);
+  }
+
+  /** Returns the manifest with everything that was found. Call it after the traced processes have written their last records. */
+  stop(): RunManifest {
+    this.#cancel();
+    return { ...this.#describe(), ...this.#listUntraced() };
+  }
+
+  #describe(): RunManifest {
+    return this.#expired === undefined ? this.#manifest : { ...this.#manifest, expired: this.#expired };
+  }
+
+  #listUntraced(): Pick<RunManifest, 'untraced'> {
+    const untraced = valueOrNull(() => this.#untraced?.list(writersOf(measureSegments(this.#folder)))) ?? [];
+    return untraced.length === 0 ? {} : { untraced };
+  }
+}
+
+/** Pids of the processes with records. A process creates an empty file if the disk is full. */
+function writersOf(files: readonly SegmentOnDisk[]): ReadonlySet<number> {
+  return new Set(files.filter(({ bytes }) => bytes > 0).map(({ pid }) => pid));
+}

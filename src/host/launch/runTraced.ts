@@ -1,0 +1,172 @@
+// Runs a program with the tracer and writes its trace file.
+
+import { spawn } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import { optionsFromEnvFiles } from '../../model/contract/envFiles.ts';
+import { defaultLimits, type RunManifest } from '../../model/contract/launch.ts';
+import { refusesPreload } from '../../model/contract/permission.ts';
+import { captureOutput, type OutputListener } from './captureOutput.ts';
+import { describeSystemError, HostError } from '../errors.ts';
+import type { SaveListener } from '../flight/flightRecorder.ts';
+import type { Lifeline } from './lifeline.ts';
+import { withNodeOnPath } from '../nodes/nodeOnPath.ts';
+import { chooseNode } from '../nodes/nodeVersion.ts';
+import { prepareRun, type RecordingOptions } from './prepareRun.ts';
+import { programEnvironment } from './programEnvironment.ts';
+import { makeRunFolder, makeRunFolderIn, type RunPaths, removeRunFolder } from '../runFolder/runFolder.ts';
+import { endRun, type RunProcesses } from '../system/runProcesses.ts';
+import { SignalForwarding } from './signals.ts';
+import { type PackedRun, superviseRun } from './superviseRun.ts';
+
+export interface RunRequest extends RecordingOptions {
+  /** `program`: a script that Node.js runs. `command`: any command. */
+  readonly kind: 'program' | 'command';
+  readonly command: readonly [string, ...string[]];
+  /** The Node.js to use. For a command, it is put first on the PATH. */
+  readonly node?: string | undefined;
+  /** The trace file to write. */
+  readonly out?: string | undefined;
+  /** The folder for the trace, instead of `out`. */
+  readonly tracesFolder?: string;
+  /** Receives the standard output and error of the program, which then has no input. */
+  readonly onOutput?: OutputListener;
+  /** All processes of the run are ended when the lifeline closes. Without one, a run may outlive its parent. */
+  readonly lifeline?: Lifeline | null;
+  /** The program gets a process group of its own and no forwarded signals, because the caller turns signals into the lifeline. */
+  readonly isShielded?: boolean;
+  readonly saving?: SaveListener;
+  /** Called once, when the program has started. */
+  readonly onStart?: ((paths: RunPaths) => void) | undefined;
+}
+
+export interface RunResult extends PackedRun {
+  readonly ended: { readonly code: number | null; readonly signal: NodeJS.Signals | null };
+}
+
+/**
+ * Runs a program with the standard streams of this process, forwards signals to it, and writes the trace when it has ended.
+ * @throws HostError if the program can't be started. Later errors are reported in the result.
+ */
+export async function runTraced(request: RunRequest): Promise<RunResult> {
+  const line = commandLine(request);
+  if (statSync(request.preload, { throwIfNoEntry: false }) === undefined) {
+    throw new HostError('TRACER_MISSING', `${request.preload}: expected the tracer, found no file`);
+  }
+  const paths = makeFolder(request);
+  const { manifest, program } = await start(request, paths, line);
+  const finish = superviseRun(paths, manifest, request.limits ?? defaultLimits, program.pid, request.saving);
+  try {
+    request.onStart?.(paths);
+    const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pid };
+    const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program.forwarding);
+    const ended = await program.ended;
+    await awaitCleanup(ended);
+    return { ended, ...(await finish(ended)) };
+  } finally {
+    // Until here, signals do not end this process, so that the trace is written completely.
+    program.forwarding?.stop();
+    request.lifeline?.release();
+  }
+}
+
+function makeFolder({ cwd, out, tracesFolder, command }: RunRequest): RunPaths {
+  if (tracesFolder === undefined) return makeRunFolder(cwd, out, command[0], new Date());
+  try {
+    return makeRunFolderIn(tracesFolder, command[0], new Date());
+  } catch (error) {
+    throw new HostError('OUTPUT_UNWRITABLE', `${tracesFolder}: cannot be written: ${describeSystemError(error)}`, { cause: error });
+  }
+}
+
+/** If a signal ended the program, the terminal may be closing too: time to wait for the lifeline to close. */
+const signalGraceMs = 250;
+
+/** Ends all processes of the run when the lifeline closes. The returned function waits for that if the lifeline has closed. */
+function endWithLifeline(
+  lifeline: Lifeline | null,
+  run: RunProcesses,
+  forwarding: SignalForwarding | null,
+): (ended: RunResult['ended']) => Promise<void> {
+  const ending = lifeline?.cut.then(() => {
+    // The starter may also have sent SIGTERM, which each process now gets from `endRun`.
+    forwarding?.mute();
+    return endRun(run);
+  });
+  return async ({ signal }) => {
+    if (lifeline !== null && (await lifeline.isCut(signal === null ? 0 : signalGraceMs))) await ending;
+  };
+}
+
+interface RunningProgram {
+  readonly pid: number;
+  readonly ended: Promise<RunResult['ended']>;
+  readonly forwarding: SignalForwarding | null;
+}
+
+/** Resolves when the program has started. @throws HostError if it can't be started; the folder of the run is deleted then */
+async function start(
+  request: RunRequest,
+  paths: RunPaths,
+  [file, args, environment]: CommandLine,
+): Promise<{ manifest: RunManifest; program: RunningProgram }> {
+  try {
+    const options = { replacesTool: request.kind === 'program', ...request };
+    const { manifest, contract } = prepareRun(paths.folder, options, request.environment.NODE_OPTIONS ?? findEnvFileOptions(request));
+    const env = refusesPreload(request.command, contract.nodeOptions) ? environment : programEnvironment(environment, contract);
+    return { manifest, program: await spawnProgram(file, args, request, env) };
+  } catch (error) {
+    removeRunFolder(paths.folder);
+    if (error instanceof HostError) throw error;
+    throw new HostError('OUTPUT_UNWRITABLE', `${paths.folder}: cannot be written: ${describeSystemError(error)}`, { cause: error });
+  }
+}
+
+function spawnProgram(
+  file: string,
+  args: readonly string[],
+  { cwd, onOutput, isShielded = false }: RunRequest,
+  env: NodeJS.ProcessEnv,
+): Promise<RunningProgram> {
+  const detached = isShielded && process.platform !== 'win32';
+  const child = spawn(file, args, { cwd, env, detached, stdio: onOutput === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
+  const output = onOutput === undefined ? Promise.resolve() : captureOutput(child, onOutput);
+  const forwarding = isShielded ? null : new SignalForwarding(child);
+  const ended = new Promise<RunResult['ended']>((done) => {
+    child.once('exit', (code, signal) => done(output.then(() => ({ code, signal }))));
+  });
+  return new Promise((started, failed) => {
+    child.once('spawn', () => started({ pid: child.pid!, ended, forwarding }));
+    child.once('error', (error) => {
+      forwarding?.stop();
+      failed(new HostError('COMMAND_NOT_FOUND', `${file}: cannot be started: ${describeSystemError(error)}`, { cause: error }));
+    });
+  });
+}
+
+export type CommandLine = readonly [file: string, args: readonly string[], environment: NodeJS.ProcessEnv];
+
+/** @throws HostError NODE_NOT_USABLE */
+export function commandLine({
+  kind,
+  command,
+  node,
+  environment,
+}: Pick<RunRequest, 'kind' | 'command' | 'node' | 'environment'>): CommandLine {
+  if (kind === 'program') return [chooseNode(node).path, command, environment];
+  const [file, ...args] = command;
+  return [file, args, node === undefined ? environment : withNodeOnPath(chooseNode(node).path, environment)];
+}
+
+function findEnvFileOptions({ kind, command, cwd }: RunRequest): string | undefined {
+  return optionsFromEnvFiles(kind === 'program' ? ['node', ...command] : command, (path) => readNodeOptions(path, cwd));
+}
+
+function readNodeOptions(path: string, folder: string): string | undefined {
+  try {
+    return parseEnv(readFileSync(resolve(folder, path), 'utf8')).NODE_OPTIONS;
+  } catch {
+    return undefined;
+  }
+}

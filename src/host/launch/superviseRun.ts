@@ -1,0 +1,114 @@
+// Samples and monitors a run while its program runs, and then packs it.
+
+import { existsSync } from 'node:fs';
+import type { RecordingLimits, RunManifest } from '../../model/contract/launch.ts';
+import { fullFileBytes } from '../../model/stored/segmentLimits.ts';
+import { writePrivateFile } from '../files/atomicFile.ts';
+import { cacheFolder } from '../files/cacheFolder.ts';
+import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
+import { describeSystemError } from '../errors.ts';
+import { FlightRecorder, type SaveListener } from '../flight/flightRecorder.ts';
+import { limitSavedTraces, savedTracePath } from '../flight/savedTraces.ts';
+import { Pace } from './pace.ts';
+import { packRun } from '../traces/packRun.ts';
+import { pruneCache } from '../files/pruneCache.ts';
+import { readRunFolder } from '../traces/readRecordedRun.ts';
+import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
+import { RunMonitor } from './runMonitor.ts';
+import { type Sampling, startSampling } from '../sampling/sampler.ts';
+import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { awaitWriters } from '../runFolder/writers.ts';
+
+interface RunExit {
+  readonly code: number | null;
+  readonly signal: string | null;
+  /** Default: now. */
+  readonly atNs?: number;
+}
+
+export interface PackedRun {
+  /** The trace file, or the folder of the run if writing the file failed; null if the program has deleted that folder, or no trace was wanted. */
+  readonly trace: string | null;
+  /** Why the trace is not in the requested file, and where it is, on one line; null if it is there. */
+  readonly failure: string | null;
+  /** Pids of traced processes that were still running when the trace was written. */
+  readonly stillRunning: readonly number[];
+}
+
+export interface SaveOptions extends SaveListener {
+  /** Whether the last trace is only written if it has a trigger. It is then named and limited like the traces of other triggers. */
+  readonly needsTrigger?: boolean;
+}
+
+/**
+ * @param program - pid of the program; null if it has already ended
+ * @returns the function to call when the program has ended. It writes the trace, and reports errors in its result
+ */
+export function superviseRun(
+  paths: RunPaths,
+  manifest: RunManifest,
+  limits: RecordingLimits,
+  program: number | null,
+  saving: SaveOptions = {},
+  pace: Pace = new Pace(),
+): (ended: RunExit) => Promise<PackedRun> {
+  const previousTrace = fileVersion(paths.file);
+  const isSampled = program !== null && manifest.machine.unsampled === undefined;
+  // A flight recorder runs for days. Other runs are checked steadily, which also finds the short processes that a shell starts.
+  const sampler = isSampled ? startSampling(samplingOf(paths, manifest, limits), limits.saveOn === undefined ? null : pace) : null;
+  const monitor = new RunMonitor(paths.folder, limits, manifest, program, pace);
+  const recorder = new FlightRecorder(paths.folder, limits, saving, pace);
+  valueOrNull(() => pruneCache(cacheFolder(process.env, process.platform)));
+  return async (exit) => {
+    sampler?.stop();
+    const ended = { atNs: runTimeNs(manifest), ...exit };
+    const trigger = recorder.stop(ended);
+    const stillRunning = await awaitWriters(paths.folder);
+    const last = { ...monitor.stop(), ended, ...(trigger === null ? {} : { trigger }) };
+    if (saving.needsTrigger !== true) return pack(paths, previousTrace, last, monitor, stillRunning, saving);
+    if (trigger === null) {
+      removeRunFolder(paths.folder);
+      return { trace: null, failure: null, stillRunning };
+    }
+    const file = chooseTracePath(
+      savedTracePath(paths.folder, trigger.kind, new Date(Date.parse(manifest.startedAt) + ended.atNs / 1e6)),
+      null,
+    );
+    const packed = pack({ ...paths, file }, null, last, monitor, stillRunning, saving);
+    valueOrNull(() => limitSavedTraces(file, limits));
+    return packed;
+  };
+}
+
+function samplingOf({ folder }: RunPaths, { runId, origin, machine }: RunManifest, limits: RecordingLimits): Sampling {
+  return { folder, runId, origin: BigInt(origin), cpus: machine.cpus, maxFileBytes: fullFileBytes(limits), proc: '/proc' };
+}
+
+/** `previousTrace`: version of the trace file when the run started. */
+function pack(
+  paths: RunPaths,
+  previousTrace: string | null,
+  manifest: RunManifest,
+  monitor: RunMonitor,
+  stillRunning: readonly number[],
+  { onProgress }: SaveListener,
+): PackedRun {
+  try {
+    const endlessStalls = readEndlessStalls(paths.folder, stillRunning);
+    writeManifest(paths.folder, { ...manifest, ...(endlessStalls.length === 0 ? {} : { endlessStalls }) });
+    const run = readRunFolder(paths.folder, (thread) => monitor.endOf(thread));
+    if (run.damage !== null) throw new Error(run.damage);
+    const trace = writePrivateFile(paths.file, packRun(run, onProgress), () => chooseTracePath(paths.file, previousTrace));
+    removeRunFolder(paths.folder);
+    const failure = trace === paths.file ? null : `${paths.file}: was written by another run at the same time; this trace is ${trace}`;
+    return { trace, failure, stillRunning };
+  } catch (error) {
+    const trace = existsSync(paths.folder) ? paths.folder : null;
+    const failure =
+      trace === null
+        ? `${paths.folder}: was deleted while the program ran, so there is no trace; --out can write it to another folder`
+        : `${paths.file}: cannot be written: ${describeSystemError(error)}; the recorded data is in ${trace}`;
+    return { trace, failure, stillRunning };
+  }
+}

@@ -1,0 +1,20 @@
+// Pauses and resumes the recording of a running program: its threads check for a file in the run's folder whenever they record something.
+
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pauseFileName } from '../../model/contract/launch.ts';
+
+/** Takes effect within a tenth of a second. @throws the Node.js system error if the folder is not writable */
+export function pauseRecording(folder: string, fileName: string = pauseFileName): void {
+  try {
+    // `wx` does not follow a link: the folder may have come from another machine.
+    writeFileSync(join(folder, fileName), '', { flag: 'wx' });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+  }
+}
+
+/** Has no effect unless recording is paused. @throws the Node.js system error if the folder is not writable */
+export function resumeRecording(folder: string, fileName: string = pauseFileName): void {
+  rmSync(join(folder, fileName), { force: true });
+}

@@ -1,0 +1,80 @@
+// The processes of this machine, each identified by its pid and its start time, because the system reuses pids.
+
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import type { ProcessIdentity } from '../../model/contract/launch.ts';
+
+export interface RunningProcess extends ProcessIdentity {
+  readonly parentPid: number;
+}
+
+/** Reads `/proc` on Linux, because a container may have no `ps`. Always empty on Windows. */
+export function listProcesses(): readonly RunningProcess[] {
+  if (process.platform !== 'linux') return readPs(['-A']);
+  return listPids().flatMap((pid) => readProcess(pid) ?? []);
+}
+
+/** Linux only. */
+export function listPids(): readonly number[] {
+  return readdirSync('/proc').map(Number).filter(Number.isInteger);
+}
+
+/** The `name=value` pairs with which a process was started. Null if it has ended or belongs to another user, and without `/proc`. */
+export function readEnvironment(pid: number): readonly string[] | null {
+  try {
+    return readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
+  } catch {
+    return null;
+  }
+}
+
+/** Returns null if there is no process with this pid. On Windows, the start time is always empty. */
+export function findProcess(pid: number): RunningProcess | null {
+  if (process.platform === 'win32') return { pid, parentPid: 0, startTime: '' };
+  return (process.platform === 'linux' ? readProcess(pid) : readPs(['-p', String(pid)])[0]) ?? null;
+}
+
+/** The start time is empty if the process has ended. */
+export function identifyProcess(pid: number): ProcessIdentity {
+  return { pid, startTime: findProcess(pid)?.startTime ?? '' };
+}
+
+/** Sends the signal, unless the process has ended. Another process that has reused its pid gets no signal. */
+export function signalProcess({ pid, startTime }: ProcessIdentity, signal: NodeJS.Signals): void {
+  if (findProcess(pid)?.startTime !== startTime) return;
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // The process has ended or belongs to another user.
+  }
+}
+
+function readProcess(pid: number): RunningProcess | null {
+  const stat = readStat(pid);
+  return stat === null ? null : { pid, parentPid: Number(stat[1]), startTime: stat[19]! };
+}
+
+/**
+ * The fields of `/proc/<pid>/stat` from the third one, the state, on. The second one is the name, which may contain any character.
+ * Returns null if the process has ended or there is no `/proc`.
+ */
+export function readStat(pid: number | 'self'): readonly string[] | null {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
+    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  } catch {
+    return null;
+  }
+}
+
+function readPs(selection: readonly string[]): readonly RunningProcess[] {
+  if (process.platform === 'win32') return [];
+  // The start time is a local date, whose format depends on the language.
+  const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
+  const ps = spawnSync('ps', [...selection, '-o', 'pid=,ppid=,lstart='], { encoding: 'utf8', env });
+  return ps.stdout.split('\n').flatMap((line) => {
+    const [, pid, parentPid, startTime] = /^\s*(\d+)\s+(\d+)\s+(.*\S)/.exec(line) ?? [];
+    // The list includes `ps` itself, which has ended.
+    return startTime === undefined || Number(pid) === ps.pid ? [] : [{ pid: Number(pid), parentPid: Number(parentPid), startTime }];
+  });
+}

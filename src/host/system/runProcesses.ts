@@ -1,0 +1,68 @@
+// Finds and ends all processes of a run, including detached ones.
+
+import { execFile } from 'node:child_process';
+import { statSync } from 'node:fs';
+import type { ProcessIdentity } from '../../model/contract/launch.ts';
+import { listProcesses, type RunningProcess } from './processes.ts';
+import { descendantsOf, endProcesses } from './processTree.ts';
+import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
+import { isAlive, isPartOfRun, isRunning } from '../runFolder/writers.ts';
+
+/** Identifies the processes of one run. */
+export interface RunProcesses {
+  /** The id of the run in its manifest. */
+  readonly id: string;
+  /** The folder of the run, which may have been deleted. */
+  readonly folder: string;
+  /** The process that started the program. It is not part of the run. */
+  readonly launcher: number;
+  readonly program: number;
+}
+
+/**
+ * Finds the running processes of a run by their parents and, on Linux, by the environment variable that every child inherits. On other
+ * systems, a process whose parent has ended is found only if it is traced.
+ */
+function findRunProcesses({ id, folder, launcher }: RunProcesses): readonly RunningProcess[] {
+  const processes = listProcesses();
+  const known = new Set(descendantsOf(launcher, processes));
+  if (process.platform !== 'linux') for (const writer of findWriters(folder, processes)) known.add(writer);
+  return processes.filter(
+    (each) => each.pid !== launcher && each.pid !== process.pid && (known.has(each) || isPartOfRun(each.pid, id)) && isRunning(each.pid),
+  );
+}
+
+/** The processes that have a segment in `folder`. A process that started after its segment was created has only reused the pid. */
+export function findWriters(folder: string, processes: readonly RunningProcess[]): readonly RunningProcess[] {
+  const createdMs = new Map(
+    listSegmentsIfAny(folder).map(({ pid, path }) => [pid, statSync(path, { throwIfNoEntry: false })?.birthtimeMs]),
+  );
+  // Start times are in whole seconds.
+  return processes.filter(({ pid, startTime }) => Date.parse(`${startTime} UTC`) <= (createdMs.get(pid) ?? Number.NEGATIVE_INFINITY));
+}
+
+function listSegmentsIfAny(folder: string): readonly ListedSegment[] {
+  try {
+    return listSegments(folder);
+  } catch {
+    // The folder was packed and deleted.
+    return [];
+  }
+}
+
+/**
+ * Ends all processes of the run. Resolves when none is left, or when the remaining ones can't be ended. On Windows, `taskkill` ends the
+ * process tree of the program; processes whose parent has ended keep running.
+ */
+export async function endRun(run: RunProcesses): Promise<void> {
+  if (process.platform !== 'win32') return endProcesses(() => findRunProcesses(run));
+  await new Promise<void>((done) => execFile('taskkill', ['/T', '/F', '/PID', String(run.program)], () => done()));
+}
+
+/** Like {@link endRun}, for a program that the launcher has not started. */
+export async function endAdoptedRun(id: string, folder: string, program: ProcessIdentity): Promise<void> {
+  if (!isAlive(program)) return;
+  const descendants = endRun({ id, folder, launcher: program.pid, program: program.pid });
+  if (process.platform !== 'win32') await endProcesses(() => [program].filter(isAlive));
+  await descendants;
+}

@@ -1,0 +1,66 @@
+// Loads a trace, or only its totals, from a file or the folder of a run.
+
+import { statSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
+import { divideRun, excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import type { RunTotals } from '../../model/trace/runTotals.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { replay } from '../../replay/replay.ts';
+import { totalsOf } from '../../replay/totals/runTotals.ts';
+import { readRecordedRun } from './readRecordedRun.ts';
+import { liveWriters } from '../runFolder/writers.ts';
+
+interface OpenedTrace {
+  readonly trace: Trace;
+  /** Describes the damage and its position; null if there is none. Records after it are missing. */
+  readonly damage: string | null;
+}
+
+/** Chooses the part of a run to load. */
+type ChoosePart = (run: RecordedRun) => RecordedRun;
+
+/**
+ * `path`: a `.ctrace` file or the folder of a run, finished or not.
+ * @throws HostError INPUT_MISSING; TraceFormatError if it contains no part of a trace; the errors of `choosePart`
+ */
+export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): OpenedTrace {
+  const run = choosePart(readRecordedRun(path));
+  return { trace: replayRun(path, run), damage: run.damage };
+}
+
+/** Like {@link loadTrace}, but leaves memory for a second trace. Of a long run, loads the first part, because runs are aligned from their start. */
+export function loadForComparison(path: string): OpenedTrace {
+  return loadTrace(path, (run) => excerptOf(run, divideRun(run, maxLoadedRecords / 2)[0]!));
+}
+
+/** `run`: the run at `path`, or an excerpt of it. */
+export function replayRun(path: string, run: RecordedRun): Trace {
+  return replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
+}
+
+/** With more threads, most new objects stay alive, so that frequent garbage collections cost time and save no memory. */
+const maxThreadsInSmallHeap = 1000;
+
+interface OpenedTotals {
+  readonly totals: RunTotals;
+  /** Like {@link OpenedTrace.damage}. */
+  readonly damage: string | null;
+}
+
+/**
+ * Like {@link loadTrace}, but only computes totals, in less than half of the time and a fraction of the memory. Also keeps V8 from reserving
+ * more than 100 MB for new objects, for the rest of the process, which makes other work a little slower.
+ * @param ofTrace - for a run that a debugger has stopped, which is loaded as a trace
+ */
+export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals, choosePart: ChoosePart = (run) => run): OpenedTotals {
+  const run = choosePart(readRecordedRun(path));
+  if (run.threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
+  const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest) });
+  return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, damage: run.damage };
+}
+
+function isLive(path: string, { ended }: RunManifest): boolean {
+  return ended === undefined && statSync(path).isDirectory() && liveWriters(path).length > 0;
+}

@@ -1,0 +1,49 @@
+// The default folder for traces, and the names of new traces.
+
+import { statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { createFolders } from '../files/createFolders.ts';
+import { HostError } from '../errors.ts';
+
+const writableByAll = 0o002;
+
+/**
+ * Creates a folder for traces that only its owner can read, and excludes it from Git. Does not change an existing folder, which may
+ * contain other files of the user. @throws HostError OUTPUT_UNWRITABLE if another user could replace the files in it; the Node.js system error
+ */
+export function makeTracesFolder(folder: string, mode = 0o700): void {
+  if (createFolders(folder, mode)) writeFileSync(join(folder, '.gitignore'), '*\n');
+  else if (!isTrusted(folder))
+    throw new HostError('OUTPUT_UNWRITABLE', `${folder}: expected a folder that no other user can write; delete it, or use --out FILE`);
+}
+
+/** The owner of the parent folder is trusted, because that user could also change the program. */
+function isTrusted(folder: string): boolean {
+  // Windows has no user ids. There, the folder's access control list protects the files.
+  if (process.geteuid === undefined) return true;
+  const { uid, mode } = statSync(folder);
+  return (mode & writableByAll) === 0 && (uid === process.geteuid() || uid === statSync(dirname(folder)).uid);
+}
+
+/** Returns a name for the trace of a program, without extension: `2026-11-21T09-15-30-crawler`, in local time. */
+export function traceNameOf(program: string, now: Date): string {
+  // Without characters that are invalid in file names on Windows.
+  const local = new Date(now.getTime() - now.getTimezoneOffset() * 60_000);
+  return `${local.toISOString().slice(0, 19).replaceAll(':', '-')}-${cleanFileName(basename(program, extname(program)))}`;
+}
+
+/** Not a literal, and only used if necessary: V8 needs half a millisecond for these classes, which would delay the program. */
+const notInNames = String.raw`[^\p{L}\p{N}._-]+`;
+
+function cleanFileName(text: string): string {
+  const name = (/^[\w.-]*$/.test(text) ? text : text.replaceAll(new RegExp(notInNames, 'gu'), '-')).slice(0, 60);
+  return name === '' || /^[.-]+$/.test(name) ? 'program' : name;
+}
+
+/** The start of the names from {@link traceNameOf}. */
+export const timePrefix: RegExp = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-/;
+
+/** Whether a trace file still has a name from {@link traceNameOf}. Returns false if the user has renamed it. */
+export function hasGeneratedName(file: string): boolean {
+  return timePrefix.test(basename(file)) && file.endsWith('.ctrace');
+}

@@ -1,0 +1,235 @@
+// The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
+
+import type { LevelOption } from './levels.ts';
+import type { MachineDescription } from '../stored/machine.ts';
+import type { EndlessStall } from './stackSamples.ts';
+import type { SaveTriggers, Trigger } from './triggers.ts';
+
+/** Environment variable with a {@link LaunchContract} as JSON. The preload removes it before the program's first line runs. */
+export const launchVariable = 'TRACE_CONCURRENCY_LAUNCH';
+
+/** Name of the non-enumerable global object through which instrumented code calls the tracer. */
+export const runtimeGlobal = '__tc$';
+
+/** What the preload exports as `preload`, for a script that has yet to create the run of its own process. */
+export interface Preload {
+  /** Starts tracing if {@link launchVariable} is set, as loading the preload does. Never throws. */
+  start(): void;
+  /** Runs a bundle that requires only built-in modules. @param cache - a folder that no other user can write; null if there is none */
+  loadBundle(path: string, cache: string | null): CachedBundle;
+}
+
+export interface CachedBundle {
+  readonly exports: unknown;
+  /** Caches the functions that have run so far, unless they came from the cache. Never throws. */
+  save(): void;
+}
+
+export interface LaunchContract {
+  /** Repeated in the header of every segment. */
+  readonly runId: string;
+  /** Absolute path of the folder for segments. */
+  readonly folder: string;
+  /** Absolute path of the built preload, which is passed on to child processes. */
+  readonly preload: string;
+  /** Absolute path of the folder where instrumented source is cached. */
+  readonly cache: string;
+  /** `process.hrtime` at the start of the run, as a decimal number of nanoseconds. The times of records are relative to it. */
+  readonly origin: string;
+  readonly level: LevelOption;
+  /** The program's own NODE_OPTIONS, without the tracer's; null if it has none. */
+  readonly nodeOptions: string | null;
+  /** Whether to record console, stdout and stderr lines. They are truncated to {@link textLimit}. */
+  readonly recordsOutput: boolean;
+  /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
+  readonly writeMode: WriteMode;
+  readonly limits: RecordingLimits;
+  /** Set if the program runs in a copy of a folder. Source files are recorded with their paths in the original. */
+  readonly copy?: { readonly folder: string; readonly original: string };
+  /** Whether the program runs under a debugger. */
+  readonly isDebugged?: boolean;
+  /**
+   * Set if the user has named a file, not a command. The tracer then runs TypeScript as tsx, ts-node or tsc would. Otherwise it only adds
+   * what Node.js would refuse.
+   */
+  readonly replacesTool?: boolean;
+  /** Set if the user's own Node.js is too old, and so strips no types. */
+  readonly replacesOldNode?: boolean;
+  /**
+   * Operating system names of the pipes that connect the program's stdio to processes outside the run. Set by the first process of the
+   * run.
+   */
+  readonly externalPipes?: readonly string[];
+  /** Set if the launcher has loaded the tracer into a running program. `launcher` and `program` are pids. */
+  readonly attached?: { readonly launcher: number; readonly program: number; readonly usesLiveEdit: boolean };
+}
+
+/** Limits of a recording; null means unlimited. */
+export interface RecordingLimits {
+  /** Keeps at least the last `keepNs` nanoseconds of the run. Older records are dropped while the program runs. */
+  readonly keepNs: number | null;
+  /** Approximate maximum size of the run's segments. The oldest records are dropped while the program runs. */
+  readonly bytes: number | null;
+  /** Maximum number of records per thread and second. Further records are dropped until the next second. */
+  readonly recordsPerSecond: number | null;
+  /** The events that save the kept records as a trace before they are dropped. */
+  readonly saveOn?: SaveTriggers;
+}
+
+export const noLimits: RecordingLimits = { keepNs: null, bytes: null, recordsPerSecond: null };
+
+/** Limits that apply unless the user chooses others. The size is that of a quarter of an hour of a busy server. */
+export const defaultLimits: RecordingLimits = { ...noLimits, bytes: 2e9 };
+
+/**
+ * How a thread writes records: `mapped` into memory-mapped pages of its segment file, `buffered` into a buffer that it writes to the
+ * file.
+ */
+export type WriteMode = 'mapped' | 'buffered';
+
+/** Maximum length of a recorded console or output line, in UTF-16 code units. */
+export const textLimit = 200;
+
+/** Name of the default folder for traces, in the current folder or the workspace folder. */
+export const tracesFolderName = '.trace-concurrency';
+
+/** Recording is paused while a file with this name exists in the run's folder. */
+export const pauseFileName = 'paused';
+
+/** The threads of an attached run stop recording for good when a file with this name exists in the run's folder. */
+export const detachFileName = 'detached';
+
+/** The pid in the file names of the launcher's sampler, which is not part of the program. */
+export const samplerPid = 0;
+
+/** The parts of a segment's file name. */
+export interface SegmentName {
+  readonly pid: number;
+  readonly startNs: number;
+  readonly threadId: number;
+  /** Counts the files of a thread from 0. A thread continues in a new file when the last one is large or old, so that a part of the run can be deleted or read by itself. */
+  readonly fileIndex: number;
+}
+
+export function segmentFileName({ pid, startNs, threadId, fileIndex }: SegmentName): string {
+  return `${pid}-${Math.round(startNs)}-${threadId}${fileIndex === 0 ? '' : `.${fileIndex}`}.segment`;
+}
+
+/** Inverse of {@link segmentFileName}. Returns null if the name is not that of a segment. */
+export function parseSegmentFileName(name: string): SegmentName | null {
+  const parts = /^(\d+)-(-?\d+)-(\d+)(?:\.(\d+))?\.segment$/.exec(name);
+  if (parts === null) return null;
+  return { pid: Number(parts[1]), startNs: Number(parts[2]), threadId: Number(parts[3]), fileIndex: Number(parts[4] ?? 0) };
+}
+
+/** Name of the file in the run's folder that contains the {@link RunManifest} as JSON. The launcher writes it when the run starts. */
+export const manifestFileName = 'run.json';
+
+export interface RunManifest {
+  readonly version: number;
+  readonly runId: string;
+  /** Wall-clock time of the run's start, ISO 8601 with milliseconds. */
+  readonly startedAt: string;
+  /** See {@link LaunchContract.origin}. */
+  readonly origin: string;
+  readonly command: readonly string[];
+  readonly cwd: string;
+  readonly level: LevelOption;
+  readonly machine: MachineDescription;
+  /** The process of the program, if the launcher has not started it. */
+  readonly adopted?: ProcessIdentity;
+  /** How the program ended; added at the end of the run. Without code and signal, the tracer was detached from it. */
+  readonly ended?: { readonly atNs: number; readonly code: number | null; readonly signal: string | null };
+  /** Threads whose records were all deleted, because the run exceeded its limits; absent if there are none. */
+  readonly expired?: ExpiredThreads;
+  /** Node.js processes without records that the launcher saw; added at the end of the run. */
+  readonly untraced?: readonly UntracedNode[];
+  /** Added at the end of the run; absent if there are none. */
+  readonly endlessStalls?: readonly EndlessStall[];
+  /** Set if the trace contains only a part of the run. `ended` is then missing if the run continues after it. */
+  readonly excerpt?: RunExcerpt;
+  /** The event that saved this trace. */
+  readonly trigger?: Trigger;
+  /** Set instead of `ended` if the trace was saved at this time, and the run continued. */
+  readonly savedNs?: number;
+  /** Set by a reader if the run is stored in an older layout. It is not stored itself. */
+  readonly convertedFrom?: OlderLayout;
+}
+
+/** What a reader knows about a running program beyond its records. */
+export type Present = Required<Pick<RunManifest, 'savedNs' | 'endlessStalls'>>;
+
+/** `first`: the first layout of format 1. */
+export type OlderLayout = 'first';
+
+/** Node.js exits with this code if nothing is left that could end a top-level `await`. */
+export const unsettledExitCode = 13;
+
+/** The `signal` of an adopted program that has ended without an exit code. Only the parent of a process knows which signal it was. */
+export const unknownSignal = 'unknown';
+
+/** Whether recording has ended, but the program has not. */
+export function isDetached(ended: { readonly code: number | null; readonly signal: string | null } | null | undefined): boolean {
+  return ended?.code === null && ended.signal === null;
+}
+
+/** Identifies a process, although the system reuses pids. */
+export interface ProcessIdentity {
+  readonly pid: number;
+  /** Comparable with other start times of this machine. On Linux, clock ticks since boot; otherwise a date with seconds. */
+  readonly startTime: string;
+}
+
+export interface ExpiredThreads {
+  readonly threads: number;
+  readonly records: number;
+  /** Start of the thread that started last. */
+  readonly lastStartNs: number;
+}
+
+export interface UntracedNode {
+  readonly pid: number;
+  readonly parentPid: number;
+  /** Its command line. */
+  readonly name: string;
+}
+
+/** The time range of an excerpt. Some threads also have records before it. */
+export interface RunExcerpt {
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** Duration of the whole run. */
+  readonly runNs: number;
+  /** Exit code of the whole run, if it has one and continues after the excerpt. */
+  readonly exitCode?: number;
+}
+
+/** First record of every segment: describes the thread that writes it. */
+export interface ThreadHeader {
+  readonly runId: string;
+  readonly pid: number;
+  readonly parentPid: number;
+  /** 0 in a process's main thread. */
+  readonly threadId: number;
+  /** `threadId` of the thread that created this worker; null in a main thread. */
+  readonly parentThreadId: number | null;
+  /** Name of the worker, or the program's file name. */
+  readonly name: string;
+  readonly nodeVersion: string;
+  readonly v8Version?: string;
+  readonly uvVersion?: string;
+  /** Id of the OS thread, as seen from inside the process (its PID namespace); 0 if unknown. */
+  readonly osThread?: number;
+  /** `UV_THREADPOOL_SIZE` at the start of the process; absent if it was not set. */
+  readonly threadPoolSize?: string;
+  /** See `ProcessDescription`. Absent in a worker. */
+  readonly heapLimitBytes?: number;
+  readonly startNs: number;
+  /** Maximum difference between a record's time and a clock reading at the same moment. */
+  readonly clockErrorNs: number;
+  readonly writeMode: WriteMode;
+  /** Size of the write buffer in bytes: the maximum that is lost if the process is killed. 0 in `mapped` mode. */
+  readonly bufferBytes: number;
+  /** Set only by the converter of the first layout, which has no records for calls of `process.exit` and for closing a server. */
+  readonly omitsEnds?: true;
+}

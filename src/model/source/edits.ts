@@ -1,0 +1,48 @@
+// The edit list that turns user code into instrumented code.
+// The transformer creates it; the tracer caches it as JSON, applies it, and uses it to map positions back.
+
+import type { Site } from '../wire/records.ts';
+
+/**
+ * Replaces `remove` UTF-16 code units at offset `at` of the original source with `text`. Edits never add or remove line breaks.
+ * `sites` contains indexes into {@link Instrumentation.sites}: each `\u0000` in `text` is a placeholder for the next site's id.
+ */
+export interface Edit {
+  readonly at: number;
+  readonly remove: number;
+  readonly text: string;
+  readonly sites?: readonly number[];
+}
+
+export interface Instrumentation {
+  readonly sites: readonly Site[];
+  /** Ordered by `at`. Edits at the same offset are in the order in which their texts are inserted. */
+  readonly edits: readonly Edit[];
+  /** The async functions that got no probes. */
+  readonly skipped?: readonly SkippedFunction[];
+}
+
+export interface SkippedFunction extends Pick<Site, 'name' | 'line' | 'column'> {
+  /** Completes a sentence after "because". */
+  readonly reason: string;
+}
+
+/** Returns the instrumented source. The site with index `i` gets the id `firstSite + i`. O(source). */
+export function applyEdits(source: string, edits: readonly Edit[], firstSite: number): string {
+  let code = '';
+  let last = 0;
+  for (let index = 0; index < edits.length; index++) {
+    const edit = edits[index]!;
+    code += source.slice(last, edit.at) + textOf(edit, firstSite);
+    last = edit.at + edit.remove;
+  }
+  return code + source.slice(last);
+}
+
+/** Returns the text of an edit with site ids in place of its placeholders. */
+export function textOf(edit: Edit, firstSite: number): string {
+  if (edit.sites === undefined) return edit.text;
+  const sites = edit.sites;
+  let next = 0;
+  return edit.text.replaceAll('\u0000', () => String(firstSite + sites[next++]!));
+}

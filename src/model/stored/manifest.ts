@@ -1,0 +1,150 @@
+// Parses the manifest of a run. Traces are untrusted input, so every field is validated.
+
+import { parseCleanJson } from '../texts/cleanText.ts';
+import { formatVersion } from './container.ts';
+import { TraceFormatError } from '../errors.ts';
+import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from '../contract/launch.ts';
+import { isLevelOption, levelOptions } from '../contract/levels.ts';
+import type { MachineDescription } from './machine.ts';
+import { convertManifest } from '../olderLayouts/convert.ts';
+import type { Fields } from '../olderLayouts/converter.ts';
+import { parseOptionalMachine } from './parseMachine.ts';
+import type { EndlessStall } from '../contract/stackSamples.ts';
+import { type Trigger, triggerKinds } from '../contract/triggers.ts';
+
+/** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid, TRACE_VERSION_NEWER if the format is not supported yet */
+export function parseManifest(json: string): RunManifest {
+  const { fields, layout } = convertManifest(asFields(parse(json), 'manifest'));
+  const version = asNumber(fields, 'version');
+  if (version > formatVersion) {
+    throw new TraceFormatError('TRACE_VERSION_NEWER', `format ${version}; this build reads up to ${formatVersion}`);
+  }
+  const { level } = fields;
+  if (!isLevelOption(level)) fail('level', `one of ${levelOptions.join(', ')}`, level);
+  return {
+    version,
+    runId: asText(fields, 'runId'),
+    startedAt: asText(fields, 'startedAt'),
+    origin: asText(fields, 'origin'),
+    command: asTexts(fields, 'command'),
+    cwd: asText(fields, 'cwd'),
+    level,
+    machine: asMachine(asFields(fields.machine, 'machine')),
+    ...(fields.adopted === undefined ? {} : { adopted: asProcess(asFields(fields.adopted, 'adopted')) }),
+    ...(fields.ended === undefined ? {} : { ended: asEnd(asFields(fields.ended, 'ended')) }),
+    ...(fields.expired === undefined ? {} : { expired: asExpired(asFields(fields.expired, 'expired')) }),
+    ...(fields.untraced === undefined ? {} : { untraced: asList(fields, 'untraced').map(asUntraced) }),
+    ...(fields.endlessStalls === undefined ? {} : { endlessStalls: asList(fields, 'endlessStalls').map(asEndlessStall) }),
+    ...(fields.excerpt === undefined ? {} : { excerpt: asExcerpt(asFields(fields.excerpt, 'excerpt')) }),
+    ...(fields.trigger === undefined ? {} : { trigger: asTrigger(asFields(fields.trigger, 'trigger')) }),
+    ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
+    ...(layout === undefined ? {} : { convertedFrom: layout }),
+  };
+}
+
+/** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid */
+export function parseTrigger(json: string): Trigger {
+  return asTrigger(asFields(parse(json), 'trigger'));
+}
+
+function parse(json: string): unknown {
+  try {
+    return parseCleanJson(json);
+  } catch (cause) {
+    throw new TraceFormatError('TRACE_DAMAGED', 'manifest: expected JSON', { cause });
+  }
+}
+
+function asMachine(fields: Fields): MachineDescription {
+  return {
+    hostname: asText(fields, 'hostname'),
+    platform: asText(fields, 'platform'),
+    architecture: asText(fields, 'architecture'),
+    cpuModel: asText(fields, 'cpuModel'),
+    cpus: asNumber(fields, 'cpus'),
+    memoryBytes: asNumber(fields, 'memoryBytes'),
+    ...parseOptionalMachine(fields),
+  };
+}
+
+function asProcess(fields: Fields): ProcessIdentity {
+  return { pid: asNumber(fields, 'pid'), startTime: asText(fields, 'startTime') };
+}
+
+function asEnd(fields: Fields): NonNullable<RunManifest['ended']> {
+  return {
+    atNs: asTime(fields, 'atNs'),
+    code: fields.code === null ? null : asNumber(fields, 'code'),
+    signal: fields.signal === null ? null : asText(fields, 'signal'),
+  };
+}
+
+function asExcerpt(fields: Fields): RunExcerpt {
+  return {
+    fromNs: asTime(fields, 'fromNs'),
+    toNs: asTime(fields, 'toNs'),
+    runNs: asTime(fields, 'runNs'),
+    ...(fields.exitCode === undefined ? {} : { exitCode: asNumber(fields, 'exitCode') }),
+  };
+}
+
+function asTrigger(fields: Fields): Trigger {
+  const kind = triggerKinds.find((known) => known === fields.kind) ?? fail('kind', `one of ${triggerKinds.join(', ')}`, fields.kind);
+  const trigger = { kind, atNs: asTime(fields, 'atNs'), durationNs: asTime(fields, 'durationNs'), detail: asText(fields, 'detail') };
+  return fields.isOpen === true ? { ...trigger, isOpen: true } : trigger;
+}
+
+function asExpired(fields: Fields): ExpiredThreads {
+  return { threads: asNumber(fields, 'threads'), records: asNumber(fields, 'records'), lastStartNs: asNumber(fields, 'lastStartNs') };
+}
+
+function asUntraced(value: unknown): UntracedNode {
+  const fields = asFields(value, 'untraced');
+  return { pid: asNumber(fields, 'pid'), parentPid: asNumber(fields, 'parentPid'), name: asText(fields, 'name') };
+}
+
+function asEndlessStall(value: unknown): EndlessStall {
+  const fields = asFields(value, 'endlessStalls');
+  const place = { name: asText(fields, 'name'), file: asText(fields, 'file'), line: asNumber(fields, 'line') };
+  return { pid: asNumber(fields, 'pid'), startNs: asTime(fields, 'startNs'), ...place };
+}
+
+function asFields(value: unknown, name: string): Fields {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) fail(name, 'an object', value);
+  return value as Fields;
+}
+
+function asNumber(fields: Fields, name: string): number {
+  const value = fields[name];
+  if (typeof value !== 'number' || !Number.isFinite(value)) fail(name, 'a number', value);
+  return value;
+}
+
+function asTime(fields: Fields, name: string): number {
+  const value = asNumber(fields, name);
+  if (value < 0 || value > Number.MAX_SAFE_INTEGER) fail(name, `a time from 0 to ${Number.MAX_SAFE_INTEGER} ns`, value);
+  return value;
+}
+
+function asText(fields: Fields, name: string): string {
+  const value = fields[name];
+  if (typeof value !== 'string') fail(name, 'a text', value);
+  return value;
+}
+
+function asList(fields: Fields, name: string): readonly unknown[] {
+  const value = fields[name];
+  if (!Array.isArray(value)) fail(name, 'a list', value);
+  return value;
+}
+
+function asTexts(fields: Fields, name: string): readonly string[] {
+  const value = fields[name];
+  if (!Array.isArray(value) || !value.every((item) => typeof item === 'string')) fail(name, 'a list of texts', value);
+  return value;
+}
+
+function fail(name: string, expected: string, found: unknown): never {
+  const shown = JSON.stringify(found)?.slice(0, 60) ?? 'nothing';
+  throw new TraceFormatError('TRACE_DAMAGED', `manifest, ${name}: expected ${expected}, found ${shown}`);
+}

@@ -1,0 +1,49 @@
+// What a trace keeps of its promises, which are too many for a table of their own.
+
+import type { SourceIndex, TaskIndex } from './indexes.ts';
+import type { Nanoseconds } from '../units.ts';
+import { siteKinds } from '../vocabulary.ts';
+
+/** Only of threads without gaps, at level `full`. */
+export interface PromiseFacts {
+  /** By thread. Level `watch` counts as a gap. Unlike for `Thread.complete`, a thread that still runs or was killed has none. */
+  readonly hasGaps: readonly boolean[];
+  readonly ignored: readonly IgnoredPromise[];
+  readonly backlogs: readonly Backlog[];
+}
+
+/** The result of a call that nothing has awaited, returned or given a handler, or that was returned from a `try` block. */
+export interface IgnoredPromise {
+  /** The call. */
+  readonly source: SourceIndex;
+  readonly caller: TaskIndex;
+  /** −1 if the promise belongs to no task. */
+  readonly task: TaskIndex;
+  readonly returnedNs: Nanoseconds;
+  /** NaN if it is pending. */
+  readonly settledNs: Nanoseconds;
+}
+
+/** The promises from one site of a thread, if many were pending when the last one was created. */
+export interface Backlog {
+  /** A call that creates promises, or an async function. */
+  readonly source: SourceIndex;
+  /** A call that ignores the first of them; 0 if there is none. */
+  readonly ignoredAt: SourceIndex;
+  /** When the first and the last one were created. */
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds;
+  /** How many were pending at the end of each of some equal parts of that time. */
+  readonly pending: readonly number[];
+  /** How long the first one that settled was pending; NaN if none did. */
+  readonly firstLifetimeNs: Nanoseconds;
+  /** Includes those that are still pending. */
+  readonly longestLifetimeNs: Nanoseconds;
+  /** The task that the last pending one belongs to, or else its creator. */
+  readonly task: TaskIndex;
+}
+
+/** Whether the promise of such a site is ignored only by the `try` statement around it. */
+export function isReturnedCall(siteKind = -1): boolean {
+  return siteKinds[siteKind] === 'returned in try' || siteKinds[siteKind] === 'returned before cleanup';
+}

@@ -1,0 +1,333 @@
+// A trace in memory. Tables are stored as columns (struct of arrays), which keeps millions of rows small and fast. Long because it declares every column of every table.
+//
+// Rows are identified by their index, which stays the same while a trace grows. The exceptions are threads, and messages and spans that
+// replace one that has disappeared. Tasks, slices, waits and events of all threads are in the order in which they were replayed: the slices
+// and events of one thread are therefore in order of time. Other tables have no order.
+// An index of −1 means "none"; a time of NaN is unknown or still in the future.
+
+import type { CounterTable } from './counters.ts';
+import type { TimeRange } from './excerpt.ts';
+import type {
+  Column,
+  EventIndex,
+  LaneIndex,
+  MessageIndex,
+  ObservationIndex,
+  SliceIndex,
+  SourceIndex,
+  SpanIndex,
+  StringIndex,
+  TaskIndex,
+  ThreadIndex,
+  WaitIndex,
+} from './indexes.ts';
+import type { OlderLayout, RunExcerpt, WriteMode } from '../contract/launch.ts';
+import type { TraceLevel } from '../contract/levels.ts';
+import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
+import type { PendingPromiseTable } from './pendingPromise.ts';
+import type { PromiseFacts } from './promiseFacts.ts';
+import type { EndlessStall } from '../contract/stackSamples.ts';
+import type { Standstill } from './standstills.ts';
+import type { Times } from './times.ts';
+import type { Trigger } from '../contract/triggers.ts';
+import type { Nanoseconds } from '../units.ts';
+import type { GapReason, LaneKind } from '../vocabulary.ts';
+
+export interface Trace {
+  readonly header: TraceHeader;
+  /** Texts of all tables. Index 0 is the empty string. */
+  readonly strings: readonly string[];
+  readonly sources: SourceTable;
+  /** Parents come before their children. */
+  readonly lanes: readonly Lane[];
+  /** The lanes in the order of the timeline, without those that only an earlier snapshot of the trace had. */
+  readonly laneOrder: readonly LaneIndex[];
+  /** By process, then start. Unlike that of its lane, the index of a thread can change while the trace grows. */
+  readonly threads: readonly Thread[];
+  readonly tasks: TaskTable;
+  readonly slices: SliceTable;
+  readonly waits: WaitTable;
+  readonly aggregates: AggregateTable;
+  readonly promises: PromiseFacts;
+  readonly events: EventTable;
+  readonly messages: MessageTable;
+  readonly spans: SpanTable;
+  readonly observations: ObservationTable;
+  /** Empty unless the trace reaches the end of the run, or the present. */
+  readonly pendingPromises: PendingPromiseTable;
+  readonly counters: CounterTable;
+}
+
+export interface TraceHeader {
+  readonly runId: string;
+  /** Wall-clock time of the run's start, ISO 8601. */
+  readonly startedAt: string;
+  readonly durationNs: Nanoseconds;
+  /** Maximum difference between a recorded time and a clock reading at the same moment. */
+  readonly clockErrorNs: number;
+  /** Number of records that are known to be lost. */
+  readonly lost: number;
+  /** Upper bound for the number of lost records. Greater than `lost` if a thread was killed before it closed its segment. */
+  readonly lostAtMost: number;
+  /** Number of records that were dropped on purpose: recording was paused, or a limit was reached. */
+  readonly dropped: number;
+  /** Whether the replay of a thread stopped early, at a damaged record or at the limit for rows. */
+  readonly hasUnreadRecords: boolean;
+  /** Number of decoded records. */
+  readonly records: number;
+  /** Total size of the records in bytes. */
+  readonly bytes: number;
+  readonly command: readonly string[];
+  readonly cwd: string;
+  readonly level: TraceLevel;
+  readonly machine: MachineDescription;
+  /** Versions and thread pool of each traced process, ordered by start. */
+  readonly processes: readonly ProcessDescription[];
+  /** The sampler of OS metrics; null if it did not run. */
+  readonly sampler: SamplerDescription | null;
+  /** How the program ended; null while it runs, or if the launcher was killed. */
+  readonly ended: { readonly code: number | null; readonly signal: string | null } | null;
+  /** Set if the program was seen to run at the end of the trace, and nothing later was recorded yet. */
+  readonly isRunning?: true;
+  /** Absent if there are none. */
+  readonly endlessStalls?: readonly EndlessStall[];
+  /** The event that saved the trace. The run continued after it, unless `ended` is set. */
+  readonly trigger?: Trigger;
+  /** The time range of an excerpt; null if the whole run is loaded. */
+  readonly excerpt: RunExcerpt | null;
+  /** Sentences that say what is missing from the trace and why, such as damage, lost records or untraced processes. */
+  readonly gaps: readonly string[];
+  /** In order of time; absent if there are none. No time or duration of the trace includes them. */
+  readonly standstills?: readonly Standstill[];
+  /** Set if the run is stored in an older layout. */
+  readonly convertedFrom?: OlderLayout;
+}
+
+/** Locations in user code. Index 0 is "none". */
+export interface SourceTable {
+  readonly count: number;
+  /** Absolute path or URL. */
+  readonly file: Column<SourceIndex, StringIndex>;
+  /** Starts at 1. */
+  readonly line: Column<SourceIndex>;
+  /** Starts at 1, in UTF-16 code units. */
+  readonly column: Column<SourceIndex>;
+  /** Code in siteKinds. */
+  readonly kind: Column<SourceIndex>;
+  readonly name: Column<SourceIndex, StringIndex>;
+}
+
+/**
+ * A node in the hierarchy of the timeline: machine, process, thread, task group. Tasks have no lanes of their own; they belong to a task
+ * group.
+ */
+export interface Lane {
+  readonly kind: LaneKind;
+  readonly parent: LaneIndex;
+  readonly name: string;
+  /** 0 for a machine. */
+  readonly pid: number;
+  readonly threadId: number;
+  /** Index of the thread; −1 for machines, processes and system lanes. */
+  readonly thread: ThreadIndex;
+  /** Index into sources for a task group, otherwise 0. */
+  readonly source: SourceIndex;
+}
+
+export interface Thread {
+  readonly lane: LaneIndex;
+  readonly pid: number;
+  readonly threadId: number;
+  /** Index of the thread that created this one; −1 for the first thread of the run. */
+  readonly creator: ThreadIndex;
+  readonly startNs: Nanoseconds;
+  readonly endNs: Nanoseconds;
+  readonly eventCount: number;
+  /** See `threadEvents.ts`. */
+  readonly eventRanges: readonly EventRange[];
+  readonly exitCode: number | null;
+  /** Whether the thread ended because nothing was left to do: not by `process.exit`, by an error, or from outside. */
+  readonly isFinished: boolean;
+  readonly lost: number;
+  /** Whether the thread has no gaps: all its records are known up to its end or, in a live trace, up to now. */
+  readonly complete: boolean;
+  /** In order of time. The last one ends at infinity if recording was not resumed. */
+  readonly gaps: readonly ThreadGap[];
+  /** In order of time, without overlaps. Only for times at level `watch`. */
+  readonly unrecordedWork: readonly UnrecordedWork[];
+  readonly writeMode: WriteMode;
+}
+
+/** A time between two samples of the event loop utilization, in which the thread was busier than its slices show. */
+export interface UnrecordedWork extends TimeRange {
+  /** The busy time outside of slices. */
+  readonly ns: Nanoseconds;
+  /** Its share of the time in which no task was on the stack. */
+  readonly share: number;
+}
+
+export interface ThreadGap extends TimeRange {
+  readonly reason: GapReason;
+}
+
+export interface TaskTable {
+  readonly count: number;
+  /**
+   * Increases when a task of an earlier snapshot changes its group, because the function of a task that started in a gap is found out later,
+   * and when a standstill changes the times of earlier rows.
+   */
+  readonly revision: number;
+  readonly thread: Column<TaskIndex, ThreadIndex>;
+  /** Index of a lane of kind `taskGroup`. */
+  readonly lane: Column<TaskIndex, LaneIndex>;
+  /** See `TaskAddress.taskId`. */
+  readonly id: Column<TaskIndex>;
+  /** Code in taskKinds. */
+  readonly kind: Column<TaskIndex>;
+  readonly name: Column<TaskIndex, StringIndex>;
+  /** The function's definition, or the call that created the task. */
+  readonly source: Column<TaskIndex, SourceIndex>;
+  /** The task that was running when this one was created. */
+  readonly parent: Column<TaskIndex, TaskIndex>;
+  readonly createdNs: Times<TaskIndex>;
+  readonly settledNs: Times<TaskIndex>;
+  /** Code in outcomes. */
+  readonly outcome: Column<TaskIndex>;
+  /** 1 if its promise was awaited, returned, combined or given a handler. Unknown at level `watch`, in gaps, and for `for await` over an array. */
+  readonly isObserved: Column<TaskIndex>;
+  readonly createEvent: Column<TaskIndex, EventIndex>;
+  readonly settleEvent: Column<TaskIndex, EventIndex>;
+  /** Leads to the earlier ones through the column `previous`. See `taskHistory.ts`. */
+  readonly lastSlice: Column<TaskIndex, SliceIndex>;
+  readonly lastWait: Column<TaskIndex, WaitIndex>;
+}
+
+export interface SliceTable {
+  readonly count: number;
+  readonly task: Column<SliceIndex, TaskIndex>;
+  /** The task's row before this one. */
+  readonly previous: Column<SliceIndex, SliceIndex>;
+  readonly startNs: Times<SliceIndex>;
+  /** The end of the trace if the slice was still running. */
+  readonly endNs: Times<SliceIndex>;
+  /** Position on the thread's stack, 0 at the bottom. A slice is nested in the one with the next smaller depth. */
+  readonly depth: Column<SliceIndex>;
+}
+
+interface WaitTable {
+  readonly count: number;
+  readonly task: Column<WaitIndex, TaskIndex>;
+  /** The task's row before this one. */
+  readonly previous: Column<WaitIndex, WaitIndex>;
+  readonly startNs: Times<WaitIndex>;
+  readonly readyNs: Times<WaitIndex>;
+  readonly endNs: Times<WaitIndex>;
+  /** Code in waitReasons. */
+  readonly reason: Column<WaitIndex>;
+  readonly source: Column<WaitIndex, SourceIndex>;
+  /** The waker: the event that made the task ready. */
+  readonly wokenBy: Column<WaitIndex, EventIndex>;
+  /** The task whose promise was awaited, if known. */
+  readonly awaited: Column<WaitIndex, TaskIndex>;
+}
+
+/** Waits for several promises at once, such as `await Promise.all(…)`. Ordered by wait. */
+export interface AggregateTable {
+  readonly count: number;
+  readonly wait: Column<number, WaitIndex>;
+  /** Code in aggregateModes. */
+  readonly mode: Column<number>;
+  /** The members of row `r` are [firstMember[r], firstMember[r + 1]). Length: count + 1. */
+  readonly firstMember: Column<number>;
+  /** The task that the member promise belongs to; −1 if it belongs to none. */
+  readonly memberTask: Column<number, TaskIndex>;
+  /** The event that settled the member. */
+  readonly memberSettle: Column<number, EventIndex>;
+}
+
+/** Consecutive rows [first, end) of the event table that belong to one thread. */
+export interface EventRange {
+  readonly first: number;
+  readonly end: number;
+  readonly thread: ThreadIndex;
+  /** Number of earlier events of the thread. */
+  readonly before: number;
+}
+
+interface EventTable {
+  readonly count: number;
+  /** Cover all rows, in order. */
+  readonly ranges: readonly EventRange[];
+  readonly timeNs: Times<EventIndex>;
+  /** Code in eventKinds. */
+  readonly kind: Column<EventIndex>;
+  readonly task: Column<EventIndex, TaskIndex>;
+  /** The text of a mark, or the name of a message or child. */
+  readonly name: Column<EventIndex, StringIndex>;
+  readonly source: Column<EventIndex, SourceIndex>;
+  /**
+   * The event that directly caused this one: the send of a receive, the spawn of a start, the exit of a join, the settle or create of a
+   * wake. The wake with which a server accepts a connection is caused by the create of the client's `connect`, if that is known.
+   */
+  readonly cause: Column<EventIndex, EventIndex>;
+  /** For a mark, code in markKinds; for a send, a receive, or a wake that a `connect` caused, code in transports; otherwise 0. */
+  readonly detail: Column<EventIndex>;
+}
+
+export interface MessageTable {
+  readonly count: number;
+  /** Code in transports. */
+  readonly transport: Column<MessageIndex>;
+  readonly send: Column<MessageIndex, EventIndex>;
+  readonly receive: Column<MessageIndex, EventIndex>;
+  /** −1 if unknown. */
+  readonly bytes: Column<MessageIndex>;
+  /** For example `GET /item/17`, or the name of a channel. */
+  readonly name: Column<MessageIndex, StringIndex>;
+  /** Code in unmatchedReasons: why the send or the receive is missing. */
+  readonly reason: Column<MessageIndex>;
+  /** Address of the peer, which identifies a missing endpoint. */
+  readonly peer: Column<MessageIndex, StringIndex>;
+  /** If the missing endpoint is known to be a client: the TCP port that it has connected to. Otherwise 0. */
+  readonly serverPort: Column<MessageIndex>;
+}
+
+export interface SpanTable {
+  readonly count: number;
+  readonly thread: Column<SpanIndex, ThreadIndex>;
+  /** Code in spanKinds. */
+  readonly kind: Column<SpanIndex>;
+  readonly startNs: Times<SpanIndex>;
+  readonly endNs: Times<SpanIndex>;
+  readonly name: Column<SpanIndex, StringIndex>;
+  readonly task: Column<SpanIndex, TaskIndex>;
+  /** For a stall: a task that had to wait; −1 if none is known. For a server that is listening, its task. */
+  readonly delayed: Column<SpanIndex, TaskIndex>;
+  /** For a stall: the part of its duration in which its thread waited for a CPU, because the machine was busy. */
+  readonly waitedNs: Column<SpanIndex>;
+  /** For an activity, such as a test: the lane of all activities of its thread with the same kind and name. −1 for other spans. */
+  readonly lane: Column<SpanIndex, LaneIndex>;
+  /** Code in activityOutcomes. */
+  readonly outcome: Column<SpanIndex>;
+  /** For an activity: more about its outcome, such as the error. */
+  readonly detail: Column<SpanIndex, StringIndex>;
+  /** For an activity: where its error was created. */
+  readonly source: Column<SpanIndex, SourceIndex>;
+  /** For a request: the id of its distributed trace; empty if it has none. */
+  readonly traceId: Column<SpanIndex, StringIndex>;
+}
+
+/** See `observationKinds.ts`. Those of one thread are in order of time. */
+interface ObservationTable {
+  readonly count: number;
+  readonly timeNs: Times<ObservationIndex>;
+  /** Code in observationKinds. */
+  readonly kind: Column<ObservationIndex>;
+  /** The task that was running; the thread's top-level code if none was. */
+  readonly task: Column<ObservationIndex, TaskIndex>;
+  readonly source: Column<ObservationIndex, SourceIndex>;
+  /** Identifies what was observed, such as a lock, within the thread. */
+  readonly object: Column<ObservationIndex>;
+  readonly value: Column<ObservationIndex>;
+  readonly name: Column<ObservationIndex, StringIndex>;
+}

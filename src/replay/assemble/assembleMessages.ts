@@ -1,0 +1,83 @@
+// Creates the message table, and adds names and causes to the events of matched messages and connections.
+
+import type { MessageTable } from '../../model/trace/trace.ts';
+import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
+import type { RunMetadata } from './assembleMetadata.ts';
+import { keepIndexes } from './keepIndexes.ts';
+import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
+import { pairMessages } from './pairMessages.ts';
+import type { TypedArray } from '../rows/growColumn.ts';
+import { MessageRows } from '../rows/messageRows.ts';
+import type { RunRows } from '../rows/runRows.ts';
+import type { TraceTexts } from './traceTexts.ts';
+
+type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer' | 'serverPort'>;
+
+/** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
+export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
+  const rows = new MessageRows();
+  const accepts = addMessages(rows, metadata, texts);
+  const { send, receive, name, transport } = rows;
+  const timeOf = (row: number): number => events.timeNs[send[row] < 0 ? receive[row] : send[row]];
+  const byTime = Array.from({ length: rows.length }, (_, row) => row).sort((a, b) => timeOf(a) - timeOf(b));
+  // Of several messages that one read has received, the last one is its cause.
+  for (const row of byTime) {
+    if (send[row] >= 0) events.link(send[row], -1, name[row], transport[row]);
+    if (receive[row] >= 0) events.link(receive[row], send[row], name[row], transport[row]);
+  }
+  for (const { connect, accept, transport: name } of accepts) events.link(accept, connect, 0, codeOf(transports, name));
+  const order = previous === undefined ? byTime : keepMessageIndexes(byTime, rows, previous);
+  return {
+    count: rows.length,
+    transport: inOrder(transport, order),
+    send: inOrder(send, order),
+    receive: inOrder(receive, order),
+    bytes: inOrder(rows.bytes, order),
+    name: inOrder(name, order),
+    reason: inOrder(rows.reason, order),
+    peer: inOrder(rows.peer, order),
+    serverPort: inOrder(rows.serverPort, order),
+  };
+}
+
+function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): readonly MatchedAccept[] {
+  const add = (message: Description, send: number, receive: number): void => {
+    const row = rows.add(send, receive);
+    rows.transport[row] = codeOf(transports, message.transport);
+    rows.bytes[row] = message.bytes ?? -1;
+    rows.name[row] = texts.intern(message.name);
+    rows.reason[row] = codeOf(unmatchedReasons, message.reason);
+    rows.peer[row] = texts.intern(message.peer);
+    rows.serverPort[row] = message.serverPort;
+  };
+  const { accepts, wakes } = pairMessages(metadata, (message, threads) => {
+    const { sendThread, sendRow, receiveThread, receiveRow } = message;
+    const send = sendRow < 0 ? -1 : threads[sendThread].operations.event[sendRow];
+    add(message, send, receiveRow < 0 ? -1 : threads[receiveThread].operations.event[receiveRow]);
+  });
+  for (const { send, receive, reason } of wakes)
+    add({ transport: 'atomics', bytes: null, name: 'Atomics.notify', peer: '', serverPort: 0, reason }, send, receive);
+  return accepts;
+}
+
+/** Returns a copy. */
+function inOrder<Column extends TypedArray>(column: Column, order: readonly number[]): Column {
+  const result = column.slice(0, order.length) as Column;
+  for (let row = 0; row < order.length; row++) if (order[row] !== row) result[row] = column[order[row]];
+  return result;
+}
+
+/** A broadcast has several receives, a read can have several sends, and either side may be recorded later. */
+function keepMessageIndexes(rows: readonly number[], { send, receive }: MessageRows, previous: MessageTable): readonly number[] {
+  const byEvent = new Map<number, number>();
+  for (let index = 0; index < previous.count; index++) byEvent.set(previous.send[index], index).set(previous.receive[index], index);
+  byEvent.delete(-1);
+  const ifSame = (index: number | undefined, row: number): number | undefined =>
+    index !== undefined && previous.send[index] === send[row] && previous.receive[index] === receive[row] ? index : undefined;
+  return keepIndexes(
+    rows,
+    (row) => ifSame(byEvent.get(send[row]), row) ?? ifSame(byEvent.get(receive[row]), row),
+    (row) => byEvent.get(send[row]),
+    (row) => byEvent.get(receive[row]),
+  );
+}

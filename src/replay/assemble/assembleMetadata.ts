@@ -1,0 +1,205 @@
+// Assembles the metadata of a trace, which its tables refer to: threads, lanes, strings and the header.
+
+import { endsEarly } from '../../model/trace/excerpt.ts';
+import { isDetached, type RunManifest } from '../../model/contract/launch.ts';
+import type { Thread, TraceHeader } from '../../model/trace/trace.ts';
+import type { SharedLists } from './assembleLanes.ts';
+import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
+import { withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
+import { finalStall } from '../stalls/finalStall.ts';
+import { countLosses, describeGaps } from './gaps.ts';
+import { joinThreads, type ThreadJoins } from '../processes/joinThreads.ts';
+import { combineLevels } from '../thread/levels.ts';
+import { describeProcesses } from './processDescriptions.ts';
+import { groupProcesses, type KnownProcess, type KnownThread } from '../processes/processes.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
+import { tooManyRows } from '../rows/rowBudget.ts';
+import { countEvents } from '../rows/eventRows.ts';
+import { SampledThreads } from '../counters/sampledThreads.ts';
+import { threadEnds } from '../processes/threadEnds.ts';
+import type { ThreadReplay } from '../thread/threadReplay.ts';
+import { findUntraced } from '../processes/untracedProcesses.ts';
+
+/** The replay of one thread, and the state of its segment. */
+export interface ThreadInput {
+  readonly replay: ThreadReplay;
+  /** Size of the incomplete frame at the end of the segment, in bytes. */
+  readonly cutBytes: number;
+  /** Why the records after some position could not be read; null if all were read. */
+  readonly damage: string | null;
+}
+
+export interface RunMetadata {
+  readonly live: boolean;
+  readonly processes: readonly KnownProcess[];
+  /** All threads, ordered by process. */
+  readonly known: readonly KnownThread[];
+  readonly samplers: readonly ThreadReplay[];
+  readonly joins: ThreadJoins;
+  readonly lanes: AssembledLanes;
+  readonly parts: readonly ThreadPart[];
+  readonly threads: readonly Thread[];
+  readonly header: TraceHeader;
+}
+
+/** What the other threads and the launcher add to the records of one thread. */
+export interface ThreadPart {
+  readonly replay: ThreadReplay;
+  /** End time for slices that are still running. */
+  readonly endNs: number;
+  /** Index of the thread's process. */
+  readonly process: number;
+  /** See `Thread.complete`. */
+  readonly complete: boolean;
+  readonly spans: readonly ReplayedSpan[];
+}
+
+/** `growing`: more records will be replayed. `running`: none will, but the program still runs. */
+export type RunState = 'growing' | 'running' | 'ended';
+
+/** Unless the run is growing, adds the exits that only other threads have recorded. O(lanes + spans), plus the cost of {@link joinThreads}. */
+export function assembleMetadata(manifest: RunManifest, inputs: readonly ThreadInput[], lists: SharedLists, state: RunState): RunMetadata {
+  const live = state !== 'ended' || endsEarly(manifest);
+  const headed = inputs
+    .filter((input) => input.replay.header !== null)
+    .map(({ replay, cutBytes, damage }): KnownThread => ({ replay, cutBytes, damage, header: replay.header! }));
+  const samplers = inputs.map(({ replay }) => replay).filter(({ sampling }) => sampling !== null);
+  const headless = inputs.filter(
+    ({ replay, damage }) => replay.header === null && replay.sampling === null && (damage !== null || replay.records > 0),
+  );
+  const processes = groupProcesses(headed);
+  const known = processes.flatMap((process) => process.threads);
+  const joins = joinThreads(processes);
+  const untraced = findUntraced(manifest, joins, known);
+  const lanes = assembleLanes(manifest, processes, untraced, lists);
+  const lastNs = latestTime(inputs.map(({ replay }) => replay));
+  const durationNs = Math.max(lastNs, (live ? (manifest.excerpt?.toNs ?? manifest.savedNs) : manifest.ended?.atNs) ?? 0);
+  const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));
+  const sampled = new SampledThreads(samplers);
+  const ends = threadEnds({ processes, joins, sampled, ended: manifest.ended, live });
+  for (const thread of seenToEnd)
+    if (state !== 'growing' && known[thread].replay.ended === null) known[thread].replay.addExit(ends[thread]);
+  const parts = describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest });
+  const gaps = describeGaps(
+    manifest,
+    known,
+    untraced,
+    headless.map(({ damage }) => damage ?? 'it is not a thread header'),
+    samplers,
+    { live, isCut: inputs.some(({ damage }) => damage === tooManyRows) },
+  );
+  return {
+    live,
+    processes,
+    known,
+    samplers,
+    joins,
+    lanes,
+    parts,
+    threads: describeThreads(known, parts, lanes, joins, ends, manifest),
+    header: {
+      ...describeRun(manifest, known, durationNs),
+      ...countLosses(manifest, known, live),
+      hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
+      gaps,
+      processes: describeProcesses(processes),
+      sampler: samplers[0]?.sampling ?? null,
+    },
+  };
+}
+
+/** The time of the last record of any thread. A paused thread writes none, so the launcher's samples then show that time passes. */
+export function latestTime(replays: readonly ThreadReplay[]): number {
+  const isPaused = replays.some(({ pauses }) => pauses.isOpen);
+  const counted = replays.filter(({ header, sampling }) => header !== null || (isPaused && sampling !== null));
+  return counted.reduce((last, { state }) => Math.max(last, state.nowNs), 0);
+}
+
+interface PartsInput extends Pick<RunMetadata, 'processes' | 'known' | 'live'> {
+  readonly seenToEnd: ReadonlySet<number>;
+  readonly durationNs: number;
+  readonly sampled: SampledThreads;
+  readonly ends: readonly number[];
+  readonly manifest: RunManifest;
+}
+
+function describeParts({ processes, known, seenToEnd, live, durationNs, sampled, ends, manifest }: PartsInput): readonly ThreadPart[] {
+  const processOf = processes.flatMap(({ threads }, process) => threads.map(() => process));
+  const stalls = new Map(manifest.endlessStalls?.map((stall) => [stall.pid, stall]));
+  return known.map(({ replay, header }, thread) => {
+    const own = sampled.of(known[thread]);
+    const spans = withoutIdleStalls(live && !sampled.isEmpty ? withoutUnsampledStalls(replay.spans, own) : replay.spans, own);
+    const lastNs = Math.min(ends[thread] || durationNs, durationNs);
+    const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
+    const open = [...replay.pauses.openUntil(lastNs), ...stall.spans];
+    const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);
+    return {
+      replay,
+      endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : ranUntilNs,
+      process: processOf[thread],
+      complete: isComplete(known[thread]),
+      spans: spans.concat(replay.activities.spansUntil(ends[thread]), replay.levels.spansUntil(ends[thread]), open),
+    };
+  });
+}
+
+function describeThreads(
+  threads: readonly KnownThread[],
+  parts: readonly ThreadPart[],
+  lanes: AssembledLanes,
+  joins: ThreadJoins,
+  ends: readonly number[],
+  manifest: RunManifest,
+): readonly Thread[] {
+  return threads.map(({ replay, header }, thread) => ({
+    lane: lanes.threadLane[thread],
+    pid: header.pid,
+    threadId: header.threadId,
+    creator: joins.creator[thread],
+    startNs: header.startNs,
+    endNs: ends[thread],
+    eventCount: countEvents(replay.eventRanges),
+    eventRanges: replay.eventRanges,
+    exitCode: replay.ended?.exitCode ?? null,
+    isFinished: replay.isFinished && !isDetached(manifest.ended),
+    lost: replay.ended?.lost ?? 0,
+    complete: parts[thread].complete,
+    gaps: replay.gaps.list,
+    unrecordedWork: replay.utilization.unrecorded.slice(),
+    writeMode: header.writeMode,
+  }));
+}
+
+/** Whether no records are missing. Only the thread's last record proves that: a killed thread may have failed to write before. */
+function isComplete({ replay, damage, cutBytes }: KnownThread): boolean {
+  return replay.ended !== null && damage === null && cutBytes === 0 && !replay.gaps.hasAny;
+}
+
+function isRunning({ ended, savedNs, trigger, excerpt }: RunManifest): boolean {
+  return ended === undefined && (savedNs ?? trigger) !== undefined && excerpt?.toNs === excerpt?.runNs;
+}
+
+function describeRun(
+  manifest: RunManifest,
+  threads: readonly KnownThread[],
+  durationNs: number,
+): Omit<TraceHeader, 'lost' | 'lostAtMost' | 'dropped' | 'gaps' | 'hasUnreadRecords' | 'processes' | 'sampler'> {
+  return {
+    runId: manifest.runId,
+    startedAt: manifest.startedAt,
+    durationNs,
+    clockErrorNs: threads.reduce((most, { header }) => Math.max(most, header.clockErrorNs), 0),
+    records: threads.reduce((sum, { replay }) => sum + replay.records, 0),
+    bytes: threads.reduce((sum, { replay }) => sum + replay.bytes, 0),
+    command: manifest.command,
+    cwd: manifest.cwd,
+    level: combineLevels(threads.map(({ replay }) => replay.levels)),
+    machine: manifest.machine,
+    ended: manifest.ended === undefined ? null : { code: manifest.ended.code, signal: manifest.ended.signal },
+    ...(isRunning(manifest) && { isRunning: true }),
+    ...(manifest.endlessStalls === undefined ? {} : { endlessStalls: manifest.endlessStalls }),
+    ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
+    excerpt: manifest.excerpt ?? null,
+    ...(manifest.convertedFrom === undefined ? {} : { convertedFrom: manifest.convertedFrom }),
+  };
+}

@@ -1,0 +1,84 @@
+// Lists the promises that tasks still waited for at the end of a run, and what each of them depends on.
+
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
+import { aggregateModes, codeOf } from '../../model/vocabulary.ts';
+import type { ThreadPart } from './assembleMetadata.ts';
+import { taskCode } from '../codes.ts';
+import { PendingPromiseRows } from '../rows/pendingPromiseRows.ts';
+import type { RowTables } from '../rows/viewTables.ts';
+import type { ThreadTasks } from '../thread/threadTasks.ts';
+
+const jobReturned = codeOf(observationKinds, 'jobReturned');
+const leaseRequested = codeOf(observationKinds, 'leaseRequested');
+
+/** `waiting`: the tasks that await a promise. O(observations + promises). */
+export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromiseTable {
+  const { tasks, observations } = tables;
+  const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
+  const ofLocks = parts.map((): number[] => []);
+  for (let row = 0; row < observations.count; row++) {
+    const kind = observations.kind[row];
+    if (kind === jobReturned || kind === leaseRequested) ofLocks[tasks.thread[observations.task[row]]].push(observations.value[row]);
+  }
+  const rows = new PendingPromiseRows();
+  rows.reserve(waiting.length);
+  parts.forEach(({ replay }, thread) => {
+    const own = waitingByThread.get(thread) ?? [];
+    if (own.length + ofLocks[thread].length > 0) addPending(rows, replay, thread, own, ofLocks[thread]);
+  });
+  return rows.toTable();
+}
+
+type Replay = ThreadPart['replay'];
+
+function addPending(
+  rows: PendingPromiseRows,
+  replay: Replay,
+  thread: number,
+  waiting: readonly number[],
+  ofLocks: readonly number[],
+): void {
+  const { promises, tasks, aggregates } = replay.state;
+  const isPending = createPendingTest(replay, waiting);
+  const first = rows.length;
+  const rowOf = new Int32Array(promises.length).fill(-1);
+  rows.rowsById.set(thread, rowOf);
+  const reach = (id: number): number => {
+    if (rowOf[id] < 0) rowOf[id] = rows.add(thread, promises, id);
+    return rowOf[id];
+  };
+  for (const task of waiting) if (isPending(tasks.awaited[task])) rows.addAwait(task, reach(tasks.awaited[task]));
+  for (const row of aggregates.losers(isPending).map(reach)) rows.hasLostRace[row] = 1;
+  ofLocks.filter(isPending).forEach(reach);
+  const followed = findFollowed(replay.state);
+  for (let row = first; row < rows.length; row++) {
+    const id = rows.id[row];
+    const owner = promises.owner[id];
+    const aggregate = aggregates.get(id);
+    const mode = aggregate && aggregateModes[aggregate.mode];
+    for (const need of aggregate?.members ?? [followed.get(owner) ?? promises.parent[id]])
+      if (isPending(need)) rows.needs.push(reach(need));
+    rows.owner[row] = tasks.kind[owner] === taskCode.promise ? -1 : owner;
+    rows.needsEnd[row] = rows.needs.length;
+    rows.needsAny[row] = Number(mode === 'race' || mode === 'any');
+  }
+}
+
+function createPendingTest({ state: { promises, tasks }, levels }: Replay, waiting: readonly number[]): (id: number) => boolean {
+  const isAwaited = new Uint8Array(promises.length);
+  for (const task of waiting) isAwaited[tasks.awaited[task]] = 1;
+  // At level `watch`, any other promise may have settled without a record.
+  const isKnown = (id: number): boolean => levels.level === 'full' || isAwaited[id] === 1 || tasks.settleEvent[promises.owner[id]] < 0;
+  return (id) => promises.has(id) && promises.settleEvent[id] < 0 && isKnown(id);
+}
+
+/** By reaction: the promise that its own promise was resolved with. V8 calls `then` on that one as the last step of the reaction. */
+function findFollowed({ promises, tasks }: ThreadTasks): ReadonlyMap<number, number> {
+  const { settleEvent, parent, creator, site } = promises;
+  const followed = new Map<number, number>();
+  for (let id = 1; id < promises.length; id++) {
+    if (settleEvent[id] < 0 && site[id] === 0 && tasks.kind[creator[id]] === taskCode.promise) followed.set(creator[id], parent[id]);
+  }
+  return followed;
+}

@@ -1,0 +1,36 @@
+// Combines the spans of all threads into one table.
+
+import { Times } from '../../model/trace/times.ts';
+import type { SpanTable } from '../../model/trace/trace.ts';
+import type { ThreadPart } from './assembleMetadata.ts';
+import { keepIndexes } from './keepIndexes.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
+import type { TypedArray } from '../rows/growColumn.ts';
+
+/** By thread, then start, except that the spans of an earlier snapshot keep their indexes. O(spans log spans). */
+export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
+  const found = parts.flatMap(({ spans }, thread) => spans.toSorted((a, b) => a.startNs - b.startNs).map((span) => ({ span, thread })));
+  const rows = keepIndexes(found, ({ span }) => span.row.index);
+  const count = rows.length;
+  const fill = <Values extends TypedArray>(column: Values, read: (span: ReplayedSpan, thread: number) => number): Values => {
+    for (let index = 0; index < count; index++) column[index] = read(rows[index].span, rows[index].thread);
+    return column;
+  };
+  for (let index = 0; index < count; index++) rows[index].span.row.index = index;
+  return {
+    count,
+    thread: fill(new Uint16Array(count), (_, thread) => thread),
+    kind: fill(new Uint8Array(count), ({ kind }) => kind),
+    startNs: Times.view(fill(new Float64Array(count), ({ startNs }) => startNs)),
+    endNs: Times.view(fill(new Float64Array(count), ({ endNs }) => endNs)),
+    name: fill(new Uint32Array(count), ({ name }) => name),
+    task: fill(new Int32Array(count), ({ task }) => task),
+    delayed: fill(new Int32Array(count), ({ delayed }) => delayed),
+    waitedNs: fill(new Float64Array(count), ({ waitedNs }) => waitedNs),
+    lane: fill(new Int32Array(count), ({ activity }) => activity?.lane ?? -1),
+    outcome: fill(new Uint8Array(count), ({ activity }) => activity?.outcome ?? 0),
+    detail: fill(new Uint32Array(count), ({ activity }) => activity?.detail ?? 0),
+    source: fill(new Uint32Array(count), ({ activity }) => activity?.source ?? 0),
+    traceId: fill(new Uint32Array(count), ({ activity }) => activity?.traceId ?? 0),
+  };
+}

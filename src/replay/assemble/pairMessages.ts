@@ -1,0 +1,60 @@
+// Matches the messages and wake-ups between the threads of a run.
+
+import type { RunMetadata } from './assembleMetadata.ts';
+import { visitMessages } from '../matching/matchMessages.ts';
+import type { MatchedAccept, MatchedMessage, ThreadMessages } from '../matching/messageOperations.ts';
+import { type WakeMessage, type WakingThread, wakeMessages } from '../synchronization/wakeMessages.ts';
+
+interface PairedMessages {
+  /** By thread. */
+  readonly threads: readonly ThreadMessages[];
+  /** They order events, but are not messages. */
+  readonly accepts: readonly MatchedAccept[];
+  readonly wakes: readonly WakeMessage[];
+}
+
+/** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link wakeMessages}. */
+export function pairMessages(
+  metadata: RunMetadata,
+  visit: (message: MatchedMessage, threads: readonly ThreadMessages[]) => void,
+): PairedMessages {
+  const threads = metadata.known.map(({ replay, header }, thread) =>
+    replay.messages.finish({
+      pid: header.pid,
+      process: metadata.parts[thread].process,
+      threadId: header.threadId,
+      complete: metadata.parts[thread].complete,
+      hasWatched: replay.levels.hasSpans,
+      clockErrorNs: header.clockErrorNs,
+      endedNs: replay.state.nowNs,
+    }),
+  );
+  const isLoaded = isInExcerpt(metadata, threads);
+  const withBuffers: MatchedMessage[] = [];
+  const accepts: MatchedAccept[] = [];
+  const visitLoaded = (message: MatchedMessage): void => {
+    if (!isLoaded(message)) return;
+    visit(message, threads);
+    if (metadata.known[message.sendThread]?.replay.sharing.sent.has(message.sendRow)) withBuffers.push(message);
+  };
+  visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));
+  return { threads, accepts, wakes: wakeMessages(describeSharing(metadata, threads), withBuffers) };
+}
+
+/** Some threads have records before the start of an excerpt. The other side of their messages is not loaded. */
+function isInExcerpt({ header: { excerpt } }: RunMetadata, threads: readonly ThreadMessages[]): (message: MatchedMessage) => boolean {
+  if (excerpt === null) return () => true;
+  const timeOf = (thread: number, row: number): number => (row < 0 ? 0 : threads[thread].operations.timeNs[row]);
+  return ({ sendThread, sendRow, receiveThread, receiveRow }) =>
+    Math.max(timeOf(sendThread, sendRow), timeOf(receiveThread, receiveRow)) >= excerpt.fromNs;
+}
+
+/** A main thread that was killed may have lost its last records. Workers write the records of wake-ups immediately. */
+function describeSharing({ known, live }: RunMetadata, threads: readonly ThreadMessages[]): readonly WakingThread[] {
+  return known.map(({ replay, header }, thread) => {
+    const hasLost = (replay.ended?.lost ?? 0) > 0;
+    const mayHaveLost = !live && !threads[thread].complete && header.threadId === 0;
+    const unknownFromNs = hasLost ? 0 : mayHaveLost ? replay.state.nowNs : Number.POSITIVE_INFINITY;
+    return { process: threads[thread].process, threadId: header.threadId, sharing: replay.sharing, unknownFromNs };
+  });
+}

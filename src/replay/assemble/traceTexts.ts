@@ -1,0 +1,82 @@
+// The strings and sources of a trace, which combine those of all threads.
+
+import type { SourceTable } from '../../model/trace/trace.ts';
+import type { Site } from '../../model/wire/records.ts';
+import { asyncFunctionSite, asyncGeneratorSite } from '../codes.ts';
+
+export class TraceTexts {
+  readonly strings: string[] = [''];
+  readonly #ids = new Map<string, number>([['', 0]]);
+  /** By source. Source 0 is "none". */
+  readonly sites: (Site | null)[] = [null];
+  /** By source: the function whose body contains it, that is the nearest one before it in its file with the same name; 0 if there is none. */
+  readonly functionOf: number[] = [0];
+  /** By source: the same function or call in the first version of its file that has it. It is recognized by its name and ordinal. */
+  readonly firstVersionOf: number[] = [0];
+  readonly #firstVersions = new Map<string, number>();
+  /** By source: indexes into {@link strings}. */
+  readonly #fileOf = [0];
+  readonly #nameOf = [0];
+  #table: SourceTable | null = null;
+  /** By the path and the sites of a version of a file: its first source. */
+  readonly #files = new Map<string, number>();
+
+  get fileCount(): number {
+    return this.#files.size;
+  }
+
+  intern(text: string): number {
+    let id = this.#ids.get(text);
+    if (id === undefined) {
+      id = this.strings.push(text) - 1;
+      this.#ids.set(text, id);
+    }
+    return id;
+  }
+
+  /** Returns the source of the first site; the others follow. Threads that loaded the same version of a file share its sources. */
+  addFile(path: string, sites: readonly Site[]): number {
+    const key = JSON.stringify([path, sites.map(({ kind, name, line, column }) => [kind, name, line, column])]);
+    const known = this.#files.get(key);
+    if (known !== undefined) return known;
+    const firstSource = this.sites.length;
+    this.#files.set(key, firstSource);
+    const file = this.intern(path);
+    const lastFunction = new Map<string, number>();
+    for (const site of sites) {
+      const source = this.sites.push(site) - 1;
+      if (site.kind === asyncFunctionSite || site.kind === asyncGeneratorSite) lastFunction.set(site.name, source);
+      this.functionOf.push(lastFunction.get(site.name) ?? 0);
+      this.#fileOf.push(file);
+      this.#nameOf.push(this.intern(site.name));
+    }
+    this.#linkVersions(file, sites);
+    return firstSource;
+  }
+
+  #linkVersions(file: number, sites: readonly Site[]): void {
+    const counts = new Map<string, number>();
+    for (const { kind, name } of sites) {
+      const named = `${file} ${kind} ${name}`;
+      counts.set(named, (counts.get(named) ?? 0) + 1);
+      const key = `${counts.get(named)} ${named}`;
+      if (!this.#firstVersions.has(key)) this.#firstVersions.set(key, this.firstVersionOf.length);
+      this.firstVersionOf.push(this.#firstVersions.get(key)!);
+    }
+  }
+
+  /** O(sources) if files were added since the last call. */
+  sourceTable(): SourceTable {
+    const { sites } = this;
+    if (this.#table?.count === sites.length) return this.#table;
+    this.#table = {
+      count: sites.length,
+      file: Uint32Array.from(this.#fileOf),
+      line: Uint32Array.from(sites, (site) => site?.line ?? 0),
+      column: Uint32Array.from(sites, (site) => site?.column ?? 0),
+      kind: Uint8Array.from(sites, (site) => site?.kind ?? 0),
+      name: Uint32Array.from(this.#nameOf),
+    };
+    return this.#table;
+  }
+}

@@ -1,0 +1,45 @@
+// Finds what the launcher sampled about the OS threads of JavaScript threads.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { KnownThread } from '../processes/processes.ts';
+import type { SampledSeries } from './sampledSeries.ts';
+import type { ThreadReplay } from '../thread/threadReplay.ts';
+
+export interface SampledThread {
+  readonly running: SampledSeries;
+  readonly runnable: SampledSeries;
+  /** Until when the sampler saw the thread. */
+  readonly endNs: number;
+}
+
+export class SampledThreads {
+  /** Whether nothing was sampled, for example because the operating system does not support it. */
+  readonly isEmpty: boolean;
+  /** By pid and OS thread, ordered by end. There are several if the ids were reused. */
+  readonly #threads = new Map<string, SampledThread[]>();
+
+  /** O(series). */
+  constructor(samplers: readonly ThreadReplay[]) {
+    this.isEmpty = samplers.length === 0;
+    const running = new Map<string, SampledSeries>();
+    for (const { counters, state } of samplers) {
+      for (const series of counters.series) {
+        const key = `${series.pid} ${series.osThread}`;
+        if (series.osThread === 0) continue;
+        if (series.kind === 'running') running.set(key, series);
+        const other = running.get(key);
+        if (series.kind !== 'runnable' || other === undefined) continue;
+        const endNs = Number.isNaN(series.endNs) ? state.nowNs : series.endNs;
+        const threads = this.#threads.get(key) ?? [];
+        this.#threads.set(key, threads);
+        if (endNs > (threads.at(-1)?.endNs ?? -1)) threads.push({ running: other, runnable: series, endNs });
+      }
+    }
+  }
+
+  /** Returns undefined if the thread was not sampled. */
+  of({ header }: KnownThread): SampledThread | undefined {
+    const threads = this.#threads.get(`${header.pid} ${header.osThread ?? 0}`) ?? [];
+    return threads[countBefore(threads.length, (at) => threads[at].endNs < header.startNs)];
+  }
+}

@@ -1,0 +1,40 @@
+// Determines when threads ended that did not record it, because they were killed or terminated.
+
+import type { RunManifest } from '../../model/contract/launch.ts';
+import type { ThreadJoins } from './joinThreads.ts';
+import type { KnownProcess } from './processes.ts';
+import type { SampledThreads } from '../counters/sampledThreads.ts';
+
+/** Maximum interval of the sampler. A process that was sampled shortly before the end of the run ended with it. */
+const maxSampleNs = 1e9;
+
+export interface EndSources {
+  readonly processes: readonly KnownProcess[];
+  readonly joins: Pick<ThreadJoins, 'joins'>;
+  readonly sampled: SampledThreads;
+  readonly ended: RunManifest['ended'];
+  readonly live: boolean;
+}
+
+/**
+ * Returns the end of each thread: from its own records, else from the thread that was notified, else the time until which the launcher saw
+ * it. If none of these exist, it is the time of the last record. NaN for a thread that may still run. O(threads).
+ */
+export function threadEnds({ processes, joins, sampled, ended, live }: EndSources): readonly number[] {
+  const notifiedNs = new Map(joins.joins.map(({ exited, timeNs }) => [exited, timeNs]));
+  const ends: number[] = [];
+  for (const [process, { threads }] of processes.entries()) {
+    const main = threads[0];
+    const mainSampledNs = sampled.of(main)?.endNs;
+    const endedWithRun = process === 0 && ended !== undefined && ended.atNs - (mainSampledNs ?? ended.atNs) < maxSampleNs;
+    const processNs = notifiedNs.get(ends.length) ?? (endedWithRun ? ended.atNs : mainSampledNs);
+    for (const thread of threads) {
+      const { ended: own, state } = thread.replay;
+      const ownSampledNs = sampled.of(thread)?.endNs;
+      const isEarlier = ownSampledNs !== undefined && mainSampledNs !== undefined && ownSampledNs < mainSampledNs;
+      const knownNs = notifiedNs.get(ends.length) ?? (live ? Number.NaN : isEarlier ? ownSampledNs : processNs);
+      ends.push(own === null ? Math.max(state.nowNs, knownNs ?? 0) : state.nowNs);
+    }
+  }
+  return ends;
+}

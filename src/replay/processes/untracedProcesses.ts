@@ -1,0 +1,39 @@
+// Finds Node.js processes without records, which are known only from the spawn events of their parents or from the launcher.
+
+import type { RunManifest } from '../../model/contract/launch.ts';
+import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
+import type { ThreadJoins } from './joinThreads.ts';
+import type { KnownThread } from './processes.ts';
+
+export interface UntracedProcess {
+  readonly pid: number;
+  /** Its command line. */
+  readonly name: string;
+}
+
+/** Commands that run another command. */
+const wrappers = new Set(['env', 'nice', 'nohup', 'time', 'timeout', 'setsid', 'stdbuf', 'sh', 'bash', 'dash', 'zsh']);
+
+/**
+ * Returns the processes without records that run Node.js, directly or through a wrapper such as `env` or a shell. Ignores a wrapper if its
+ * child is known, and processes whose records may have been deleted because of the limits. O(spawns + threads).
+ */
+export function findUntraced(
+  { untraced = [], expired }: RunManifest,
+  { unmatchedSpawns }: ThreadJoins,
+  threads: readonly KnownThread[],
+): readonly UntracedProcess[] {
+  const parents = new Set([...threads.map(({ header }) => header.parentPid), ...untraced.map(({ parentPid }) => parentPid)]);
+  const spawned = unmatchedSpawns
+    .filter(({ spawn, timeNs }) => spawn.id > 0 && runsNode(spawn.name) && !parents.has(spawn.id) && timeNs > (expired?.lastStartNs ?? -1))
+    .map(({ spawn }) => ({ pid: spawn.id, name: spawn.name }));
+  const pids = new Set(spawned.map(({ pid }) => pid));
+  return [...spawned, ...untraced.filter(({ pid, name }) => !pids.has(pid) && runsNode(name))];
+}
+
+/** For example `node x.js`, `/usr/bin/env -i node x.js` and `sh -c node x.js`, but not `node --version`, which runs no program. */
+function runsNode(command: string): boolean {
+  if (/ (-v|--version|-h|--help)$/.test(command)) return false;
+  const words = command.split(/\s+/);
+  return isNodeCommand(words[0] ?? '') || (wrappers.has(words[0]?.replace(/^.*[/\\]/, '') ?? '') && words.some(isNodeCommand));
+}

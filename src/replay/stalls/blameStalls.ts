@@ -1,0 +1,111 @@
+// Attributes each stall to the task that ran for most of it, by self time.
+
+import type { SliceTable, SpanTable, TaskTable } from '../../model/trace/trace.ts';
+import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+
+type Slices = Omit<SliceTable, 'previous'>;
+
+const stallKind = codeOf(spanKinds, 'stall');
+
+/** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
+export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: Slices): void {
+  const stalls = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spans.kind[span] === stallKind);
+  if (stalls.length === 0) return;
+  stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
+  for (const stall of stalls) spans.task[stall] = -1;
+  /** By thread: the first stall that a slice overlaps, and all slices that overlap stalls. */
+  const threads = new Map<number, { readonly firstStall: number; readonly ran: number[] }>();
+  for (let slice = 0; slice < slices.count; slice++) {
+    const thread = tasks.thread[slices.task[slice]];
+    const at = firstEndingAfter(spans, stalls, thread, slices.startNs.at(slice));
+    if (spans.thread[stalls[at]] !== thread || spans.startNs.at(stalls[at]) >= slices.endNs.at(slice)) continue;
+    const known = threads.get(thread);
+    if (known === undefined) threads.set(thread, { firstStall: firstEndingAfter(spans, stalls, thread, -1), ran: [slice] });
+    else known.ran.push(slice);
+  }
+  for (const { firstStall, ran } of threads.values()) {
+    const blame = new StallBlame(spans, stalls, firstStall);
+    visitSelfTimes(slices, ran, (task, fromNs, toNs) => blame.add(task, fromNs, toNs));
+    blame.finish();
+  }
+}
+
+/** Binary search for the first stall of `thread` that ends after `time`. Stalls are ordered by thread, then start, and don't overlap. */
+function firstEndingAfter(spans: SpanTable, stalls: readonly number[], thread: number, time: number): number {
+  let low = 0;
+  let high = stalls.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const stall = stalls[middle];
+    const before = spans.thread[stall] < thread || (spans.thread[stall] === thread && spans.endNs.at(stall) <= time);
+    if (before) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Visits the intervals in which a task ran, without those of the tasks that it called. In order of time. `ran`: slices of one thread. */
+function visitSelfTimes(slices: Slices, ran: number[], visit: (task: number, fromNs: number, toNs: number) => void): void {
+  const running: number[] = [];
+  let now = 0;
+  const runUntil = (timeNs: number): void => {
+    if (running.length > 0 && timeNs > now) visit(slices.task[running.at(-1)!], now, timeNs);
+    now = Math.max(now, timeNs);
+  };
+  const endUntil = (timeNs: number): void => {
+    for (let last = running.at(-1); last !== undefined && slices.endNs.at(last) <= timeNs; last = running.at(-1)) {
+      runUntil(slices.endNs.at(last));
+      running.pop();
+    }
+  };
+  ran.sort((a, b) => slices.startNs.at(a) - slices.startNs.at(b) || slices.depth[a] - slices.depth[b]);
+  for (const slice of ran) {
+    endUntil(slices.startNs.at(slice));
+    runUntil(slices.startNs.at(slice));
+    running.push(slice);
+  }
+  endUntil(Infinity);
+}
+
+/** Sums up which tasks ran during the stalls of one thread. */
+class StallBlame {
+  readonly #spans: SpanTable;
+  readonly #stalls: readonly number[];
+  readonly #thread: number;
+  /** Index in `#stalls` of the stall that {@link #ranNs} is for. */
+  #at: number;
+  readonly #ranNs = new Map<number, number>();
+
+  constructor(spans: SpanTable, stalls: readonly number[], first: number) {
+    this.#spans = spans;
+    this.#stalls = stalls;
+    this.#thread = spans.thread[stalls[first]];
+    this.#at = first;
+  }
+
+  /** Call it in order of time. */
+  add(task: number, fromNs: number, toNs: number): void {
+    const { thread, startNs, endNs } = this.#spans;
+    for (; ; this.finish()) {
+      const stall = this.#stalls[this.#at];
+      if (stall === undefined || thread[stall] !== this.#thread || startNs.at(stall) >= toNs) return;
+      const length = Math.min(toNs, endNs.at(stall)) - Math.max(fromNs, startNs.at(stall));
+      if (length > 0) this.#ranNs.set(task, (this.#ranNs.get(task) ?? 0) + length);
+      if (endNs.at(stall) > toNs) return;
+    }
+  }
+
+  /**
+   * Attributes the current stall to the task that certainly used half of its CPU time, even if the thread waited for a CPU only during this
+   * task. Continues with the next stall.
+   */
+  finish(): void {
+    const stall = this.#stalls[this.#at++];
+    if (stall === undefined || this.#spans.thread[stall] !== this.#thread) return;
+    const { startNs, endNs, waitedNs } = this.#spans;
+    const minimumNs = (endNs.at(stall) - startNs.at(stall) + waitedNs[stall]) / 2;
+    const [busiest] = [...this.#ranNs].sort(([, a], [, b]) => b - a);
+    if (busiest !== undefined && busiest[1] >= minimumNs) this.#spans.task[stall] = busiest[0];
+    this.#ranNs.clear();
+  }
+}

@@ -1,0 +1,65 @@
+// Checks stalls against the CPU time that the launcher sampled for their thread.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { counterScale } from '../../model/trace/counters.ts';
+import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
+import type { SampledSeries } from '../counters/sampledSeries.ts';
+import type { SampledThread } from '../counters/sampledThreads.ts';
+
+const stallKind = codeOf(spanKinds, 'stall');
+/** Minimum time that the thread must have been busy if something else had to wait. */
+const minBusyNs = 50e6;
+/** The same if nothing is known to have waited: such a short stall has no effect. */
+const minAloneNs = 100e6;
+/** Minimum share of a stall, unless the thread was busy for {@link longNs}. Below it, the machine caused most of the stall. */
+const minShare = 1 / 4;
+const longNs = 150e6;
+/** Minimum length of a synchronous sleep, for example in `execSync`. Starting a process can take a shorter one. */
+const minSleepNs = 200e6;
+/** Interval of the sampler. Within it, it is unknown when the thread ran. */
+const sampleNs = 50e6;
+
+/** While a program runs: returns the spans without the stalls that the samples do not cover yet, because these may still rule them out. */
+export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
+  const sampledNs = sampled?.endNs ?? 0;
+  return spans.filter(({ kind, endNs }) => kind !== stallKind || endNs + sampleNs <= sampledNs);
+}
+
+/**
+ * Returns the spans without the stalls in which the thread was hardly busy, but waited for a CPU because the machine was. Adds this time to
+ * the others, and shortens them by the time that is neither. O(spans × log samples).
+ */
+export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
+  if (sampled === undefined) return spans;
+  return spans.flatMap((span) => {
+    if (span.kind !== stallKind) return [span];
+    const waitedNs = timeWithin(sampled.runnable, span.startNs, span.endNs, 0);
+    const busyNs = busyTime(span, waitedNs, sampled.running);
+    const minimumNs = Math.max(span.delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, (span.endNs - span.startNs) * minShare));
+    return busyNs < minimumNs ? [] : [{ ...span, endNs: span.startNs + busyNs + waitedNs, waitedNs }];
+  });
+}
+
+/** Synchronous sleep counts only if it was long and something else had to wait. */
+function busyTime({ startNs, endNs, delayed }: ReplayedSpan, waitedNs: number, running: SampledSeries): number {
+  const notWaitingNs = endNs - startNs - waitedNs;
+  if (delayed >= 0 && notWaitingNs >= minSleepNs) return notWaitingNs;
+  return Math.min(notWaitingNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, 1));
+}
+
+/** The time in [from, to) in which the thread was in this state. `unsampled`: its share where there are no samples. */
+function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: number, to: number, unsampled: number): number {
+  const untilNs = Number.isNaN(endNs) ? lastNs : endNs;
+  let sum = unsampled * (Math.max(0, (fromNs[0] ?? to) - from) + Math.max(0, to - untilNs));
+  for (let at = Math.max(0, lastAtOrBefore(fromNs, from)); at < fromNs.length && fromNs[at] < to; at++) {
+    const length = Math.min(to, fromNs[at + 1] ?? untilNs) - Math.max(from, fromNs[at]);
+    sum += Math.max(0, length) * value[at] * counterScale.part;
+  }
+  return sum;
+}
+
+/** Binary search. Returns −1 if all times are later. */
+function lastAtOrBefore(times: readonly number[], time: number): number {
+  return countBefore(times.length, (position) => times[position] <= time) - 1;
+}

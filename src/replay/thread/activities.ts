@@ -1,0 +1,85 @@
+// Replays the activities of one thread: named intervals with an outcome, such as tests. They may overlap.
+
+import { spanTraits } from '../../model/kinds/spanKinds.ts';
+import { activityOutcomes, codeOf, spanKinds } from '../../model/vocabulary.ts';
+import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
+import { createSpan } from './replayedSpan.ts';
+
+interface ActivitySpan extends ReplayedSpan {
+  name: number;
+  readonly activity: ReplayedActivity;
+}
+
+const unfinished = codeOf(activityOutcomes, 'unfinished');
+const unknown = codeOf(activityOutcomes, 'unknown');
+
+/** Names are indexes into strings. */
+export class Activities {
+  readonly list: ActivitySpan[] = [];
+  testCount = 0;
+  readonly #open = new Map<number, ActivitySpan>();
+  /** Those that were seen open since the last gap. */
+  #sinceGap: ActivitySpan[] = [];
+  #gapEndNs = 0;
+  /** Of the activity that ends next, whose start may be in a gap. */
+  #traced = { id: -1, traceId: 0 };
+
+  /** A checkpoint repeats the starts of the activities that are still open. */
+  start(timeNs: number, id: number, kind: number, name: number): void {
+    const known = this.#open.get(id);
+    if (known !== undefined) return this.#reopen(known);
+    if (spanTraits[spanKinds[kind]]?.group === undefined) return;
+    const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
+    const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
+    this.list.push(span);
+    if (spanKinds[kind] === 'test') this.testCount++;
+    this.#open.set(id, span);
+    this.#sinceGap.push(span);
+  }
+
+  #reopen(span: ActivitySpan): void {
+    if (Number.isNaN(span.endNs)) return;
+    span.endNs = Number.NaN;
+    span.activity.outcome = unfinished;
+    this.#sinceGap.push(span);
+  }
+
+  setDetail(id: number, detail: number): void {
+    const span = this.#open.get(id);
+    if (span !== undefined) span.activity.detail = detail;
+  }
+
+  setTraceId(id: number, traceId: number): void {
+    this.#traced = { id, traceId };
+  }
+
+  /** An activity whose start is in a gap starts at the end of that gap. */
+  end(timeNs: number, id: number, kind: number, name: number, result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'source'>): void {
+    this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name);
+    const span = this.#open.get(id);
+    if (span === undefined) return;
+    this.#open.delete(id);
+    span.endNs = timeNs;
+    span.name = name;
+    span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
+    span.activity.detail = result.detail;
+    span.activity.source = result.source;
+    if (this.#traced.id === id) span.activity.traceId = this.#traced.traceId;
+  }
+
+  /** Open activities may end in a gap, so they count as ended unless their start is repeated or their end follows. */
+  skipGap(fromNs: number, toNs: number): void {
+    for (const span of this.#sinceGap) {
+      if (!Number.isNaN(span.endNs)) continue;
+      span.endNs = fromNs;
+      span.activity.outcome = unknown;
+    }
+    this.#sinceGap = [];
+    this.#gapEndNs = toNs;
+  }
+
+  /** Unfinished activities last as long as their thread. `threadEndNs`: NaN while it runs. */
+  spansUntil(threadEndNs: number): readonly ReplayedSpan[] {
+    return this.list.map((span) => (Number.isNaN(span.endNs) ? { ...span, endNs: Math.max(span.startNs, threadEndNs) } : span));
+  }
+}

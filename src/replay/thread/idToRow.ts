@@ -1,0 +1,114 @@
+// Maps ids to rows in a stream of records with gaps. Objects that were created in a gap have an id, but no row.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+
+/** A gap with the ids (from, to]. `skipped`: see {@link IdToRow.#skipped}, at its end. */
+interface Gap {
+  readonly from: number;
+  to: number;
+  skipped: number;
+  /** Whether no record refers to these ids. */
+  readonly isUnused: boolean;
+}
+
+/** Shared by all instances, because a run can have tens of thousands of threads. */
+const noOlder: OlderIds = { last: 0, skipped: 0, ofRow: new Float64Array(1), gaps: [], removed: 0 };
+
+/** Ids and rows start at 1. Rows are consecutive. */
+export class IdToRow {
+  /** The last id that was assigned. */
+  #last = 0;
+  /** Since {@link #older}. */
+  #gaps: Gap[] = [];
+  #lastGapEnds = 0;
+  /** The difference between the next id and the next row. */
+  #skipped = 0;
+  #older: OlderIds = noOlder;
+
+  get lastId(): number {
+    return this.#last;
+  }
+
+  /** Assigns the next id. @returns its row */
+  allocate(): number {
+    return ++this.#last - this.#skipped;
+  }
+
+  /** After a gap: marks all ids up to `id` as assigned. The new ones have no rows. `isUnused`: no record will refer to them. */
+  skipTo(id: number, isUnused = false): void {
+    if (id <= this.#last) return;
+    this.#skipped += id - this.#last;
+    // Joined, because a damaged file can have a gap in every two bytes.
+    const previous = this.#gaps.at(-1);
+    if (previous?.to === this.#last && previous.isUnused === isUnused) {
+      previous.to = id;
+      previous.skipped = this.#skipped;
+    } else this.#gaps.push({ from: this.#last, to: id, skipped: this.#skipped, isUnused });
+    this.#last = id;
+    this.#lastGapEnds = id;
+  }
+
+  /**
+   * Returns the row of an id; 0 if it was assigned in a gap. Returns 0 and negative numbers unchanged. O(1) for ids after the last gap,
+   * else O(log gaps).
+   */
+  rowOf(id: number): number {
+    if (id > this.#lastGapEnds) return id - this.#skipped;
+    const gap = countBefore(this.#gaps.length, (at) => this.#gaps[at].from < id) - 1;
+    if (gap < 0) return id > this.#older.last ? id - this.#older.skipped : rowOfOlder(this.#older, id);
+    const { to, skipped } = this.#gaps[gap];
+    return id > to ? id - skipped : 0;
+  }
+
+  /**
+   * Removes all other rows, and renumbers these in order. `rows`: ascending, from 0. `removed`: what {@link rowOf} returns for the removed
+   * ones. O(rows + gaps).
+   */
+  keepRows(rows: Uint32Array, removed: number): void {
+    const ofRow = this.#idsOf(rows);
+    this.#skipped = this.#last + 1 - rows.length;
+    this.#older = {
+      last: this.#last,
+      skipped: this.#skipped,
+      ofRow,
+      gaps: [...this.#older.gaps, ...this.#gaps.filter(({ isUnused }) => !isUnused)],
+      removed,
+    };
+    this.#gaps = [];
+    this.#lastGapEnds = this.#last;
+  }
+
+  #idsOf(rows: Uint32Array): Float64Array {
+    const { ofRow } = this.#older;
+    const ids = new Float64Array(rows.length);
+    let { skipped } = this.#older;
+    let next = 0;
+    for (let at = 0; at < rows.length; at++) {
+      const row = rows[at];
+      while (next < this.#gaps.length && row + skipped > this.#gaps[next].from) skipped = this.#gaps[next++].skipped;
+      ids[at] = row < ofRow.length ? ofRow[row] : row + skipped;
+    }
+    return ids;
+  }
+}
+
+/** The ids up to `last`, when rows were last removed. */
+interface OlderIds {
+  readonly last: number;
+  /** Like {@link IdToRow.#skipped}, for the ids after `last`. */
+  readonly skipped: number;
+  /** By row: its id. */
+  readonly ofRow: Float64Array;
+  readonly gaps: readonly Gap[];
+  readonly removed: number;
+}
+
+/** O(log(rows + gaps)) */
+function rowOfOlder({ ofRow, gaps, removed }: OlderIds, id: number): number {
+  // Usually true for the top-level code, which is resumed often.
+  if (id <= 0 || ofRow[id] === id) return id;
+  const row = countBefore(ofRow.length, (at) => ofRow[at] < id);
+  if (ofRow[row] === id) return row;
+  const gap = gaps[countBefore(gaps.length, (at) => gaps[at].from < id) - 1];
+  return gap !== undefined && id <= gap.to ? 0 : removed;
+}

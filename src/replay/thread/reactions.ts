@@ -1,0 +1,107 @@
+// Replays the records of promises and of uninstrumented reactions, such as `then` callbacks and awaits in libraries.
+
+import { outcomeCode, reasonCode, taskCode } from '../codes.ts';
+import type { Settling } from './settling.ts';
+import type { StackFrame } from './taskStack.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+export class Reactions {
+  readonly #thread: ThreadTasks;
+  readonly #settling: Settling;
+
+  constructor(thread: ThreadTasks, settling: Settling) {
+    this.#thread = thread;
+    this.#settling = settling;
+  }
+
+  /** Adds a promise. @returns its row */
+  promise(parent: number, creator: number, site: number): number {
+    const { promises, stack, nowNs } = this.#thread;
+    const { top } = stack;
+    this.#thread.observe(parent, creator);
+    if (parent === 0 || top === undefined) return promises.add(parent, creator, nowNs, site);
+    top.lastAwaited = parent;
+    const isSettled = promises.has(parent) && promises.settleEvent[parent] >= 0;
+    const promise = promises.add(parent, creator, nowNs, site, isSettled ? this.#findSubscribeEvent(top, site) : -1);
+    if (top.forAwaitSite >= 0 && site === 0) top.awaitCandidates.push(promise);
+    return promise;
+  }
+
+  /**
+   * Returns the event during which `then` was called. If Node.js itself called it in a reaction, as it does for `finally`, returns the
+   * cause of that event instead.
+   */
+  #findSubscribeEvent({ task, event }: StackFrame, site: number): number {
+    const { tasks, events } = this.#thread;
+    const cause = site === 0 && tasks.kind[task] === taskCode.promise ? events.causeOf(event) : -1;
+    return cause < 0 ? event : cause;
+  }
+
+  start(time: number, promise: number): void {
+    const thread = this.#thread;
+    if (!thread.promises.has(promise)) return;
+    this.#settling.forget();
+    if (this.#isLoading(promise)) {
+      thread.nowNs = time;
+      this.#settling.reaction = promise;
+      return;
+    }
+    thread.beginOnEmptyStack(time, false);
+    this.#settling.reaction = promise;
+    const task = this.#taskOf(promise);
+    if (task >= 0) thread.wake(task);
+  }
+
+  /** Whether the reaction belongs to Node's module loader. These run while the top-level code is on the stack, and don't become tasks. */
+  #isLoading(promise: number): boolean {
+    const { stack, promises, tasks, root } = this.#thread;
+    const isOfRoot = promises.creator[promise] === root && promises.site[promise] === 0;
+    return isOfRoot && stack.depth === 1 && stack.task === root && tasks.openWait[root] < 0;
+  }
+
+  /**
+   * Returns the reaction's task, and creates it on the first run. Returns −1 if the promise belongs to a coroutine, which has its own
+   * records.
+   */
+  #taskOf(promise: number): number {
+    const thread = this.#thread;
+    const { promises, tasks } = thread;
+    const owner = promises.owner[promise];
+    if (owner >= 0) {
+      if (tasks.kind[owner] !== taskCode.promise) return -1;
+      // The callback returned another promise, and V8 now subscribes to that one.
+      const returned = thread.reopen(owner);
+      if (returned >= 0) thread.readyBy(tasks.openWait[owner], returned);
+      return owner;
+    }
+    const site = promises.site[promise];
+    const createdNs = promises.createdNs[promise];
+    const group = thread.groups.groupOf(taskCode.promise, 'promise reaction', site);
+    const task = thread.createLate(taskCode.promise, group, promises.creator[promise], createdNs);
+    promises.owner[promise] = task;
+    tasks.promise[task] = promise;
+    tasks.isObserved[task] = Math.min(1, promises.observers[promise]);
+    const wait = thread.openWait(task, createdNs, reasonCode.start, site);
+    if (promises.enabledBy[promise] < 0) thread.waitFor(task, wait, promises.parent[promise]);
+    else {
+      thread.readyBy(wait, promises.enabledBy[promise]);
+      thread.waits.awaited[wait] = promises.owner[promises.parent[promise]];
+    }
+    return task;
+  }
+
+  end(time: number, promise: number): void {
+    const thread = this.#thread;
+    thread.nowNs = time;
+    if (this.#settling.reaction === promise) this.#settling.reaction = 0;
+    if (!thread.promises.has(promise)) return;
+    const task = thread.promises.owner[promise];
+    const at = task < 0 || thread.tasks.kind[task] !== taskCode.promise ? -1 : thread.stack.find(task);
+    if (at < 0) return;
+    thread.unwindTo(at + 1);
+    thread.pop();
+    if (thread.tasks.settleEvent[task] >= 0) return;
+    thread.finish(task, outcomeCode.finished);
+    thread.events.setCause(thread.tasks.settleEvent[task], thread.promises.readyBy(promise));
+  }
+}

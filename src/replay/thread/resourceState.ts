@@ -1,0 +1,23 @@
+// The state of an async resource during replay.
+
+import type { Opening } from '../matching/messageOperations.ts';
+import type { ResourceType } from './resourceTypes.ts';
+
+export interface Resource {
+  readonly type: ResourceType;
+  readonly createdNs: number;
+  parent: number;
+  readonly site: number;
+  /** −1 if the resource has not become a task yet. */
+  task: number;
+  /** Number of nested calls of its callback while it runs. They belong to the same slice. */
+  reentryCount: number;
+  /** The server whose connection led to this resource, or the resource itself if it is a server. */
+  server: Resource | null;
+  /** Whether a server has not been closed yet. */
+  isOpen: boolean;
+  /** Whether a server has accepted a connection. */
+  hasClients: boolean;
+  /** Of a socket. */
+  opening?: Opening;
+}

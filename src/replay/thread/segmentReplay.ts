@@ -1,0 +1,29 @@
+// Replays one segment into the tables of a run, up to its first damage.
+
+import type { RunManifest } from '../../model/contract/launch.ts';
+import { op } from '../../model/wire/opcodes.ts';
+import type { ThreadInput } from '../assemble/assembleMetadata.ts';
+import { replayUntilDamage } from './replayUntilDamage.ts';
+import type { RunRows } from '../rows/runRows.ts';
+import { createRows } from '../rows/runRows.ts';
+import { ThreadReplay } from './threadReplay.ts';
+
+export class SegmentReplay implements ThreadInput {
+  readonly replay: ThreadReplay;
+  cutBytes = 0;
+  damage: string | null = null;
+
+  /** `firstFrame`: only a segment that starts with the header of a thread may add rows to the run. */
+  constructor(manifest: RunManifest, rows: RunRows, firstFrame: Uint8Array | undefined) {
+    this.replay = new ThreadReplay(manifest, firstFrame?.[0] === op.thread ? rows : createRows(rows.budget));
+  }
+
+  /** Like {@link ThreadReplay.push}, but does not throw on damage, and skips everything after it. */
+  push(frame: Uint8Array, from = 0, until: number = frame.length): number {
+    let next = frame.length;
+    this.damage ??= replayUntilDamage(() => {
+      next = this.replay.push(frame, from, until);
+    });
+    return next;
+  }
+}

@@ -1,0 +1,106 @@
+// Replays settled promises, and determines the event that caused each one to settle.
+//
+//   how the promise settles                 cause
+//   its owner returned another promise      the settle of that promise
+//   in a reaction                           the settle of the promise that the reaction belongs to; if that had settled before `then` was
+//                                           called, the event during which `then` was called
+//   in a function or a timer's callback     none: the settle event already names the task that settled it
+//   derived, without a recorded reaction    the settle of the promise that it is derived from
+//   by V8, between tasks                    the settle of the parent of the next promise to settle, which belongs to the same reaction
+//                                           (Promise.all, Promise.race, the wrapper of a thenable)
+
+import { eventCode, outcomeCode, taskCode } from '../codes.ts';
+import type { RowReplacer } from '../rows/rowReplacer.ts';
+import { taskFlags } from '../rows/taskRows.ts';
+import { findFinallySource } from '../synchronization/internalFinally.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+export class Settling {
+  readonly #thread: ThreadTasks;
+  /** The promise whose reaction is running; 0 if there is none. */
+  reaction = 0;
+  /** A promise that V8 settled and whose cause may be known after the next settle; 0 if there is none. */
+  #unexplained = 0;
+
+  constructor(thread: ThreadTasks) {
+    this.#thread = thread;
+  }
+
+  /** Called when other code starts to run: the cause of the last promise stays unknown. */
+  forget(): void {
+    this.#unexplained = 0;
+  }
+
+  replaceRows({ promise }: RowReplacer): void {
+    this.reaction = promise(this.reaction);
+    this.#unexplained = promise(this.#unexplained);
+  }
+
+  settle(promise: number): void {
+    const { promises, events, tasks, nowNs } = this.#thread;
+    if (!promises.has(promise) || promises.settleEvent[promise] >= 0) return;
+    const owner = this.#ownerOf(promise);
+    const parentSettled = promises.settleEvent[promises.parent[promise]];
+    const explained = this.#cause(promise, owner);
+    const byRuntime = explained < 0 && owner < 0 && this.#thread.stack.task < 0;
+    const task = owner >= 0 ? owner : this.#settler(promise, parentSettled);
+    const event = events.add(nowNs, eventCode.settle, task, this.#thread.sourceOf(task), explained);
+    promises.settleEvent[promise] = event;
+    promises.settledNs[promise] = nowNs;
+    this.#explain(parentSettled);
+    this.#unexplained = byRuntime ? promise : 0;
+    if (owner >= 0 && tasks.settleEvent[owner] < 0) this.#settleOwner(promise, owner, event);
+  }
+
+  /** Returns the task that settles a promise without an owner; −1 if V8 settles it. */
+  #settler(promise: number, parentSettled: number): number {
+    const { promises, tasks, stack } = this.#thread;
+    const running = stack.task;
+    if (running < 0 || (parentSettled >= 0 && this.reaction === 0)) return -1;
+    // A promise that was created and settled by the same reaction only passes on the callback's return value.
+    return promises.creator[promise] === running && tasks.kind[running] === taskCode.promise ? -1 : running;
+  }
+
+  /**
+   * Returns the task that owns a promise; −1 if there is none. A reaction that has ended is no longer the owner: the running task settles
+   * the promise.
+   */
+  #ownerOf(promise: number): number {
+    const { promises, tasks } = this.#thread;
+    const owner = promises.owner[promise];
+    return owner >= 0 && tasks.kind[owner] === taskCode.promise && tasks.settleEvent[owner] >= 0 ? -1 : owner;
+  }
+
+  #cause(promise: number, owner: number): number {
+    const { promises, tasks } = this.#thread;
+    if (promises.follows[promise] > 0) return promises.settleEvent[promises.follows[promise]];
+    if (owner >= 0 && tasks.kind[owner] !== taskCode.promise) return -1;
+    if (this.reaction > 0) return this.#reactionCause(promise);
+    return promises.readyBy(promise);
+  }
+
+  #reactionCause(promise: number): number {
+    const { promises, events } = this.#thread;
+    const cause = promises.readyBy(this.reaction);
+    return cause < 0 ? promises.settleEvent[findFinallySource(promise, this.reaction, promises, events)] : cause;
+  }
+
+  #explain(parentSettled: number): void {
+    if (this.#unexplained === 0 || parentSettled < 0) return;
+    this.#thread.events.setCause(this.#thread.promises.settleEvent[this.#unexplained], parentSettled);
+  }
+
+  #settleOwner(promise: number, owner: number, event: number): void {
+    const thread = this.#thread;
+    if (thread.tasks.kind[owner] === taskCode.promise) return thread.settle(owner, outcomeCode.finished, event);
+    // An async generator settles one promise per value, and ends with its exit.
+    if (thread.hasFlag(owner, taskFlags.exited)) thread.settle(owner, this.#outcome(promise, owner), event);
+  }
+
+  #outcome(promise: number, owner: number): number {
+    const { promises, tasks } = this.#thread;
+    const followed = promises.owner[promises.follows[promise]];
+    const rejected = followed >= 0 && tasks.outcome[followed] === outcomeCode.rejected;
+    return rejected ? outcomeCode.rejected : this.#thread.outcomeOf(owner);
+  }
+}

@@ -1,0 +1,672 @@
+// Replays the records of one thread. Has one method per record, hence its length.
+
+import { counterScale } from '../../model/trace/counters.ts';
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
+import type { SamplerDescription } from '../../model/stored/machine.ts';
+import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
+import { topLevelName } from '../../model/userCode.ts';
+import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../../model/vocabulary.ts';
+import { RecordReader } from '../../model/wire/readRecords.ts';
+import { type Checkpoint, type Records, type Site, unknownAwaited } from '../../model/wire/records.ts';
+import { Aborts } from './aborts.ts';
+import { Activities } from './activities.ts';
+import { eventCode, outcomeCode, taskCode } from '../codes.ts';
+import { Coroutines } from './coroutines.ts';
+import { IdToRow } from './idToRow.ts';
+import { Levels, throttledNote } from './levels.ts';
+import { LoopUtilization } from './loopUtilization.ts';
+import { broadcastName } from '../matching/matchBroadcasts.ts';
+import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
+import { Pauses } from './pauses.ts';
+import { Reactions } from './reactions.ts';
+import type { ReplayedSpan } from './replayedSpan.ts';
+import { createSpan } from './replayedSpan.ts';
+import { type ResourceStore, Resources } from './resources.ts';
+import { costOfRows, type RowBudget } from '../rows/rowBudget.ts';
+import type { GrowingRange } from '../rows/eventRows.ts';
+import type { RowReplacer } from '../rows/rowReplacer.ts';
+import type { RunRows } from '../rows/runRows.ts';
+import { SegmentCounters } from '../counters/sampledSeries.ts';
+import { parseSamplerEnd, parseSamplerHeader } from './samplerHeader.ts';
+import { Settling } from './settling.ts';
+import { Stalls } from '../stalls/stalls.ts';
+import { isJobWithPromise, resolveJob } from '../synchronization/jobs.ts';
+import { SharedMemory } from '../synchronization/sharedMemory.ts';
+import type { ThreadSharing } from '../synchronization/threadSharing.ts';
+import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
+import { parseThreadHeader } from './threadHeader.ts';
+import { ThreadTasks } from './threadTasks.ts';
+import { ThreadTexts } from './threadTexts.ts';
+
+/** A thread or process that this thread created. */
+export interface Spawn {
+  readonly kind: 'thread' | 'process';
+  readonly event: number;
+  readonly timeNs: number;
+  /** Thread id or pid. */
+  readonly id: number;
+  readonly name: string;
+}
+
+/** A child thread or process whose end this thread was notified of. */
+export interface ChildExit {
+  readonly kind: 'thread' | 'process';
+  readonly event: number;
+  readonly timeNs: number;
+  readonly id: number;
+  readonly code: number;
+  readonly signal: string;
+}
+
+const noteKind = codeOf(markKinds, 'note');
+const exitKind = codeOf(markKinds, 'process.exit');
+const gapKind = codeOf(spanKinds, 'gap');
+const broadcastTransport = codeOf(transports, 'broadcastChannel');
+const stallKind = codeOf(spanKinds, 'stall');
+const bytesBetweenChecks = 4096;
+/** Exit codes of Node.js when nothing is left to do. */
+const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
+
+/**
+ * Replays the frames of one thread, in order. Its state can be assembled into a trace at any time between two frames.
+ * O(1) per record. Needs about 100 bytes per task and 26 bytes per event.
+ */
+export class ThreadReplay implements Records {
+  header: ThreadHeader | null = null;
+  /** Description of the sampler, if the segment contains the launcher's samples instead of the records of a thread. */
+  sampling: SamplerDescription | null = null;
+  /** Total size of all frames that were read, including the current one. */
+  bytes = 0;
+  readonly gaps: ThreadGaps;
+  readonly pauses: Pauses;
+  readonly levels: Levels;
+  readonly utilization: LoopUtilization;
+  /** Maximum size of the records that are lost if the thread is killed. */
+  bufferBytes = 0;
+  /** Set if the thread closed its segment properly. */
+  ended: { readonly exitCode: number; readonly lost: number } | null = null;
+  #calledExit = false;
+  /** Number of its errors that may have ended it. */
+  #alarms = 0;
+  readonly budget: RowBudget;
+  readonly state: ThreadTasks;
+  readonly spawns: Spawn[] = [];
+  readonly childExits: ChildExit[] = [];
+  readonly spans: ReplayedSpan[] = [];
+  readonly activities: Activities = new Activities();
+  /** Unique notes from the tracer about what it could not record. */
+  readonly notes: Set<string> = new Set();
+  readonly messages: MessageOperationsBuilder;
+  readonly counters: SegmentCounters = new SegmentCounters();
+  readonly #reader = new RecordReader();
+  readonly #settling: Settling;
+  readonly #coroutines: Coroutines;
+  readonly #reactions: Reactions;
+  readonly #resources: Resources;
+  readonly #aborts: Aborts;
+  readonly #stalls: Stalls = new Stalls(this.spans);
+  readonly #promiseIds: IdToRow = new IdToRow();
+  #checkpointAt = 0;
+  /** End of the last stall. */
+  #lastStallNs = 0;
+  readonly #memory: SharedMemory;
+  readonly sharing: ThreadSharing;
+  #nextSite = 0;
+
+  /** `promise`: its row, if the thread has no gaps. `alternatives`: how many of the next rows can be the result instead. */
+  readonly ignoredCalls: (Pick<IgnoredPromise, 'source' | 'caller' | 'returnedNs'> &
+    Readonly<Record<'promise' | 'alternatives', number>>)[] = [];
+  readonly eventRanges: GrowingRange[] = [];
+  readonly #ids: ThreadTexts;
+  readonly #observations: RunRows['observations'];
+
+  constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
+    this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
+    const state = new ThreadTasks(rows);
+    this.levels = new Levels(level, rows.texts);
+    this.utilization = new LoopUtilization(state);
+    this.#ids = new ThreadTexts(rows.texts);
+    this.#observations = rows.observations;
+    this.budget = rows.budget;
+    this.messages = messages;
+    this.state = state;
+    this.#settling = new Settling(state);
+    this.#coroutines = new Coroutines(state, this.#settling);
+    this.#reactions = new Reactions(state, this.#settling);
+    this.#resources = new Resources(state, this.#settling, this.#stalls);
+    this.pauses = new Pauses(state, this.spans);
+    this.#aborts = new Aborts(state);
+    this.#memory = new SharedMemory(state);
+    this.sharing = this.#memory.sharing;
+  }
+
+  /**
+   * Replays the records that start in the range [from, until) of a frame. To replay a frame in several steps, continue at the returned
+   * offset. O(bytes).
+   * @returns the offset after the last record
+   * @throws TraceFormatError at the first unreadable record or when the budget is spent, after replaying the records before it
+   */
+  push(frame: Uint8Array, from = 0, until: number = frame.length): number {
+    if (from === 0) {
+      this.bytes += frame.length;
+      this.budget.bytes += frame.length;
+    }
+    try {
+      let at = from;
+      while (at < until) at = this.#readWithinBudget(frame, at, Math.min(until, at + bytesBetweenChecks));
+      return at;
+    } finally {
+      this.state.events.assignTo(this.eventRanges);
+    }
+  }
+
+  #readWithinBudget(frame: Uint8Array, from: number, until: number): number {
+    this.budget.check();
+    const before = this.#costOfRows();
+    try {
+      return this.#reader.read(frame, this, from, until);
+    } finally {
+      this.budget.spent += this.#costOfRows() - before;
+    }
+  }
+
+  /** Only the changes during a replay have a meaning, because some tables are shared with other threads. */
+  #costOfRows(): number {
+    const { events, promises, tasks, slices, waits, texts, groups } = this.state;
+    const definitions = texts.sites.length + texts.fileCount + this.messages.endpointCount + this.counters.series.length;
+    // An activity also becomes a span.
+    const spans = this.spans.length + 2 * this.activities.list.length;
+    return costOfRows({
+      points: events.length + promises.length,
+      intervals: tasks.length + slices.added + waits.added,
+      entries: texts.strings.length + this.messages.length + this.sharing.notifies.length,
+      objects: definitions + spans + this.ignoredCalls.length + this.childExits.length,
+      subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
+      threads: this.header === null ? 0 : 1,
+    });
+  }
+
+  /** Adds an exit that only another thread has recorded. No records may follow. */
+  addExit(timeNs: number): void {
+    this.state.events.add(timeNs, eventCode.exit, -1, 0, -1);
+    this.state.events.assignTo(this.eventRanges);
+  }
+
+  /** See {@link Resources.forgetSettled}. */
+  forgetResources(beforeNs: number, repeating: Set<number>, store: ResourceStore): void {
+    this.#resources.forgetSettled(beforeNs, repeating, this.header?.threadId !== 0, store);
+  }
+
+  /** Replaces the rows of tasks and promises that the state refers to, outside of its tables. */
+  replaceRows(replacer: RowReplacer): void {
+    for (const part of [this.state, this.sharing, this.#settling, this.#coroutines, this.#resources]) part.replaceRows(replacer);
+  }
+
+  /** Removes rows. `tasks`, `promises`: the rows to keep, ascending. `newTask`: see {@link Coroutines.removeTasks}. */
+  keepRows(tasks: Uint32Array, promises: Uint32Array, newTask: (row: number) => number): void {
+    const { state } = this;
+    state.tasks.keepRows(tasks);
+    state.promises.keepRows(promises);
+    state.aggregates.keepRows(promises);
+    this.#promiseIds.keepRows(promises, state.promises.removed);
+    this.#coroutines.removeTasks(newTask);
+  }
+
+  /** Returns the row of a promise for a record that concerns more than whether it has settled. */
+  #rowOfWhole(promise: number): number {
+    const row = this.#promiseIds.rowOf(promise);
+    const { promises } = this.state;
+    if (row > 0 && row === promises.removed) promises.needsRemoved = true;
+    return row;
+  }
+
+  /** Number of records that were replayed. */
+  get records(): number {
+    return this.#reader.records;
+  }
+
+  /** See `Thread.isFinished`. */
+  get isFinished(): boolean {
+    if (this.ended === null || this.#calledExit) return false;
+    // The creator of a terminated worker writes its last record, with exit code 1.
+    const mayBeForced = this.#alarms > 0 || (this.header?.threadId !== 0 && this.ended.exitCode === 1);
+    return !mayBeForced || idleExitCodes.has(this.ended.exitCode);
+  }
+
+  #takeSite(): number {
+    const site = this.#nextSite;
+    this.#nextSite = 0;
+    return site;
+  }
+
+  thread(headerJson: string): void {
+    if (this.records > 0) return;
+    const header = parseThreadHeader(headerJson);
+    const { state } = this;
+    this.header = header;
+    this.bufferBytes = header.bufferBytes;
+    this.#resources.knowsServerEnds = header.omitsEnds !== true;
+    state.nowNs = header.startNs;
+    const start = state.events.add(header.startNs, eventCode.start, state.tasks.length, 0, -1, state.texts.intern(header.name));
+    const root = state.createLate(taskCode.root, state.groups.groupOf(taskCode.root, topLevelName, 0), -1, header.startNs);
+    state.tasks.createEvent[root] = start;
+    this.#coroutines.setRoot(root);
+    state.push(root, start);
+  }
+
+  string(text: string): void {
+    this.#ids.addRecorded(text);
+  }
+
+  sourceFile(path: string, sites: readonly Site[]): void {
+    this.#ids.addFile(path, sites);
+  }
+
+  enter(time: number, site: number): void {
+    this.#coroutines.enter(time, this.#ids.sourceOf(site));
+  }
+
+  exit(time: number, task: number): void {
+    this.#coroutines.exit(time, task);
+  }
+
+  throwing(task: number): void {
+    this.#coroutines.throwing(task);
+  }
+
+  suspend(time: number, task: number, site: number, awaited: number): void {
+    this.#coroutines.suspend(
+      time,
+      task,
+      this.#ids.sourceOf(site),
+      awaited > 0 ? this.#promiseIds.rowOf(awaited) || unknownAwaited : awaited,
+    );
+  }
+
+  resume(time: number, task: number): void {
+    this.#coroutines.resume(time, task);
+  }
+
+  returnPromise(task: number, promise: number): void {
+    this.#coroutines.returnPromise(task, this.#promiseIds.rowOf(promise));
+  }
+
+  resumeYield(time: number, task: number): void {
+    this.#coroutines.resumeYield(time, task);
+  }
+
+  forAwait(time: number, task: number, site: number): void {
+    this.#coroutines.forAwait(time, task, this.#ids.sourceOf(site));
+  }
+
+  promise(parent: number): void {
+    this.#promiseIds.allocate();
+    const promise = this.#reactions.promise(this.#promiseIds.rowOf(parent), this.#coroutines.takeCreator(), this.#takeSite());
+    if (parent === 0) this.#coroutines.lastPromise = promise;
+  }
+
+  settle(time: number, promise: number): void {
+    this.state.nowNs = time;
+    const row = this.#promiseIds.rowOf(promise);
+    const wokenBy = this.#memory.beforeSettle(row);
+    this.#settling.settle(row);
+    if (wokenBy >= 0) this.#memory.afterSettle(row, wokenBy);
+    this.#aborts.attributeSettle(row);
+  }
+
+  reactionStart(time: number, promise: number): void {
+    this.#reactions.start(time, this.#rowOfWhole(promise));
+  }
+
+  reactionEnd(time: number, promise: number): void {
+    this.#reactions.end(time, this.#promiseIds.rowOf(promise));
+  }
+
+  createdAt(site: number): void {
+    this.#nextSite = this.#ids.sourceOf(site);
+  }
+
+  asyncInit(time: number, asyncId: number, type: number, trigger: number): void {
+    this.#resources.init(time, asyncId, this.#ids.recorded(type), trigger, this.#takeSite());
+  }
+
+  asyncBefore(time: number, asyncId: number): void {
+    this.#resources.before(time, asyncId);
+    this.#aborts.before(time, asyncId);
+  }
+
+  asyncAfter(time: number, asyncId: number): void {
+    this.#aborts.after(time, asyncId);
+    this.#resources.after(time, asyncId);
+  }
+
+  listener(site: number): void {
+    this.#resources.startListener(this.#ids.sourceOf(site));
+  }
+
+  asyncAborts(asyncId: number): void {
+    this.#aborts.addTimer(asyncId);
+  }
+
+  abort(time: number): void {
+    this.#aborts.begin(time);
+  }
+
+  abortEnd(time: number): void {
+    this.#aborts.end(time);
+  }
+
+  asyncCancel(time: number, asyncId: number): void {
+    this.#resources.cancel(time, asyncId);
+  }
+
+  spawnThread(time: number, threadId: number, name: string): void {
+    this.spawns.push({ kind: 'thread', event: this.#event(time, eventCode.spawn, name), timeNs: time, id: threadId, name });
+  }
+
+  spawnProcess(time: number, pid: number, command: string): void {
+    this.spawns.push({ kind: 'process', event: this.#event(time, eventCode.spawn, command), timeNs: time, id: pid, name: command });
+  }
+
+  threadExited(time: number, threadId: number, code: number): void {
+    const event = this.#event(time, eventCode.join, `exit code ${code}`);
+    this.childExits.push({ kind: 'thread', event, timeNs: time, id: threadId, code, signal: '' });
+  }
+
+  processExited(time: number, pid: number, code: number, signal: string): void {
+    const event = this.#event(time, eventCode.join, signal === '' ? `exit code ${code}` : signal);
+    this.childExits.push({ kind: 'process', event, timeNs: time, id: pid, code, signal });
+  }
+
+  checkpoint(time: number, checkpoint: Checkpoint): void {
+    const { state } = this;
+    this.#ids.resumeFrom(checkpoint.strings, checkpoint.sites);
+    this.sharing.resumeFrom(checkpoint.shared);
+    this.counters.resumeFrom(checkpoint.series);
+    this.#promiseIds.skipTo(checkpoint.promises);
+    this.#coroutines.skipTo(checkpoint.tasks);
+    this.messages.skipTo(checkpoint.endpoints);
+    const gap = this.gaps.closeGap(time, checkpoint, this.records - this.#checkpointAt, state.nowNs);
+    this.#checkpointAt = this.records;
+    if (gap !== null) this.#endGap(time, `${gap.records} records ${gapDescriptions[gap.reason].text}`);
+    state.nowNs = time;
+  }
+
+  /** Adds the span of a gap, and suspends all tasks, because it is unknown which ones are still running. */
+  #endGap(time: number, text: string): void {
+    const { state } = this;
+    this.spans.push(createSpan(gapKind, state.nowNs, time, state.texts.intern(text), -1));
+    this.activities.skipGap(state.nowNs, time);
+    this.pauses.end(state.nowNs);
+    state.suspendAll();
+    this.counters.resumedNs = time;
+    this.utilization.restart(time);
+    this.#settling.reaction = 0;
+    this.#settling.forget();
+    this.#aborts.forget();
+  }
+
+  gapStart(time: number, reason: number): void {
+    this.state.nowNs = time;
+    this.gaps.openGap(time, reason);
+    this.activities.skipGap(time, time);
+  }
+
+  buffering(bytes: number): void {
+    this.bufferBytes = bytes;
+  }
+
+  end(time: number, exitCode: number, lost: number): void {
+    const { state } = this;
+    state.suspendIterations();
+    state.nowNs = time;
+    if (this.header?.omitsEnds === true && this.#isInCall()) this.#calledExit = true;
+    while (state.stack.depth > 0) state.pop();
+    if (state.root >= 0 && state.tasks.openWait[state.root] < 0) state.finish(state.root, outcomeCode.finished);
+    state.events.add(time, eventCode.exit, state.root, 0, -1, state.texts.intern(`exit code ${exitCode}`));
+    this.ended = { exitCode, lost };
+  }
+
+  /** Whether code is running. The end of top-level code has no record; only after an `await`, at level `full`, a reaction shows it. */
+  #isInCall(): boolean {
+    const { stack, tasks, root } = this.state;
+    if (stack.top === undefined) return false;
+    return stack.task !== root || (this.levels.level === 'full' && stack.top.event !== tasks.createEvent[root]);
+  }
+
+  /** Adds an event with a name to the running task. */
+  #event(time: number, kind: number, name: string, detail = 0, site = 0): number {
+    const { state } = this;
+    state.nowNs = time;
+    return state.events.add(time, kind, state.stack.task, site, -1, state.texts.intern(name), detail);
+  }
+
+  endpoint(transport: number, key: string): void {
+    // If the channel has no messages, its name would be missing from the exported texts.
+    if (transport === broadcastTransport) this.state.texts.intern(broadcastName(key));
+    this.messages.endpoint(this.state.nowNs, transport, key);
+  }
+
+  endpointSnapshot(endpoint: number, transport: number, key: string, sent: number, received: number): void {
+    this.messages.endpointSnapshot(this.state.nowNs, endpoint, transport, key, sent, received);
+  }
+
+  endpointKey(endpoint: number, key: string): void {
+    this.messages.endpointKey(endpoint, key);
+  }
+
+  endpointHandle(endpoint: number, asyncId: number): void {
+    this.messages.setOpening(endpoint, this.#resources.openingOf(asyncId));
+  }
+
+  endpointClosed(time: number, endpoint: number): void {
+    this.state.nowNs = time;
+    this.messages.endpointClosed(time, endpoint);
+  }
+
+  send(time: number, endpoint: number, bytes: number, moved: readonly number[]): void {
+    const event = this.#event(time, eventCode.send, '', this.messages.transportOf(endpoint));
+    this.sharing.send(this.messages.add('send', time, event, endpoint, 0, bytes, moved));
+  }
+
+  receive(time: number, endpoint: number, bytes: number, moved: readonly number[]): void {
+    const event = this.#event(time, eventCode.receive, '', this.messages.transportOf(endpoint));
+    this.messages.add('receive', time, event, endpoint, 0, bytes, moved);
+  }
+
+  write(time: number, endpoint: number, start: number, bytes: number): void {
+    const event = this.#event(time, eventCode.send, '', this.messages.transportOf(endpoint));
+    this.messages.add('write', time, event, endpoint, start, bytes);
+  }
+
+  read(time: number, endpoint: number, start: number, bytes: number): void {
+    const event = this.#event(time, eventCode.receive, '', this.messages.transportOf(endpoint));
+    this.messages.add('read', time, event, endpoint, start, bytes);
+  }
+
+  http(time: number, endpoint: number, mark: number, offset: number, name: string): void {
+    this.state.nowNs = time;
+    this.messages.http(endpoint, mark, offset, name);
+  }
+
+  shared(bytes: number, key: string): void {
+    this.sharing.shared(bytes, key);
+  }
+
+  sharedInMessage(buffers: readonly number[]): void {
+    this.sharing.sharedInMessage(buffers);
+  }
+
+  workerDataSent(threadId: number, buffers: readonly number[]): void {
+    this.sharing.workerDataSent.push({ threadId, buffers });
+  }
+
+  workerDataReceived(buffers: readonly number[]): void {
+    this.sharing.workerDataReceived = buffers;
+  }
+
+  notify(time: number, duration: number, buffer: number, offset: number, woken: number): void {
+    this.#memory.notify(time, duration, buffer, offset, woken, this.#takeSite());
+  }
+
+  sleep(time: number, buffer: number, offset: number): void {
+    this.#memory.sleep(time, buffer, offset, this.#takeSite());
+  }
+
+  awake(time: number, result: number): void {
+    this.#memory.awake(time, result);
+  }
+
+  waitAsync(time: number, promise: number, buffer: number, offset: number, timeout: number): void {
+    this.#memory.waitAsync(time, this.#rowOfWhole(promise), buffer, offset, timeout);
+  }
+
+  aggregate(mode: number, promise: number, made: number): void {
+    const row = this.#rowOfWhole(promise);
+    if (row > 0) this.state.aggregates.add(mode, row, made);
+  }
+
+  mark(time: number, kind: number, text: string): void {
+    this.#event(time, eventCode.mark, text, kind, this.#takeSite());
+    if (kind === noteKind) this.notes.add(text);
+    if (kind === exitKind) this.#calledExit = true;
+    if (isAlarm(kind)) this.#alarms++;
+  }
+
+  span(time: number, kind: number, startedAgo: number, duration: number, text: string): void {
+    const { state } = this;
+    state.nowNs = time;
+    const fromNs = Math.max(0, time - startedAgo);
+    // Stalls of a thread can't overlap.
+    const startNs = kind === stallKind ? Math.max(fromNs, this.#lastStallNs) : fromNs;
+    const endNs = Math.max(startNs, fromNs + duration);
+    const span = createSpan(kind, startNs, endNs, state.texts.intern(text), state.stack.task);
+    if (kind !== stallKind) {
+      this.spans.push(span);
+      return;
+    }
+    this.#lastStallNs = endNs;
+    this.utilization.addStall(startNs, endNs);
+    this.#stalls.add(span, time, this.header?.threadId !== 0);
+  }
+
+  activityStart(time: number, id: number, kind: number, name: string): void {
+    this.state.nowNs = time;
+    this.activities.start(time, id, kind, this.state.texts.intern(name));
+  }
+
+  lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
+    this.state.nowNs = time;
+    this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, this.state.texts.intern(name));
+  }
+
+  activityDetail(id: number, detail: string): void {
+    this.activities.setDetail(id, this.state.texts.intern(detail));
+  }
+
+  traceId(id: number, traceId: string): void {
+    this.activities.setTraceId(id, this.state.texts.intern(traceId));
+  }
+
+  activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
+    const { texts } = this.state;
+    this.state.nowNs = time;
+    this.activities.end(time, id, kind, texts.intern(name), { outcome, detail: texts.intern(detail), source: this.#ids.sourceOf(site) });
+  }
+
+  observation(time: number, kind: number, site: number, object: number, value: number, name: string): void {
+    const { stack, root, texts } = this.state;
+    this.state.nowNs = time;
+    const task = stack.task < 0 ? root : stack.task;
+    const known = kind < observationKinds.length ? kind : 0;
+    if (observationKinds[known] === 'ignoredPromise' && this.#observations !== undefined)
+      this.ignoredCalls.push({
+        source: this.#ids.sourceOf(site),
+        caller: task,
+        returnedNs: time,
+        promise: this.state.promises.length - 1 - value,
+        alternatives: object,
+      });
+    if (task < 0) return;
+    if (isJobWithPromise(kind)) this.#observeJob(kind, task, site, object, this.#promiseIds.rowOf(value));
+    else this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
+  }
+
+  #observeJob(kind: number, task: number, site: number, lock: number, promise: number): void {
+    const job = resolveJob(this.state, { kind, task, promise });
+    this.#observations?.add(this.state.nowNs, job.kind, job.task, this.#ids.sourceOf(site), lock, job.promise, 0);
+  }
+
+  pauseStart(time: number): void {
+    this.pauses.start(time);
+  }
+
+  pauseEnd(time: number): void {
+    this.pauses.end(time);
+  }
+
+  watchStart(time: number): void {
+    this.#startWatch(time, false);
+  }
+
+  throttleStart(time: number): void {
+    this.#startWatch(time, true);
+    this.notes.add(throttledNote);
+  }
+
+  #startWatch(time: number, isThrottled: boolean): void {
+    const { isWatching } = this.levels;
+    if (!isWatching) this.state.suspendIterations();
+    this.state.nowNs = time;
+    this.levels.startWatch(time, isThrottled, this.records);
+    this.utilization.wasWatching = true;
+    if (isWatching) return;
+    this.#coroutines.startWatch();
+    this.#resources.startWatch();
+  }
+
+  lookStart(time: number, reason: number): void {
+    this.state.nowNs = time;
+    if (this.levels.isWatching || !this.levels.hasSpans) this.#coroutines.endWatch();
+    this.levels.startLook(time, reason, this.records);
+  }
+
+  skipTasks(count: number): void {
+    this.#coroutines.skip(count);
+  }
+
+  turnEnd(time: number): void {
+    this.state.beginOnEmptyStack(time, false);
+    this.#coroutines.turnEndNs = time;
+  }
+
+  sampler(headerJson: string): void {
+    if (this.header !== null) return;
+    this.sampling ??= parseSamplerHeader(headerJson);
+    this.counters.startFile();
+  }
+
+  series(time: number, kind: number, pid: number, osThread: number, name: string): void {
+    this.state.nowNs = time;
+    // Each file of a thread repeats the definitions.
+    if (this.counters.series.length === 0) this.utilization.restart(time);
+    this.counters.define(time, kind, pid, osThread, name);
+  }
+
+  sample(time: number, series: number, value: number): void {
+    this.state.nowNs = time;
+    this.counters.sample(time, series, value);
+    if (this.counters.kindOf(series) === 'eventLoop') this.utilization.sample(value * counterScale.part, this.levels.isWatching);
+  }
+
+  seriesEnd(time: number, series: number): void {
+    this.state.nowNs = time;
+    this.counters.end(time, series);
+  }
+
+  samplerEnd(time: number, endJson: string): void {
+    this.state.nowNs = time;
+    if (this.sampling?.end === null) this.sampling = { ...this.sampling, end: parseSamplerEnd(endJson) };
+  }
+}

@@ -1,0 +1,137 @@
+// Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
+
+import { crc32 } from '../../model/stored/crc32.ts';
+import { externalTimeoutMs } from '../../model/schedule/contract.ts';
+import { isBackground, type Step, type ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
+import { realMs } from '../virtualTime.ts';
+import type { Decision, Order } from './decision.ts';
+import type { LoopParts, Phases } from './phases.ts';
+
+/** Within one thread, only the operating system can be late. */
+const localTimeoutMs = 500;
+/** How long to wait for the rest of a chunk that is shorter than the recorded one. */
+const chunkTimeoutMs = 500;
+const checkIntervalMs = 50;
+
+export class Replay implements Order {
+  readonly #parts: LoopParts;
+  readonly #recorded: ThreadSchedule;
+  readonly #afterwards: Phases;
+  readonly #timeoutMs: number;
+  #position = 0;
+  #waitingSinceMs: number | undefined;
+
+  /** @param afterwards - decides after the last step, and after the run has diverged. The launcher finds out where from the log */
+  constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Phases) {
+    this.#parts = parts;
+    this.#recorded = recorded;
+    this.#timeoutMs = isDebugged ? Number.POSITIVE_INFINITY : externalTimeoutMs;
+    this.#afterwards = afterwards;
+    parts.timers.keepPending();
+    parts.steps.onStep = (step, site) => this.#follow(step, site.isBackground);
+  }
+
+  /** The recorded time at which a synchronous wait has returned, if that is the next step. */
+  get returnMs(): number | undefined {
+    const step = this.#recorded.steps[this.#position];
+    return step?.kind === 'return' ? step.atMs : undefined;
+  }
+
+  decide(hasWaited: boolean): Decision {
+    const candidates = this.#candidates();
+    if (candidates.length === 0) return this.#afterwards.decide(hasWaited);
+    const { time, operations, timers } = this.#parts;
+    this.#waitingSinceMs ??= realMs();
+    const keepsRunning = operations.ready().length > 0 || timers.hasReferencedTimers || timers.hasReferencedImmediates;
+    // The event loop may have run empty at this point, which `beforeExit` listeners see. Only a wait shows that.
+    if (!keepsRunning && !hasWaited) return { kind: 'wait', ms: 1, keepsRunning };
+    for (const step of candidates) {
+      const decision = this.#runIfReady(step);
+      if (decision !== undefined) return decision;
+    }
+    const background = this.#runBackground(candidates.at(-1)!.atMs);
+    if (background !== undefined) return background;
+    if (this.#waitedMs() > (time.isSkipping ? localTimeoutMs : this.#timeoutMs)) {
+      this.#stop();
+      return this.#afterwards.decide(false);
+    }
+    return { kind: 'wait', ms: checkIntervalMs, keepsRunning };
+  }
+
+  /** The next step of user code, after the background steps that were recorded before it. */
+  #candidates(): readonly Step[] {
+    const { steps } = this.#recorded;
+    let end = this.#position;
+    while (end < steps.length && isBackground(this.#recorded, steps[end]!)) end++;
+    return end < steps.length ? steps.slice(this.#position, end + 1) : [];
+  }
+
+  #follow({ id }: Step, isInBackground: boolean): void {
+    const candidates = this.#candidates();
+    // If this is the last step of the replay, its immediates must still come before the next timer.
+    if (candidates.length > 0) this.#afterwards.onOtherCallback();
+    const index = candidates.findIndex((step) => step.id === id);
+    if (index >= 0) this.#position += index + 1;
+    else if (!isInBackground) this.#stop();
+    if (!isInBackground) this.#waitingSinceMs = undefined;
+  }
+
+  #stop(): void {
+    this.#position = this.#recorded.steps.length;
+  }
+
+  #waitedMs(): number {
+    return realMs() - this.#waitingSinceMs!;
+  }
+
+  #runIfReady(step: Step): Decision | undefined {
+    const { operations, steps, timers } = this.#parts;
+    if (step.kind === 'timer' || step.kind === 'immediate') {
+      const dueMs = timers.dueMsOf(step.id);
+      // A test runner's timeout must not expire earlier or later than it did.
+      if (dueMs === undefined || (dueMs > step.atMs && isBackground(this.#recorded, step))) return undefined;
+      const timeMs = Math.max(step.atMs, dueMs);
+      return this.#runAt(timeMs, step.kind === 'timer' ? () => timers.runTimers(timeMs) : timers.runImmediates);
+    }
+    const operation = operations.find(step.id.slice(0, step.id.indexOf('#')));
+    const callback = operation && operations.peek(operation);
+    if (callback === undefined || nextStepId(operation!) !== step.id) return undefined;
+    if (step.data === undefined || callback.bytes === undefined) return this.#runAt(step.atMs, () => steps.deliver(operation!));
+    const length = this.#chooseLength(operation!.held, step.data);
+    return length === undefined ? undefined : this.#runAt(step.atMs, () => steps.deliver(operation!, length));
+  }
+
+  /**
+   * The operating system cuts a stream into chunks by chance, so the recorded ones are restored. If the bytes differ, for example by a
+   * port number, the nearest boundary is used. Returns undefined if more bytes are expected.
+   */
+  #chooseLength(held: readonly Callback[], [length, checksum]: NonNullable<Step['data']>): number | undefined {
+    const chunks = leadingChunks(held);
+    const ends: number[] = [];
+    for (const { bytes } of chunks) ends.push((ends.at(-1) ?? 0) + bytes!.length);
+    const total = ends.at(-1)!;
+    if (total < length) return chunks.length < held.length || this.#waitedMs() > chunkTimeoutMs ? total : undefined;
+    if (crc32(joinBytes(chunks, length)) === checksum) return length;
+    return ends.reduce((nearest, end) => (Math.abs(end - length) < Math.abs(nearest - length) ? end : nearest));
+  }
+
+  /** Runs background work that the recording does not have at this point, because the next step may depend on it. */
+  #runBackground(untilMs: number): Decision | undefined {
+    const { operations, steps, timers } = this.#parts;
+    const operation = operations.ready().find(({ site }) => site.isBackground);
+    if (operation !== undefined) return this.#runAt(0, () => steps.deliver(operation));
+    if (timers.hasImmediates && timers.nextImmediate?.site.isBackground !== false) return this.#runAt(0, timers.runImmediates);
+    const { nextDueMs, nextTimer } = timers;
+    if (nextDueMs > untilMs || nextTimer?.site.isBackground === false) return undefined;
+    return this.#runAt(nextDueMs, () => timers.runTimers(nextDueMs));
+  }
+
+  #runAt(timeMs: number, run: () => void): Decision {
+    const { time } = this.#parts;
+    const ms = time.waitFor(timeMs);
+    if (ms > 0) return { kind: 'wait', ms, keepsRunning: true };
+    time.advanceTo(timeMs);
+    return { kind: 'run', run };
+  }
+}

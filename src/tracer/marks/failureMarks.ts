@@ -1,0 +1,92 @@
+// Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
+
+import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import { codeOf, type MarkKind, markKinds, siteKinds } from '../../model/vocabulary.ts';
+import { describeError, nameError } from './describeError.ts';
+import { endRecording, prepareForFatalException } from '../process/exit.ts';
+import type { ErrorPlace } from '../loading/errorPlaces.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { installProcessEmit, type ProcessEvents } from '../process/processEmit.ts';
+import type { Recorder } from '../recorder.ts';
+
+export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
+  /** Called before the last record of a thread that has run out of work. */
+  beforeEnd(): void;
+  /** Called for an uncaught exception or a fatal rejection, before the program's listeners. */
+  onFailure(error: unknown): void;
+  /** Returns where an error was created, and then the callers; empty if unknown. */
+  placesOf(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[];
+}
+
+const errorFrame: number = codeOf(observationKinds, 'errorFrame');
+const maxFrames = 5;
+
+/**
+ * Patches `process._fatalException`, which Node.js calls from C++ for every uncaught exception and every fatal unhandled
+ * rejection. Event listeners are no alternative: the program could count them, and some change which errors are fatal.
+ */
+export function installFailureMarks(
+  recorder: Recorder,
+  registerPatch: RegisterPatch,
+  handlers: FailureHandlers,
+  recordsMessages: boolean,
+): void {
+  const describe = recordsMessages ? describeError : nameError;
+  const sites = new ErrorSites(recorder);
+  const recordFailure = (kind: MarkKind, error: unknown): void => {
+    let stack: readonly number[] = [];
+    guarded(() => {
+      stack = handlers.placesOf(error, recordsMessages, maxFrames).map((place) => sites.siteOf(place));
+    });
+    const text = describe(error);
+    recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
+    recorder.triggers.onError(text);
+    recorder.lookCloser('error');
+    if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe(errorFrame, stack[depth]!, 0, depth);
+  };
+  patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {
+    guarded(() => recordFailure(args[1] === true ? 'unhandledRejection' : 'uncaughtException', args[0]));
+    guarded(() => handlers.onFailure(args[0]));
+    prepareForFatalException(recorder);
+    const isHandled = proceed();
+    // The `exit` listeners have been called, and no more user code will run.
+    if (isHandled === false) endRecording(recorder, process.exitCode);
+    return isHandled;
+  });
+  const events: ProcessEvents = {
+    ...handlers,
+    onExited: (code) => {
+      guarded(handlers.beforeEnd);
+      endRecording(recorder, process.exitCode ?? code);
+    },
+    onUnhandledRejection: (reason) => {
+      guarded(() => recordFailure('unhandledRejection', reason));
+      guarded(() => handlers.onUnhandledRejection(reason));
+    },
+    onExiting: () => guarded(() => recorder.endLastTurn()),
+    onSignal: (name) => guarded(() => recorder.mark(codeOf(markKinds, 'signal'), name)),
+  };
+  installProcessEmit(events, registerPatch);
+}
+
+/** Further errors have no place, so that a program with many different ones does not need more and more memory. */
+const maxSites = 10_000;
+
+/** The sites of errors, each defined at its first use. */
+export class ErrorSites {
+  readonly #recorder: Recorder;
+  readonly #sites = new Map<string, number>();
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  siteOf({ file, line, column, name }: ErrorPlace): number {
+    const key = `${file}:${line}:${column}`;
+    const known = this.#sites.get(key);
+    if (known !== undefined || this.#sites.size === maxSites) return known ?? 0;
+    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name, line, column }]);
+    this.#sites.set(key, site);
+    return site;
+  }
+}

@@ -1,0 +1,48 @@
+// Splits the output of the program (stdout, stderr) into lines, and records each line as a mark.
+
+import { textLimit } from '../../model/contract/launch.ts';
+import { codeOf, markKinds } from '../../model/vocabulary.ts';
+import type { Recorder } from '../recorder.ts';
+
+/** Maximum number of lines recorded per write, in case a program writes a whole file to stdout. */
+const maxLinesPerWrite = 50;
+const maxBytesPerWrite = 65_536;
+
+/** The output streams, named as in `process` and in {@link markKinds}. */
+export type OutputStream = 'stdout' | 'stderr';
+
+/** Keeps the start of an incomplete line until the rest is written. */
+export class OutputLines {
+  readonly #recorder: Recorder;
+  readonly #kind: number;
+  #incompleteLine = '';
+
+  constructor(recorder: Recorder, kind: OutputStream) {
+    this.#recorder = recorder;
+    this.#kind = codeOf(markKinds, kind);
+  }
+
+  add(chunk: unknown, encoding: unknown): void {
+    const text = textOf(chunk, encoding);
+    const lines = text.split('\n', maxLinesPerWrite);
+    if (!text.includes('\n')) {
+      this.#incompleteLine = (this.#incompleteLine + text).slice(0, textLimit);
+      return;
+    }
+    const rest = text.slice(text.lastIndexOf('\n') + 1);
+    lines[0] = this.#incompleteLine + lines[0];
+    this.#incompleteLine = rest.slice(0, textLimit);
+    if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
+    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, lines[index]!.slice(0, textLimit));
+  }
+}
+
+function textOf(chunk: unknown, encoding: unknown): string {
+  if (typeof chunk === 'string') {
+    const isText = typeof encoding !== 'string' || /^utf-?8$/i.test(encoding);
+    return isText ? chunk : '';
+  }
+  return ArrayBuffer.isView(chunk)
+    ? Buffer.from(chunk.buffer, chunk.byteOffset, Math.min(chunk.byteLength, maxBytesPerWrite)).toString()
+    : '';
+}

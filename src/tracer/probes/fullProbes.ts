@@ -1,0 +1,87 @@
+// The probes of the full level: record when each coroutine runs, where it waits, and for which promise.
+
+import { ranSinceReading } from '../clock.ts';
+import { createIgnoredProbes } from './ignoredPromises.ts';
+import { createSharedProbes, type Probes, rootTask } from './probes.ts';
+import type { Promises } from '../tasks/promises.ts';
+import type { Recorder } from '../recorder.ts';
+import { Aggregates } from '../synchronization/aggregates.ts';
+
+/** @param topLevelSuspended - called with each site where top-level code suspends */
+export function createFullProbes(recorder: Recorder, promises: Promises, topLevelSuspended: (site: number) => void = () => {}): Probes {
+  const clock = recorder.clock;
+  /** Whether the running coroutine is about to return an object, which may be a thenable. */
+  let returnsObject = false;
+  /** Sets the clock to the time at which the running task resumed. */
+  const setResumeTime = (): void => {
+    // If nothing was recorded since a reaction started, that reaction is this continuation. The clock's last reading is its start.
+    if (recorder.isReactionPending) recorder.markReactionAsContinuation();
+    else clock.now(ranSinceReading.microtasks);
+  };
+  const suspend = (task: number, site: number, awaited: number): void => {
+    recorder.creationSite = 0;
+    if (task === rootTask) topLevelSuspended(site);
+    clock.ran = ranSinceReading.returning;
+    recorder.suspend(task, site, awaited);
+  };
+  const aggregates = new Aggregates(recorder);
+  return Object.freeze({
+    ...createSharedProbes(recorder, topLevelSuspended),
+    x(task: number): void {
+      clock.now(ranSinceReading.instant);
+      recorder.creationSite = 0;
+      // The coroutine's promise settles immediately, unless it follows another one.
+      if (returnsObject) recorder.exit(task);
+      else recorder.exitBeforeSettle(task);
+      clock.ran = returnsObject ? ranSinceReading.returning : ranSinceReading.settling;
+      returnsObject = false;
+    },
+    c(task: number): void {
+      returnsObject = false;
+      recorder.begin().throwing(task);
+    },
+    s<T>(task: number, site: number, value: T): T {
+      clock.now(ranSinceReading.instant);
+      suspend(task, site, promises.expectAwait(value));
+      return value;
+    },
+    w<T>(task: number, site: number, value: T): T {
+      clock.now(ranSinceReading.returning);
+      suspend(task, site, promises.expectPromiseAwait(value as object));
+      return value;
+    },
+    r<T>(task: number, value: T): T {
+      setResumeTime();
+      clock.ran = ranSinceReading.program;
+      recorder.resume(task);
+      return value;
+    },
+    q<T>(task: number, value: T): T {
+      setResumeTime();
+      clock.ran = ranSinceReading.instant;
+      recorder.resumeBeforeInstantProbe(task);
+      return value;
+    },
+    t<T>(task: number, value: T): T {
+      const id = promises.idOf(value);
+      returnsObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
+      if (id !== 0) recorder.begin().returnPromise(task, id);
+      return value;
+    },
+    ...createIgnoredProbes(recorder, promises),
+    k<T>(site: number, value: T): T {
+      recorder.creationSite = site;
+      return value;
+    },
+    p<T>(site: number, mode: number, members: T): T {
+      recorder.creationSite = site;
+      aggregates.begin(members, mode);
+      return members;
+    },
+    a<T>(promise: T): T {
+      recorder.creationSite = 0;
+      aggregates.end(promises.idOf(promise));
+      return promise;
+    },
+  });
+}

@@ -1,0 +1,44 @@
+// Writes a thread's last records before it ends, on every path to the exit that runs JavaScript.
+
+import { codeOf, markKinds } from '../../model/vocabulary.ts';
+import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { hasFinished, isExiting } from './processEmit.ts';
+import type { Recorder } from '../recorder.ts';
+
+/** Exit code of Node.js if an `exit` listener throws. */
+const exitListenerThrewCode = 7;
+
+export function installExit(recorder: Recorder, registerPatch: RegisterPatch): void {
+  patchMethod(process, 'reallyExit', registerPatch, (_self, args, proceed) => {
+    recordExitCall(recorder, args[0]);
+    return proceed();
+  });
+  patchMethod(process, 'abort', registerPatch, (_self, _args, proceed) => {
+    guarded(() => recorder.begin().mark(recorder.now(), codeOf(markKinds, 'process.abort'), ''));
+    recorder.flush();
+    return proceed();
+  });
+  patchMethod(process, 'kill', registerPatch, (_self, args, proceed) => {
+    // A signal that the process sends to itself may end it.
+    if (Number(args[0]) === process.pid || Number(args[0]) <= 0) recorder.flush();
+    return proceed();
+  });
+}
+
+/** Called at the end of `process.exit`. The mark shows that the program ended the thread, which may have had more to do. */
+function recordExitCall(recorder: Recorder, exitCode: unknown): void {
+  if (!hasFinished()) guarded(() => recorder.begin().mark(recorder.now(), codeOf(markKinds, 'process.exit'), ''));
+  endRecording(recorder, exitCode);
+}
+
+/** Writes the thread's last record. `exitCode`: as passed to `process.exit`, or undefined. */
+export function endRecording(recorder: Recorder, exitCode: unknown): void {
+  const code = Number(exitCode ?? process.exitCode ?? 0);
+  recorder.end(Number.isInteger(code) ? code : 1);
+}
+
+/** Called before Node.js handles an uncaught exception, which may end the thread. */
+export function prepareForFatalException(recorder: Recorder): void {
+  if (isExiting()) recorder.end(exitListenerThrewCode);
+  else recorder.flush();
+}

@@ -1,0 +1,261 @@
+// Records the async resources of Node.js. The only file that uses node:async_hooks.
+
+import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
+import { ranSinceReading } from '../clock.ts';
+import { util } from '../patching/nodeUtil.ts';
+import { OwnResources } from './ownResources.ts';
+import { getSymbolProperty, guarded } from '../patching/patchMethod.ts';
+import { PendingTicks } from './pendingTicks.ts';
+import { withoutPromiseTracking } from './promiseHooks.ts';
+import type { Recorder } from '../recorder.ts';
+import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
+import { failedCalls } from '../patching/stackOverflow.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
+import { createTickWaiter, keepTickShape } from './tickShape.ts';
+
+const { types } = util;
+
+export type BeforeCallback = (timeNs: number) => void;
+
+export type EarlierResource = (asyncId: number, resource: object) => void;
+
+export interface AsyncResources {
+  /** While this is false, no listener is called, and {@link lastAsyncId} does not change. */
+  readonly isEnabled: boolean;
+  /** Increases when the hook is disabled, and when it is enabled again. */
+  readonly interruptions: number;
+  /** Async id of the newest resource that the tracer did not create itself. */
+  readonly lastAsyncId: number;
+  /** The resource whose callback is running. */
+  current(): object;
+  /** Calls `listener` for every new resource of these types. */
+  onInit(types: readonly string[], listener: ResourceInit): void;
+  /** Calls `listener` at the first callback of each resource of Node.js that may have been in use while the hook was disabled. */
+  onEarlier(listener: EarlierResource): void;
+  /** Calls `before` at the start of every callback of this resource, with the time of the `asyncBefore` record, until {@link unwatch}. */
+  watch(asyncId: number, before: BeforeCallback): void;
+  unwatch(asyncId: number): void;
+}
+
+/** Minimum interval between two checks of the recording policy. A busy server starts a callback every few microseconds. */
+const checkIntervalNs = 100_000;
+
+export class RecordedResources implements AsyncResources {
+  readonly #recorder: Recorder;
+  readonly #stallDetector: StallDetector;
+  readonly #types: ResourceTypeTable;
+  /** Pending ticks whose creation was recorded. */
+  readonly #ticks = new PendingTicks();
+  readonly own: OwnResources = new OwnResources();
+  lastAsyncId = 0;
+  isEnabled = false;
+  readonly #hook = this.#createHook();
+  interruptions = 0;
+  /** Resources with a lower async id were created before the hook was last enabled. 0 if it has missed none. */
+  #firstSeenId = 0;
+  /** The earlier resources that {@link #onEarlier} was called with since then. */
+  readonly #earlierIds = new Set<number>();
+  #onEarlier: EarlierResource = () => {};
+  readonly #watched = new Map<number, BeforeCallback>();
+  #depth = 0;
+  /** When the recording policy was last checked. */
+  #checkedAt = Number.NEGATIVE_INFINITY;
+  readonly #includesPromises = getSymbolProperty(this.#hook, 'kNoPromiseHook') !== true;
+
+  constructor(recorder: Recorder, stallDetector: StallDetector) {
+    this.#recorder = recorder;
+    this.#stallDetector = stallDetector;
+    this.#types = new ResourceTypeTable(recorder);
+  }
+
+  /**
+   * Starts to record resources and their callbacks. O(1).
+   * @param hasProgramHooks - whether the program may have hooks, such as that of `AsyncLocalStorage`, which must keep tracking promises
+   */
+  enable(hasProgramHooks: boolean): void {
+    if (this.isEnabled) return;
+    this.isEnabled = true;
+    if (this.interruptions > 0) {
+      this.interruptions++;
+      this.#firstSeenId = Number.POSITIVE_INFINITY;
+    }
+    enableHook(this.#hook, this.#includesPromises && !hasProgramHooks);
+  }
+
+  /** Undoes {@link enable}, and ends the record of the running callback. If the program starts without the hook, call this first. */
+  disable(): void {
+    if (this.#depth > 0) this.#after(executionAsyncId());
+    apply(disable, this.#hook, []);
+    this.isEnabled = false;
+    this.interruptions++;
+    this.#depth = 0;
+    this.#ticks.clear();
+    this.#earlierIds.clear();
+  }
+
+  #createHook(): AsyncHook {
+    const callbacks = {
+      trackPromises: false,
+      // An exception in a hook, such as a stack overflow, would end the program.
+      init: (asyncId: number, type: string, trigger: number, resource: object) => {
+        try {
+          this.#init(asyncId, type, trigger, resource);
+        } catch {
+          failedCalls.count++;
+        }
+      },
+      before: (asyncId: number) => {
+        try {
+          this.#before(asyncId);
+        } catch {
+          failedCalls.count++;
+        }
+      },
+      after: (asyncId: number) => {
+        try {
+          this.#after(asyncId);
+        } catch {
+          failedCalls.count++;
+        }
+      },
+    };
+    return createHook(callbacks);
+  }
+
+  current(): object {
+    return executionAsyncResource();
+  }
+
+  /** If the program starts without the hook, another one waits for its first tick: see tickShape.ts. */
+  awaitFirstTick(hasProgramHooks: boolean): void {
+    const callbacks = { trackPromises: false, init: createTickWaiter(() => apply(disable, hook, [])) };
+    const hook: AsyncHook = createHook(callbacks);
+    enableHook(hook, this.#includesPromises && !hasProgramHooks);
+  }
+
+  /** Must be called before {@link enable}. */
+  onInit(types: readonly string[], listener: ResourceInit): void {
+    for (const type of types) this.#types.listen(type, listener);
+  }
+
+  onEarlier(listener: EarlierResource): void {
+    this.#onEarlier = listener;
+  }
+
+  watch(asyncId: number, before: BeforeCallback): void {
+    this.#watched.set(asyncId, before);
+  }
+
+  unwatch(asyncId: number): void {
+    this.#watched.delete(asyncId);
+  }
+
+  #init(asyncId: number, type: string, trigger: number, resource: object): void {
+    if (asyncId < this.#firstSeenId) this.#firstSeenId = asyncId;
+    if (type === 'PROMISE') {
+      this.lastAsyncId = asyncId;
+      return;
+    }
+    const recorder = this.#recorder;
+    if (this.own.claim(asyncId, type, resource, recorder.isSuppressed)) return;
+    this.lastAsyncId = asyncId;
+    const { nameId, listeners } = this.#types.get(type);
+    const { clock, creationSite } = recorder;
+    clock.read();
+    recorder.beginCreation().at(clock).asyncInitNow(asyncId, nameId, trigger);
+    if (type === 'TickObject') {
+      this.#ticks.add(asyncId);
+      keepTickShape(resource);
+    }
+    // No `for…of`, because the program may have replaced the array iterator.
+    for (let i = 0; i < listeners.length; i++) listeners[i]!(asyncId, type, resource, trigger, creationSite);
+  }
+
+  #isHidden(asyncId: number): boolean {
+    return this.own.has(asyncId) || (this.#includesPromises && types.isPromise(executionAsyncResource()));
+  }
+
+  #before(asyncId: number): void {
+    if (this.#isHidden(asyncId)) return;
+    const recorder = this.#recorder;
+    const clock = recorder.clock;
+    const lastActive = clock.time;
+    const isKnownTick = this.#ticks.take(asyncId);
+    // A known tick was queued before the last callback ended, so the event loop has not waited in between.
+    if (isKnownTick) clock.now(ranSinceReading.microtasks);
+    else clock.read();
+    clock.ran = ranSinceReading.program;
+    if (this.#depth++ === 0) this.#startTurn(lastActive, isKnownTick);
+    recorder.begin().at(clock).asyncBeforeNow(asyncId);
+    if (isKnownTick) return;
+    const { time } = clock;
+    if (asyncId < this.#firstSeenId && !this.#earlierIds.has(asyncId)) this.#meetEarlier(asyncId);
+    if (this.#watched.size !== 0) this.#watched.get(asyncId)?.(time);
+  }
+
+  #startTurn(lastActive: number, isKnownTick: boolean): void {
+    const recorder = this.#recorder;
+    const { time } = recorder.clock;
+    this.#stallDetector.startTurn(lastActive, time);
+    recorder.requestFlush();
+    if (time - this.#checkedAt < checkIntervalNs) return;
+    this.#checkedAt = time;
+    recorder.startTurn(time);
+    // Read again, because these calls sometimes take 0.1 ms.
+    if (!isKnownTick) recorder.clock.read();
+  }
+
+  #meetEarlier(asyncId: number): void {
+    this.#earlierIds.add(asyncId);
+    const resource = executionAsyncResource();
+    // Reading a property of the program's own resource could run its code.
+    if (!(resource instanceof AsyncResource)) this.#onEarlier(asyncId, resource);
+  }
+
+  #after(asyncId: number): void {
+    if (this.#isHidden(asyncId)) return;
+    const clock = this.#recorder.clock;
+    clock.read();
+    this.#recorder.begin().at(clock).asyncAfterNow(asyncId);
+    if (this.#depth > 0 && --this.#depth === 0) clock.ran = ranSinceReading.microtasks;
+  }
+}
+
+/**
+ * A hook that calls `listener` before each callback that Node.js starts on an empty stack.
+ * @returns the function that enables or disables it. `hasProgramHooks`: see {@link RecordedResources.enable}
+ */
+export function createCallbackHook(listener: () => void): (isEnabled: boolean, hasProgramHooks: boolean) => void {
+  let depth = 0;
+  const callbacks = {
+    trackPromises: false,
+    before: () => void (depth++ === 0 && guarded(listener)),
+    after: () => void (depth > 0 && depth--),
+  };
+  const hook = createHook(callbacks);
+  return (isEnabled, hasProgramHooks) => {
+    depth = 0;
+    if (isEnabled) enableHook(hook, !hasProgramHooks);
+    else apply(disable, hook, []);
+  };
+}
+
+// Captured at startup, because the tracer patches them later to find the program's own hooks.
+const { enable, disable } = createHook({});
+
+function enableHook(hook: AsyncHook, ignoresPromises: boolean): void {
+  if (ignoresPromises) withoutPromiseTracking(() => apply(enable, hook, []));
+  else apply(enable, hook, []);
+}
+
+// Captured at startup, because the program may replace them.
+const { getStore } = AsyncLocalStorage.prototype;
+const { apply, getPrototypeOf } = Reflect;
+
+export const currentAsyncId: () => number = executionAsyncId;
+
+/** The current store of an `AsyncLocalStorage`; null for any other value. */
+export function storeOf(storage: unknown): unknown {
+  const isPlain = typeof storage === 'object' && storage !== null && !types.isProxy(storage);
+  return isPlain && getPrototypeOf(storage) === AsyncLocalStorage.prototype ? apply(getStore, storage, []) : null;
+}

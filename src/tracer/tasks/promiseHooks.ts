@@ -1,0 +1,40 @@
+// Installs the tracer's promise hooks, and keeps Node.js from installing its own for the tracer's async hook.
+
+import { promiseHooks } from 'node:v8';
+import type { Recorder } from '../recorder.ts';
+
+// Captured at startup, because the program may replace them.
+// Not `createHook`: the function that it returns uses the array iterator, which the program may have replaced.
+const { onInit, onBefore, onAfter, onSettled } = promiseHooks;
+
+export interface PromiseHooks {
+  init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void;
+  settled(promise: Promise<unknown>): void;
+  before?(promise: Promise<unknown>): void;
+  after?(promise: Promise<unknown>): void;
+}
+
+export function installPromiseHooks({ init, settled, before, after }: PromiseHooks, recorder: Recorder): void {
+  const stops = [onInit(init), before && onBefore(before), after && onAfter(after), onSettled(settled)];
+  recorder.removePromiseHooks = () => {
+    recorder.removePromiseHooks = () => {};
+    for (let index = 0; index < stops.length; index++) stops[index]?.();
+  };
+}
+
+/**
+ * Enables a hook without promise tracking in Node.js versions that don't support `trackPromises: false`. These track every
+ * promise as soon as a hook is enabled: each promise gets an async id, which the program can see after an `await`. They do so
+ * through the public `promiseHooks.createHook`, which is disabled during the call. Hooks that the program enables later still
+ * track promises.
+ */
+export function withoutPromiseTracking(enable: () => void): void {
+  const { promiseHooks } = process.getBuiltinModule('node:v8');
+  const { createHook: original } = promiseHooks;
+  promiseHooks.createHook = () => () => {};
+  try {
+    enable();
+  } finally {
+    promiseHooks.createHook = original;
+  }
+}

@@ -1,0 +1,200 @@
+// Records promises: their creation, their settling, and the reactions that are slices of their own.
+
+import { ranSinceReading } from '../clock.ts';
+import { util } from '../patching/nodeUtil.ts';
+import type { PromiseHooks } from './promiseHooks.ts';
+import { PromiseStamp } from './promiseStamp.ts';
+import type { Recorder } from '../recorder.ts';
+import { failedCalls } from '../patching/stackOverflow.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
+
+const { types } = util;
+
+/**
+ * Which promise V8 creates next, after an instrumented `await`. It first creates a wrapper if the value is not a promise, and
+ * then always an internal promise that runs the continuation. Internal promises get no id and no records, because the
+ * records of the coroutine already describe the continuation.
+ */
+const expected = { anything: 0, continuation: 1, continuationOfPromise: 2, hiddenWrapper: 3, wrapper: 4 } as const;
+type Expected = (typeof expected)[keyof typeof expected];
+
+export class Promises {
+  readonly #recorder: Recorder;
+  readonly #stallDetector: StallDetector;
+  #expected: Expected = expected.anything;
+  /** Id of the awaited promise. Cheaper to store than the promise: a reference from an old object to a young one costs GC bookkeeping. */
+  #awaitedId = 0;
+  /** The awaited promise, if it has no id. */
+  #awaited: unknown;
+  /** Whether the next promise to settle is a wrapper without id. */
+  #skipsNextSettle = false;
+
+  constructor(recorder: Recorder, stallDetector: StallDetector) {
+    this.#recorder = recorder;
+    this.#stallDetector = stallDetector;
+  }
+
+  get hooks(): PromiseHooks {
+    return {
+      // An exception that leaves a hook ends the program. `before` and `after` are called on an empty stack.
+      init: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
+        try {
+          this.#init(promise, parent);
+        } catch {
+          failedCalls.count++;
+        }
+      },
+      before: (promise: Promise<unknown>) => this.#before(promise),
+      after: (promise: Promise<unknown>) => this.#after(promise),
+      settled: (promise: Promise<unknown>) => {
+        try {
+          this.#settled(promise);
+        } catch {
+          // When a module throws, V8 rejects its promise while the exception is still pending. The next call into C++, such as
+          // reading the clock, then rethrows it. Catching it clears it.
+          try {
+            this.#settled(promise);
+          } catch {
+            failedCalls.count++;
+          }
+        }
+      },
+    };
+  }
+
+  /**
+   * Called before an instrumented `await` of `value`. Reads no property of it, because a getter for `then` must run only once.
+   * @returns the promise's id; 0 for a primitive; -1 for an object that may be a thenable: its wrapper is the next promise
+   */
+  expectAwait(value: unknown): number {
+    if (typeof value === 'object' ? value === null : typeof value !== 'function') {
+      this.#expected = expected.hiddenWrapper;
+      return 0;
+    }
+    if (!types.isPromise(value)) {
+      this.#expected = expected.wrapper;
+      return -1;
+    }
+    return this.expectPromiseAwait(value);
+  }
+
+  /** As {@link expectAwait}, for a native promise. */
+  expectPromiseAwait(promise: object): number {
+    const id = PromiseStamp.of(promise);
+    this.#expected = expected.continuationOfPromise;
+    this.#awaitedId = id;
+    if (id === 0) this.#awaited = promise;
+    return id;
+  }
+
+  /** To be called when the hooks are removed: they won't report the end of the running reaction. */
+  forget(): void {
+    const recorder = this.#recorder;
+    recorder.begin();
+    recorder.reaction = this.#awaited = undefined;
+    recorder.isContinuation = this.#skipsNextSettle = false;
+    recorder.openReaction = recorder.creationSite = 0;
+    this.#expected = expected.anything;
+  }
+
+  /** @returns the id of a promise; 0 if it has none, or `value` is not a promise */
+  idOf(value: unknown): number {
+    return types.isPromise(value) ? PromiseStamp.of(value) : 0;
+  }
+
+  #init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
+    if (this.#expected !== expected.anything && this.#isInternal(parent)) return;
+    const recorder = this.#recorder;
+    if (recorder.isSuppressed) return;
+    const isDerived = parent !== undefined && this.#expected !== expected.continuation;
+    new PromiseStamp(
+      promise,
+      isDerived || recorder.creationSite !== 0 ? this.#recordCreation(isDerived ? parent : undefined) : recorder.promise(),
+    );
+  }
+
+  /** Records a new promise with its parent and creation site. @returns its id */
+  #recordCreation(parent: Promise<unknown> | undefined): number {
+    const writer = this.#recorder.beginCreation();
+    writer.promise(parent === undefined ? 0 : PromiseStamp.of(parent));
+    return writer.promises;
+  }
+
+  #isInternal(parent: Promise<unknown> | undefined): boolean {
+    const previous = this.#expected;
+    this.#expected = expected.anything;
+    if (previous === expected.continuation) return true;
+    if (previous === expected.continuationOfPromise) {
+      const isContinuation = parent !== undefined && this.#isAwaited(parent);
+      // An awaited instance of a subclass of Promise gets a wrapper too.
+      if (!isContinuation) this.#expected = expected.continuation;
+      return isContinuation;
+    }
+    this.#expected = expected.continuation;
+    if (previous === expected.wrapper) return false;
+    this.#skipsNextSettle = true;
+    return true;
+  }
+
+  #isAwaited(promise: Promise<unknown>): boolean {
+    if (this.#awaitedId !== 0) return PromiseStamp.of(promise) === this.#awaitedId;
+    const awaited = this.#awaited;
+    this.#awaited = undefined;
+    return promise === awaited;
+  }
+
+  #settled(promise: Promise<unknown>): void {
+    const recorder = this.#recorder;
+    // Checked first: looking up the id of a promise that has none is slow, and slows down later lookups.
+    if (this.#skipsNextSettle) {
+      this.#skipsNextSettle = false;
+      return;
+    }
+    if (recorder.isContinuation && promise === recorder.reaction) return;
+    const id = PromiseStamp.of(promise);
+    if (id === 0) return;
+    const clock = recorder.clock;
+    const ran = clock.ran;
+    const lastActive = clock.time;
+    clock.now(ranSinceReading.settling);
+    // After the end of a coroutine, control returns to its caller.
+    clock.ran = ran === ranSinceReading.settling ? ranSinceReading.returning : ranSinceReading.program;
+    if (ran === ranSinceReading.microtasks) {
+      // Node.js settles the promise outside of any callback.
+      this.#stallDetector.startTurn(lastActive, clock.time);
+      recorder.requestFlush();
+    }
+    recorder.settle(id);
+    // A reaction settles its promise after its callback has returned.
+    if (recorder.openReaction === id) clock.ran = ranSinceReading.settling;
+  }
+
+  #before(promise: Promise<unknown>): void {
+    const recorder = this.#recorder;
+    const clock = recorder.clock;
+    clock.now(ranSinceReading.microtasks);
+    recorder.startReaction(promise);
+    clock.ran = ranSinceReading.program;
+  }
+
+  #after(promise: Promise<unknown>): void {
+    const recorder = this.#recorder;
+    const clock = recorder.clock;
+    if (recorder.isContinuation) recorder.isContinuation = false;
+    else if (recorder.isReactionPending || recorder.openReaction !== 0) this.#endReaction(PromiseStamp.of(promise));
+    // Released, because the program may wait for the promise to be garbage collected.
+    recorder.reaction = undefined;
+    // Only V8 runs until the next reaction starts.
+    clock.ran = ranSinceReading.microtasks;
+  }
+
+  #endReaction(id: number): void {
+    const recorder = this.#recorder;
+    const clock = recorder.clock;
+    const time = clock.now(ranSinceReading.settling);
+    const writer = recorder.begin();
+    if (id === 0 || recorder.openReaction !== id) return;
+    writer.reactionEnd(time, id);
+    recorder.openReaction = 0;
+  }
+}

@@ -1,0 +1,47 @@
+// Records the cancellation of timers.
+
+import { getSymbolProperty, guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import type { Recorder } from '../recorder.ts';
+
+interface TimerInternals {
+  readonly _destroyed?: boolean;
+}
+
+/**
+ * Patches the functions that cancel timers. A `destroy` hook would also see the internal timers of Node.js, but it adds a cost to
+ * each tick and each timer that fires, is called a turn late, and can't distinguish a cancelled timer from one that has fired.
+ * @param timeout - any timeout; the methods of its prototype that cancel timers are patched too
+ */
+export function installTimerCancels(recorder: Recorder, timeout: object, registerPatch: RegisterPatch): void {
+  const record = (timer: unknown): void => {
+    // At level `watch`, timers have no records, and any record would write the journal.
+    if (recorder.journal !== undefined) return;
+    guarded(() => {
+      const id = asyncIdOf(timer);
+      if (id > 0) recorder.begin().asyncCancel(recorder.now(), id);
+    });
+  };
+  const timers = process.getBuiltinModule('node:timers');
+  for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate'] as const) {
+    const isShared = timers[name] === globalThis[name];
+    const replacement = patchMethod(timers, name, registerPatch, (_self, args, proceed) => {
+      record(args[0]);
+      return proceed();
+    });
+    if (isShared) Object.defineProperty(globalThis, name, { value: replacement });
+  }
+  for (const name of ['close', Symbol.dispose]) {
+    patchMethod(Object.getPrototypeOf(timeout) as object, name, registerPatch, (self, _args, proceed) => {
+      record(self);
+      return proceed();
+    });
+  }
+}
+
+/** @returns the async id of a timer that can still fire, otherwise 0. The primitive value of a timer is its async id. */
+function asyncIdOf(timer: unknown): number {
+  if (typeof timer === 'number' || typeof timer === 'string') return Number(timer) || 0;
+  if (typeof timer !== 'object' || timer === null || (timer as TimerInternals)._destroyed === true) return 0;
+  const id = getSymbolProperty(timer, 'asyncId');
+  return typeof id === 'number' ? id : 0;
+}
