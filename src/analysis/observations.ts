@@ -1,13 +1,21 @@
 // Selects observations by kind.
 
-import type { ObservationIndex } from '../model/trace/indexes.ts';
-import { type ObservationKind, observationKinds } from '../model/kinds/observationKinds.ts';
+import type { Observation, ObservationKind } from '../model/facts/observations.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 
 /** Those of one thread are in order of time. O(observations). */
-export function observationsOf({ observations }: Trace, ...kinds: readonly ObservationKind[]): readonly ObservationIndex[] {
-  const isWanted = observationKinds.map((kind) => kinds.includes(kind));
-  const rows: ObservationIndex[] = [];
-  for (let row = 0; row < observations.count; row++) if (isWanted[observations.kind[row]]) rows.push(row);
-  return rows;
+export function observationsOf<Kind extends ObservationKind>(
+  { observations }: Trace,
+  ...kinds: readonly Kind[]
+): readonly Observation<Kind>[] {
+  const wanted: ReadonlySet<string> = new Set(kinds);
+  return observations.filter(({ kind }) => wanted.has(kind)) as Observation<Kind>[];
+}
+
+export function byThread<Each extends Pick<Observation, 'task'>>(
+  { tasks }: Trace,
+  observations: readonly Each[],
+): ReadonlyMap<ThreadIndex, readonly Each[]> {
+  return Map.groupBy(observations, ({ task }) => tasks.thread[task]);
 }

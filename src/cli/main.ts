@@ -3,11 +3,13 @@
 
 import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
+import { parseOptions } from './arguments/options.ts';
+import { suggest } from './arguments/suggest.ts';
+import { UsageError } from './arguments/usageError.ts';
 import { failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { installationIn } from './installation.ts';
-import { parseOptions } from './arguments/options.ts';
-import { printable } from './terminal/printable.ts';
+import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
 import type { Subcommand } from './subcommand.ts';
 import { attachSubcommand } from './subcommands/attach.ts';
 import { checkSubcommand } from './subcommands/check.ts';
@@ -24,9 +26,7 @@ import { replaySubcommand } from './subcommands/replay.ts';
 import { runSubcommand } from './subcommands/run.ts';
 import { saveSubcommand } from './subcommands/save.ts';
 import { mcpSubcommand, toolSubcommand } from './subcommands/tool.ts';
-import { suggest } from './arguments/suggest.ts';
-import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
-import { UsageError } from './arguments/usageError.ts';
+import { printable } from './terminal/printable.ts';
 
 const subcommands: ReadonlyMap<string, Subcommand> = new Map([
   ['run', runSubcommand],

@@ -1,7 +1,7 @@
 // What each subcommand of the command line defines.
 
-import type { Installation } from './installation.ts';
 import type { OptionKinds, ParsedOptions } from './arguments/options.ts';
+import type { Installation } from './installation.ts';
 
 export interface Subcommand {
   readonly help: string;

@@ -1,19 +1,19 @@
 // Describes steps in words, with their source lines.
 
-import type { StoryEvent } from '../model/schedule/report.ts';
+import type { DecidingEvent } from '../model/schedule/report.ts';
 import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
-import { type SourceLocation, shortLocation } from '../model/trace/sourceLocation.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
+import { type SourceLocation, shortLocation } from '../model/trace/sourceLocation.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
-export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): StoryEvent {
+export function describeStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
   return { ...eventOf(thread, step.id, stepTraits[step.kind].clause(subject)), lineage: step.lineage };
 }
 
-export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): StoryEvent {
+export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): DecidingEvent {
   const site = siteOf(thread, step);
   return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
 }

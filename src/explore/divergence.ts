@@ -1,6 +1,6 @@
 // Finds the first step at which a replay differs from its recording.
 
-import type { StoryEvent } from '../model/schedule/report.ts';
+import type { DecidingEvent } from '../model/schedule/report.ts';
 import { maxSteps, type Schedule, userSteps } from '../model/schedule/schedule.ts';
 import { describeAlike, describeStep } from './describeStep.ts';
 
@@ -8,11 +8,11 @@ export interface Divergence {
   /** Counts the steps of its thread from 1. */
   readonly step: number;
   readonly steps: number;
-  readonly expected: StoryEvent;
+  readonly expected: DecidingEvent;
   /** Null if the thread has ended before, or never started. */
-  readonly found: StoryEvent | null;
+  readonly found: DecidingEvent | null;
   /** An earlier step at which other bytes arrived than were recorded, which may be the reason. */
-  readonly otherData: StoryEvent | null;
+  readonly otherData: DecidingEvent | null;
 }
 
 /** Returns null if all recorded steps ran in their order. A thread in which another step ran comes before one that only ended early. */

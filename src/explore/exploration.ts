@@ -2,11 +2,11 @@
 
 import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
-import type { ExplorationProgress, FailureStory } from '../model/schedule/report.ts';
+import type { ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
+import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
 import { delaysOf, planOf, Shrinker } from './shrink.ts';
-import { dependsOnRandom, explainFailure, unknownOrder } from './story.ts';
 import { planFor } from './strategies.ts';
 
 export interface SearchOptions {
@@ -25,7 +25,7 @@ export interface ExplainedFailure {
   readonly seed: number;
   readonly failing: Run;
   readonly passing: Run;
-  readonly story: FailureStory;
+  readonly story: FailureExplanation;
 }
 
 /** A command that fails in the baseline run and in this many others is not flaky. */

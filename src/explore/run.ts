@@ -1,8 +1,8 @@
 // One run of a command under the scheduler, and how it failed.
 
-import { cleanText } from '../model/texts/cleanText.ts';
 import type { Plan } from '../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
+import { cleanText } from '../model/texts/cleanText.ts';
 
 interface Failure {
   /** One line for the user. */

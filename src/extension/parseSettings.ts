@@ -1,8 +1,8 @@
 // Validates the values of the extension's settings. Missing or invalid values get their defaults.
 
-import { parseLevel } from '../model/deprecatedNames.ts';
 import { tracesFolderName } from '../model/contract/launch.ts';
 import { defaultLevel, type LevelOption } from '../model/contract/levels.ts';
+import { parseLevel } from '../model/deprecatedNames.ts';
 import { defaultRuns } from '../model/schedule/report.ts';
 import type { LimitTexts } from './runs/limitArguments.ts';
 

@@ -1,9 +1,10 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
-import { formatVersion } from '../model/stored/container.ts';
+import { threadHas } from '../analysis/coverage.ts';
 import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
+import { observationTypes } from '../model/facts/observations.ts';
+import { deprecatedRowsOf } from '../model/olderLayouts/deprecatedRows.ts';
 import type { EventIndex } from '../model/trace/indexes.ts';
-import { observationKinds } from '../model/kinds/observationKinds.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import {
   activityOutcomes,
@@ -21,6 +22,9 @@ import {
 } from '../model/vocabulary.ts';
 import { eventsByTime } from './eventsByTime.ts';
 import { NdjsonText } from './ndjsonText.ts';
+
+/** Of the export, which only gains lines and fields. */
+const ndjsonVersion = 1;
 
 /**
  * Yields the export line by line, including line breaks: the trace, lanes (parents first), tasks, slices, waits, events in order
@@ -56,7 +60,7 @@ function traceLine(header: TraceHeader): string {
     standstills: header.standstills,
     gaps,
   };
-  const fields = { type: 'trace', version: formatVersion, startedAt, ...times, ...losses, dropped, ...run };
+  const fields = { type: 'trace', version: ndjsonVersion, startedAt, ...times, ...losses, dropped, ...run };
   return `${JSON.stringify(withDeprecatedFields(fields, deprecatedNames.traceLineFields))}\n`;
 }
 
@@ -69,11 +73,11 @@ function* laneLines(trace: Trace): Generator<string, void> {
 }
 
 function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
-  const { tasks, threads } = trace;
+  const { tasks } = trace;
   for (let task = 0; task < tasks.count; task++) {
     const outcome = outcomes[tasks.outcome[task]];
     // "Pending" is certain only if the thread's records are complete.
-    const known = outcome !== 'pending' || threads[tasks.thread[task]].complete;
+    const known = outcome !== 'pending' || threadHas(trace, tasks.thread[task], 'whole life');
     yield `{"type":"task","id":"t${task}","lane":"l${tasks.lane[task]}","thread":${text.threadLane(tasks.thread[task])}` +
       `,"parent":${text.task(tasks.parent[task])},"kind":"${taskKinds[tasks.kind[task]]}","name":${text.string(tasks.name[task])}` +
       `,"source":${text.source(tasks.source[task])},"createdNs":${text.time(tasks.createdNs.at(task))}` +
@@ -141,7 +145,7 @@ function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> 
     const bytes = messages.bytes[message];
     yield `{"type":"message","id":"m${message}","transport":"${transports[messages.transport[message]]}"` +
       `,"send":${text.event(messages.send[message])},"receive":${text.event(messages.receive[message])}` +
-      `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message])}` +
+      `,"bytes":${bytes < 0 ? 'null' : bytes},"name":${text.string(messages.name[message])}${statusField(messages.status[message])}` +
       `,"reason":"${unmatchedReasons[messages.reason[message]]}","peer":${text.string(messages.peer[message])}}\n`;
   }
 }
@@ -164,16 +168,27 @@ function activityFields({ spans }: Trace, span: number, text: NdjsonText): strin
   if (spans.lane[span] < 0) return '';
   return (
     `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
-    `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}` +
+    `,"detail":${text.string(spans.detail[span])},"source":${text.source(spans.source[span])}${statusField(spans.status[span])}` +
     (spans.traceId[span] === 0 ? '' : `,"traceId":${text.string(spans.traceId[span])}`)
   );
 }
 
+function statusField(status: number): string {
+  return status === 0 ? '' : `,"status":${status}`;
+}
+
 function* observationLines({ observations }: Trace, text: NdjsonText): Generator<string, void> {
-  const { count, kind, timeNs, task, source, object, value, name } = observations;
-  for (let row = 0; row < count; row++) {
-    yield `{"type":"observation","kind":"${observationKinds[kind[row]]}","timeNs":${text.time(timeNs.at(row))},"task":"t${task[row]}"` +
-      `,"source":${text.source(source[row])},"object":${object[row]},"value":${value[row]},"name":${text.string(name[row])}}\n`;
+  for (const observation of observations) {
+    const { names, types } = observationTypes[observation.kind].fields;
+    const fields = names.map((name, at) => {
+      const value = Reflect.get(observation, name);
+      return `,"${name}":${types[at] === 'site' ? text.source(value) : types[at] === 'time' ? text.time(value || Number.NaN) : JSON.stringify(value)}`;
+    });
+    for (const { kind, source, object, value, name } of deprecatedRowsOf(observation)) {
+      yield `{"type":"observation","kind":"${kind}","timeNs":${text.time(observation.timeNs)},"task":"t${observation.task}"` +
+        `,"source":${text.source(source)},"object":${object},"value":${value},"name":${JSON.stringify(name)}` +
+        `${kind === observation.kind ? fields.join('') : ''}}\n`;
+    }
   }
 }
 

@@ -1,8 +1,8 @@
 // The names of spans as users see them.
 
-import type { SpanIndex } from '../model/trace/indexes.ts';
-import { spanTraits } from '../model/kinds/spanKinds.ts';
 import type { lookReasons, throttledName } from '../model/contract/levels.ts';
+import { spanTraits } from '../model/kinds/spanKinds.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { spanKinds } from '../model/vocabulary.ts';
 import { t, translatable } from '../text/translate.ts';

@@ -88,43 +88,6 @@ export const gapReasons = [
 ] as const;
 export type GapReason = (typeof gapReasons)[number];
 
-export const siteKinds = [
-  'async function',
-  'async generator',
-  'await',
-  'for await',
-  'yield',
-  'call',
-  'error',
-  'ignored line',
-  'ignored file',
-  // Calls that lack an `await` if they return a promise, by what happens to their result.
-  'dropped',
-  'dropped in try',
-  'used as value',
-  // Steps are awaits that could run at the same time. Such a site directly follows that of its await, and is named after the called function.
-  'first step',
-  'next step',
-  'loop step',
-  'rest of step',
-  // An access of shared state, named after what it accesses.
-  'access',
-  'lock', // a call that acquires a lock, named like `pool.acquire()`
-  'awaited event', // follows the site of an `await` or a promise that waits for an event, and has the event's name
-  'destructured', // a call whose result is destructured or iterated; no probe surrounds it, because V8 quotes it in error messages
-  'caller', // follows such a site, and is named after the async function that contains it
-  'predicate result', // a call whose result a callback of `filter` or a similar method returns
-  'not returned', // a dropped call at the end of a callback whose result is awaited
-  'returned in try', // a call that is returned from a `try` block with a `catch`
-  'returned before cleanup', // a returned call that needs what a `finally` block releases
-  'named callback', // a call such as `forEach(save)`, and named like that
-  'awaited callback API', // follows the site of an `await` of a call that seems to report its end by a callback or an event
-  'possible loop step', // a `loop step` if the called function turns out to await only steps
-  'timer callback', // follows the site of a call that starts a timer, and is named after the function that the timer calls
-] as const;
-/** The syntax at a site in user code. `call` is a call that creates a task, such as `setTimeout(…)`. `error`: where an error was created. */
-export type SiteKind = (typeof siteKinds)[number];
-
 export const httpMarks = ['requestSent', 'requestReceived', 'responseSent', 'responseReceived'] as const;
 export type HttpMark = (typeof httpMarks)[number];
 

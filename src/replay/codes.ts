@@ -1,12 +1,12 @@
 // The codes of the kinds that replay writes into tables.
 
+import { siteKinds } from '../model/facts/sites.ts';
 import {
   codeOf,
   type EventKind,
   eventKinds,
   type Outcome,
   outcomes,
-  siteKinds,
   type TaskKind,
   taskKinds,
   type WaitReason,

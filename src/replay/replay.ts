@@ -3,8 +3,8 @@
 import type { RunManifest } from '../model/contract/launch.ts';
 import type { Frame } from '../model/stored/segment.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import { replayUntilDamage } from './thread/replayUntilDamage.ts';
 import { RowBudget } from './rows/rowBudget.ts';
+import { replayUntilDamage } from './thread/replayUntilDamage.ts';
 import type { SegmentReplay } from './thread/segmentReplay.ts';
 import { TraceBuilder } from './traceBuilder.ts';
 

@@ -3,28 +3,28 @@
 import type { RunManifest } from '../model/contract/launch.ts';
 import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import type { AssembledCounters } from './counters/assembleCounters.ts';
-import { assembleCounters } from './counters/assembleCounters.ts';
 import { assembleMessages } from './assemble/assembleMessages.ts';
 import type { RunMetadata, RunState, ThreadPart } from './assemble/assembleMetadata.ts';
 import { assembleMetadata } from './assemble/assembleMetadata.ts';
 import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
 import { assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
-import { blameStalls } from './stalls/blameStalls.ts';
-import { eventCode } from './codes.ts';
-import { activityOf } from './counters/derivedCounters.ts';
 import { LaneList } from './assemble/laneList.ts';
-import { RowBudget } from './rows/rowBudget.ts';
+import { eventCode } from './codes.ts';
+import type { AssembledCounters } from './counters/assembleCounters.ts';
+import { assembleCounters } from './counters/assembleCounters.ts';
+import { activityOf } from './counters/derivedCounters.ts';
 import type { EventRows } from './rows/eventRows.ts';
 import { GroupColumns } from './rows/groupColumns.ts';
 import { noPendingPromises } from './rows/pendingPromiseRows.ts';
+import { RowBudget } from './rows/rowBudget.ts';
 import { createRows, type RunRows } from './rows/runRows.ts';
 import type { RowTables } from './rows/viewTables.ts';
 import { viewTables } from './rows/viewTables.ts';
-import { SegmentReplay } from './thread/segmentReplay.ts';
+import { blameStalls } from './stalls/blameStalls.ts';
 import { ProgramClock } from './standstills/programClock.ts';
 import { assembleAggregates } from './synchronization/assembleAggregates.ts';
+import { SegmentReplay } from './thread/segmentReplay.ts';
 
 /** The tables that depend on several threads, and are therefore built from all records each time. */
 interface DerivedTables extends Pick<Trace, 'aggregates' | 'promises' | 'messages' | 'spans'>, AssembledCounters {}
@@ -114,7 +114,7 @@ export class TraceBuilder {
   }
 
   #derive(metadata: RunMetadata, tables: RowTables): DerivedTables {
-    const { events, texts } = this.#rows;
+    const { events } = this.#rows;
     events.unlinkAll();
     linkThreads(metadata, events);
     const spans = assembleSpans(metadata.parts);
@@ -124,7 +124,7 @@ export class TraceBuilder {
       promises: assemblePromises(metadata.parts),
       messages: assembleMessages(metadata, this.#rows, this.#derived?.messages),
       spans,
-      ...assembleCounters(metadata, activityOf(tables, texts.strings, metadata.header.durationNs)),
+      ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }
 }

@@ -2,8 +2,8 @@
 
 import { mkdtempSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { createFolders } from '../host/files/createFolders.ts';
 import { describeSystemError, HostError } from '../host/errors.ts';
+import { createFolders } from '../host/files/createFolders.ts';
 import type { Template } from './catalog.ts';
 
 /** Longest path that every Windows program can open. */

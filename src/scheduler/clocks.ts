@@ -3,9 +3,9 @@
 import { performance } from 'node:perf_hooks';
 import type { Random } from '../model/schedule/random.ts';
 import type { Internals } from './internals.ts';
+import { proxyMethod } from './proxyMethod.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
-import { wrapMethod } from './proxyMethod.ts';
 
 const realDateNow = Date.now;
 
@@ -19,7 +19,7 @@ export class Clocks {
     this.#replaceMonotonicClocks();
     const vm = process.getBuiltinModule('node:vm');
     const seen = new WeakSet<object>();
-    wrapMethod(vm, 'createContext', (createContext, self, args) => {
+    proxyMethod(vm, 'createContext', (createContext, self, args) => {
       const context = Reflect.apply(createContext, self, args) as object;
       if (!seen.has(context)) this.#replaceGlobals(vm.runInContext('globalThis', context));
       seen.add(context);
@@ -44,22 +44,22 @@ export class Clocks {
 
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
     const RealDate = globals.Date;
-    wrapMethod(RealDate, 'now', () => this.#now());
+    proxyMethod(RealDate, 'now', () => this.#now());
     globals.Date = new Proxy(RealDate, {
       construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
       apply: () => new RealDate(this.#now()).toString(),
     });
     RealDate.prototype.constructor = globals.Date;
-    wrapMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());
+    proxyMethod(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }
 
   #replaceMonotonicClocks(): void {
     const originNs = process.hrtime.bigint() - BigInt(Math.round(this.#realUptimeMs() * 1e6));
     const nowNs = (): bigint => originNs + BigInt(Math.round(this.#uptimeMs() * 1e6));
-    wrapMethod(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
-    wrapMethod(process, 'uptime', () => this.#uptimeMs() / 1000);
-    wrapMethod(process.hrtime, 'bigint', nowNs);
-    wrapMethod(process, 'hrtime', (hrtime, _self, [since]) => {
+    proxyMethod(Object.getPrototypeOf(performance), 'now', () => this.#uptimeMs());
+    proxyMethod(process, 'uptime', () => this.#uptimeMs() / 1000);
+    proxyMethod(process.hrtime, 'bigint', nowNs);
+    proxyMethod(process, 'hrtime', (hrtime, _self, [since]) => {
       // For its errors.
       hrtime(since);
       const [seconds, nanoseconds] = (since ?? [0, 0]) as [number, number];

@@ -3,7 +3,7 @@
 export type Original = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Does nothing if `owner` has no such method. The replacement has the name and the properties of the original. */
-export function wrapMethod(owner: object, name: string, call: (original: Original, self: object, args: unknown[]) => unknown): void {
+export function proxyMethod(owner: object, name: string, call: (original: Original, self: object, args: unknown[]) => unknown): void {
   const original: unknown = Reflect.get(owner, name);
   if (typeof original === 'function') Reflect.set(owner, name, new Proxy(original as Original, { apply: call }));
 }

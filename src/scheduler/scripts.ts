@@ -5,11 +5,11 @@ import type { Debugger, Session } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { findVitestMap } from '../model/source/vitestSourceMap.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { openSession, request } from './inspect.ts';
 import { isPackage, type Project } from './project.ts';
-import { wrapMethod } from './proxyMethod.ts';
+import { proxyMethod } from './proxyMethod.ts';
 
 interface MappedScript {
   readonly url: string;
@@ -34,7 +34,7 @@ export class Scripts {
   watch(onScript: (path: string) => void): void {
     this.#session = openSession();
     this.#session.on('Debugger.scriptParsed', ({ params }) => this.#add(params, onScript));
-    wrapMethod(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
+    proxyMethod(process.getBuiltinModule('node:vm'), 'createContext', (createContext, self, args) => {
       this.#newestContext = new WeakRef(Reflect.apply(createContext, self, args) as object);
       return this.#newestContext.deref();
     });

@@ -2,9 +2,9 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { crc32 } from '../model/stored/crc32.ts';
 import { maxSteps, type Step } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
+import { crc32 } from '../model/stored/crc32.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
 import type { Site, Sites } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';

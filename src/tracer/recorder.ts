@@ -2,15 +2,19 @@
 
 import type { LaunchContract, RecordingLimits } from '../model/contract/launch.ts';
 import type { LookReason } from '../model/contract/levels.ts';
+import { unitsOf } from '../model/facts/fields.ts';
+import type { FieldsOf, ObservationKind } from '../model/facts/observations.ts';
+import { observationTypes } from '../model/facts/observations.ts';
+import type { Site } from '../model/facts/sites.ts';
+import { siteFields } from '../model/facts/sites.ts';
 import { maskUrls } from '../model/texts/secrets.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../model/vocabulary.ts';
-import type { Site } from '../model/wire/records.ts';
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
 import type { Clock } from './clock.ts';
+import { requireStack } from './patching/stackOverflow.ts';
 import type { Mapping } from './recording/mapping.ts';
 import { type SegmentLocation, SegmentWriter } from './recording/segmentWriter.ts';
 import type { WorkerSegment } from './recording/workerSegment.ts';
-import { requireStack } from './patching/stackOverflow.ts';
 import { TaskRecorder } from './taskRecorder.ts';
 import { Triggers } from './triggers.ts';
 
@@ -132,7 +136,7 @@ export class Recorder extends TaskRecorder {
     const name = maskUrls(this.copy === undefined ? path : path.replace(this.copy.folder, () => this.copy!.original));
     let units = name.length;
     // The other fields of a site take at most 24 bytes: 8 units of 3 bytes.
-    for (let index = 0; index < sites.length; index++) units += sites[index]!.name.length + 8;
+    for (let index = 0; index < sites.length; index++) units += sites[index]!.name.length + 8 + unitsOf(siteFields.encode(sites[index]!));
     this.begin(units).sourceFile(name, sites);
     const first = this.#sites + 1;
     this.#sites += sites.length;
@@ -160,10 +164,11 @@ export class Recorder extends TaskRecorder {
     this.mark(codeOf(markKinds, 'note'), text);
   }
 
-  /** `kind`: code in `observationKinds`, which documents the other parameters. `object` and `value` are less than 2³². */
-  observe(kind: number, site: number, object: number, value = 0, name = ''): void {
-    const short = truncate(name);
-    this.begin(short.length).observation(this.clock.read(), kind, site, object, value, short);
+  /** `isAtLastReading`: whether the program has not run since the clock was read. */
+  observe<Kind extends ObservationKind>(kind: Kind, site: number, fields: FieldsOf<Kind>, isAtLastReading = false): void {
+    const type = observationTypes[kind];
+    const values = type.fields.encode(fields);
+    this.begin(unitsOf(values)).observation(isAtLastReading ? this.clock.time : this.clock.read(), type.code, site, values);
   }
 
   /** Records a span that has just ended. */
@@ -192,7 +197,16 @@ export class Recorder extends TaskRecorder {
     const detail = truncate(result.detail ?? '');
     const outcome = codeOf(activityOutcomes, result.outcome);
     if (result.traceId) this.begin(result.traceId.length).traceId(id, result.traceId);
-    this.begin(finalName.length + detail.length).activityEnd(this.clock.read(), id, kind, finalName, result.site ?? 0, outcome, detail);
+    this.begin(finalName.length + detail.length).activityEnd(
+      this.clock.read(),
+      id,
+      kind,
+      finalName,
+      result.site ?? 0,
+      outcome,
+      detail,
+      result.status ?? 0,
+    );
     this.requestFlush();
   }
 
@@ -252,6 +266,7 @@ export interface ActivityResult {
   readonly outcome: ActivityOutcome;
   readonly name?: string;
   readonly detail?: string;
+  readonly status?: number;
   readonly site?: number;
   /** Of a distributed trace; empty if there is none. */
   readonly traceId?: string;

@@ -2,8 +2,8 @@
 
 import type { RecordWriter } from '../model/wire/recordWriter.ts';
 import type { Clock } from './clock.ts';
-import { PromiseStamp } from './tasks/promiseStamp.ts';
 import { failedCalls } from './patching/stackOverflow.ts';
+import { PromiseStamp } from './tasks/promiseStamp.ts';
 
 /**
  * The last event, while its record is pending. The next event either merges with it into one record, or causes it to be

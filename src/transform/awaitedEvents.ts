@@ -16,8 +16,8 @@ interface Listener {
 
 const listens = /^(?:on|once|addListener|addEventListener)$/;
 
-/** For `once(emitter, 'ready')` and `new Promise((resolve) => emitter.on('ready', resolve))`. Call it right after adding their site. */
-export function addAwaitedEvent(expression: Node, walk: Walk): void {
+/** For `once(emitter, 'ready')` and `new Promise((resolve) => emitter.on('ready', resolve))`. */
+export function addAwaitedEvent(site: number, expression: Node, walk: Walk): void {
   const events = new Map<string, Listener>();
   if (is(expression, 'CallExpression')) addChain(mappedCall(expression) ?? expression, !walk.isDebugged, events);
   else if (isFunction(expression) && expression.body) addListeners(expression.body, !walk.isDebugged, events);
@@ -25,7 +25,7 @@ export function addAwaitedEvent(expression: Node, walk: Walk): void {
   if (events.size > 1) events.delete('data');
   if (events.size !== 1) return;
   const [event, { emitter, chain }] = [...events][0]!;
-  const site = walk.edits.site('awaited event', event, expression);
+  walk.edits.describe(site, { event });
   const operands = operandsOf(emitter, event, walk);
   if (operands !== null && chain !== null) planProbe(chain, 'lateListener', site, operands, walk);
 }

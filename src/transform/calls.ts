@@ -1,5 +1,6 @@
 // Probes of calls that create a task, combine promises, or use `Atomics`: they report the call's site just before the call runs.
 
+import type { Builtin } from '../model/facts/sites.ts';
 import { debugProbe } from '../model/source/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
@@ -24,14 +25,14 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
   walk.visit(node.callee, node, scope);
   for (const argument of node.arguments) {
     if (callee === null || argument !== last || walk.isLibrary(callee.at)) walk.visit(argument, node, scope);
-    else probeArgument(argument, node, walk.edits.site('call', callee.name, callee.at), scope, walk);
+    else probeArgument(argument, node, walk.edits.site('call', callee.name, callee.at, { builtin: callee.builtin }), scope, walk);
   }
 }
 
 /** Under a debugger `[X,k[site]][0]`, because after an assignment V8 would name the anonymous functions among the arguments. */
 function probeArgument(argument: Node, call: CallNode, site: number, scope: Scope, walk: Walk): void {
-  if (is(call, 'NewExpression')) addAwaitedEvent(argument, walk);
-  else addTimerCallback(call, walk);
+  if (is(call, 'NewExpression')) addAwaitedEvent(site, argument, walk);
+  else addTimerCallback(site, call, walk);
   if (walk.isDebugged) walk.edits.insert(argument.start, '[');
   else walk.edits.insert(argument.start, walk.probes.open('k', '\0'), site);
   walk.visit(argument, call, scope);
@@ -53,15 +54,21 @@ function visitAggregate(node: CallNode, mode: number, scope: Scope, walk: Walk):
   const { edits } = walk;
   const members = node.arguments[0]!;
   openProbe(node, walk.probes.open('a'), walk);
-  edits.insert(members.start, walk.probes.open('p', '\0', mode), edits.site('call', `Promise.${aggregateModes[mode]!}`, node.callee));
+  edits.insert(
+    members.start,
+    walk.probes.open('p', '\0', mode),
+    edits.site('call', `Promise.${aggregateModes[mode]!}`, node.callee, { builtin: aggregateModes[mode]! }),
+  );
   walk.visit(members, node, scope);
   edits.insert(members.end, ')');
   edits.insert(node.end, ')');
 }
 
-function probedCallee({ type, callee }: CallNode): NamedPart | null {
-  if (type === 'NewExpression') return is(callee, 'Identifier') && callee.name === 'Promise' ? { name: 'Promise', at: callee } : null;
-  if (is(callee, 'Identifier')) return functions.has(callee.name) ? { name: callee.name, at: callee } : null;
+function probedCallee({ type, callee }: CallNode): (NamedPart & { readonly builtin: Builtin }) | null {
+  if (type === 'NewExpression')
+    return is(callee, 'Identifier') && callee.name === 'Promise' ? { name: 'Promise', at: callee, builtin: 'Promise' } : null;
+  if (is(callee, 'Identifier'))
+    return functions.has(callee.name) ? { name: callee.name, at: callee, builtin: callee.name as Builtin } : null;
   if (!is(callee, 'MemberExpression', 'OptionalMemberExpression') || callee.computed) return null;
   const { object, property } = callee;
   if (!is(property, 'Identifier')) return null;
@@ -69,5 +76,9 @@ function probedCallee({ type, callee }: CallNode): NamedPart | null {
   if (!isAtomics && !methods.has(property.name)) return null;
   const owner = lastSegment(object);
   const name = owner === null ? property.name : `${owner.name}.${property.name}`;
-  return { name, at: owner === null || reactions.has(property.name) ? property : owner.at };
+  return {
+    name,
+    at: owner === null || reactions.has(property.name) ? property : owner.at,
+    builtin: isAtomics ? 'Atomics' : (property.name as Builtin),
+  };
 }

@@ -1,8 +1,9 @@
 // Collects the edits and sites of one file during the walk.
 
+import type { Site, SiteFacts, SiteKind } from '../model/facts/sites.ts';
+import { siteKinds } from '../model/facts/sites.ts';
 import type { Edit, Instrumentation, SkippedFunction } from '../model/source/edits.ts';
-import { codeOf, type SiteKind, siteKinds } from '../model/vocabulary.ts';
-import type { Site } from '../model/wire/records.ts';
+import { codeOf } from '../model/vocabulary.ts';
 import { is, type Node } from './syntax.ts';
 
 /** A source map may have no entry for the start of `(0, module.name)(…)`, which a compiler has added. */
@@ -26,9 +27,14 @@ export class EditList {
   }
 
   /** Adds a site. @returns its index, to be passed to {@link insert} */
-  site(kind: SiteKind, name: string, at: Node, callee?: string): number {
+  site(kind: SiteKind, name: string, at: Node, facts?: Omit<Site, 'kind' | 'name' | 'line' | 'column'>): number {
     const { line, column } = startOf(at);
-    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...(callee !== undefined && { callee }) }) - 1;
+    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, line, column: column + 1, ...facts }) - 1;
+  }
+
+  /** Adds facts to a site. */
+  describe(site: number, facts: SiteFacts): void {
+    this.#sites[site] = { ...this.#sites[site]!, ...facts };
   }
 
   /** Reports an async function that gets no probes. */

@@ -10,7 +10,7 @@ import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
 import { hasAwaitUsing } from './disposal.ts';
 import { findInstantProbes } from './instantProbes.ts';
-import { functionName } from './names.ts';
+import { factsOfCallback, functionName } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
 import { probeStateMachine } from './stateMachines.ts';
 import { type FunctionParts, is, type Node, type NodeOf } from './syntax.ts';
@@ -41,7 +41,12 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
     walk.edits.skip(name, node, 'it declares the name of an inner function twice');
     return walk.visit(node.body, node, inner);
   }
-  const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node);
+  const site = walk.edits.site(
+    node.generator ? 'async generator' : 'async function',
+    name,
+    node,
+    factsOfCallback(node, parent, walk.source),
+  );
   const machine = walk.compiled.restored.get(node);
   if (machine) return probeStateMachine(node.body, machine, name, site, walk);
   const task = taskScope(name, node.generator);

@@ -1,5 +1,6 @@
 // Readable names for functions and classes, as shown in a trace.
 
+import type { SiteFacts } from '../model/facts/sites.ts';
 import { is, type Node, unwrap } from './syntax.ts';
 
 const anonymous = '<anonymous>';
@@ -36,6 +37,14 @@ function assignedName(parent: Node, source: string): string {
     return keyName(parent.key, parent.computed === true, source);
   }
   return parent.type === 'ExportDefaultDeclaration' ? 'default' : anonymous;
+}
+
+/** For an anonymous callback: the call that gets it. */
+export function factsOfCallback(node: Node & Named, parent: Node, source: string): SiteFacts {
+  const isPassed = is(parent, 'CallExpression', 'OptionalCallExpression', 'NewExpression') && unwrap(parent.callee) !== node;
+  if (!isPassed || nameOf(node, parent, source) !== anonymous) return {};
+  const [first] = parent.arguments;
+  return { passedTo: calleeName(parent.callee), ...(is(first, 'StringLiteral') && { event: firstLine(first.value) }) };
 }
 
 function passedName(node: Node, parent: Node, source: string): string | null {

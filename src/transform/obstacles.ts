@@ -1,6 +1,6 @@
 // Probes the functions that must finish something: request handlers, and the `write` and `transform` methods of streams.
 
-import type { ObservationKind } from '../model/kinds/observationKinds.ts';
+import type { FactProbe } from '../model/source/factProbes.ts';
 import { startOf } from './locks/leases.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
@@ -20,11 +20,11 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
   const response = handlerParameters.exec(parameters.join())?.[1] ?? responseOfRoute(node, parent, parameters);
   const key = is(parent, 'ObjectProperty') && is(node, 'FunctionExpression') ? parent.key : node.key;
   const name = is(key, 'Identifier') ? key.name : '';
-  const plan = (kind: ObservationKind, subject: string): void => {
+  const plan = (kind: FactProbe, subject: string): void => {
     const start = name === 'constructor' || walk.isLibrary(node) ? null : startOf(node.body);
     if (start) planProbe(start, kind, walk.edits.site('call', name, node), `[${subject}]`, walk);
   };
-  if (response !== undefined) plan(isKept(node, response, false) ? 'obstacleCleared' : 'unansweredRequest', response);
+  if (response !== undefined) plan(isKept(node, response, false) ? 'responseKept' : 'unansweredRequest', response);
   else if (parameters.length === 3 && streamMethod.test(name)) plan('unfinishedWrite', 'this');
 }
 

@@ -19,7 +19,7 @@ export function probeStateMachine(body: Node, machine: NodeOf<'CallExpression'>,
   for (const value of awaited) {
     const call = unwrap(value);
     const callee = is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined;
-    edits.insert(value.start, `${G}.s(${c},\0,(`, edits.site('await', name, value, callee));
+    edits.insert(value.start, `${G}.s(${c},\0,(`, edits.site('await', name, value, callee === undefined ? {} : { awaitedName: callee }));
   }
   walk.visit(body, body, plainScope());
   for (const value of awaited) edits.insert(value.end, '))');

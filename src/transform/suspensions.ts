@@ -16,12 +16,13 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const isImport = ['__vite_ssr_import__(', 'jitiImport('].some((call) => walk.source.startsWith(call, node.argument.start));
   if (scope.task === null || isImport) return walk.visitChildren(node, scope);
   const call = unwrap(node.argument);
-  const site = walk.edits.site('await', scope.name, node, is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined);
+  const awaitedName = is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined;
+  const site = walk.edits.site('await', scope.name, node, awaitedName === undefined ? {} : { awaitedName });
   const api = callbackApiName(node, parent);
   const role = walk.awaitRoles.get(node);
-  if (role !== undefined) walk.edits.site(role.kind, role.name, node);
-  else if (api !== null) walk.edits.site('awaited callback API', api, node);
-  else addAwaitedEvent(node.argument, walk);
+  if (role !== undefined) walk.edits.describe(site, role);
+  else if (api !== null) walk.edits.describe(site, { use: 'awaited callback API', callee: api });
+  else addAwaitedEvent(site, node.argument, walk);
   openProbe(node, walk.probes.open(walk.instantProbes.has(node) ? 'q' : 'r', scope.task), walk);
   const isKnown = scope.isAsyncFunction && awaitsKnownCall(node, walk.knownFunctions);
   walk.edits.insert(node.argument.start, walk.probes.open(isKnown ? 'w' : 's', scope.task, '\0'), site);

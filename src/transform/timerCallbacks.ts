@@ -7,11 +7,11 @@ import type { Walk } from './walk.ts';
 
 const timers = /\bset(?:Timeout|Interval|Immediate)\b/;
 
-/** For `setTimeout(poll, 100)` and `setInterval(function tick() {…})`. Call it right after adding the site of the call. */
-export function addTimerCallback({ callee, arguments: [callback] }: CallNode, walk: Walk): void {
+/** For `setTimeout(poll, 100)` and `setInterval(function tick() {…})`. */
+export function addTimerCallback(site: number, { callee, arguments: [callback] }: CallNode, walk: Walk): void {
   if (!timers.test(lastSegment(callee)?.name ?? '')) return;
   const name = nameOfCallback(unwrap(callback!), walk.plainFunctions);
-  if (name !== undefined) walk.edits.site('timer callback', name, callback!);
+  if (name !== undefined) walk.edits.describe(site, { callback: name });
 }
 
 function nameOfCallback(node: Node, plainFunctions: ReadonlySet<string>): string | undefined {

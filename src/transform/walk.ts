@@ -1,10 +1,10 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
 import { taskVariable } from '../model/contract/debugging.ts';
-import type { ObservationKind } from '../model/kinds/observationKinds.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import type { SiteUse } from '../model/facts/sites.ts';
+import type { FactProbe } from '../model/source/factProbes.ts';
 import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
-import type { SiteKind } from '../model/vocabulary.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
@@ -40,7 +40,7 @@ export interface Alias {
 }
 
 export interface LockProbe {
-  readonly kind: ObservationKind;
+  readonly kind: FactProbe;
   readonly site: number;
   /** The expression that identifies the lock; empty if the kind needs none. */
   readonly path: string;
@@ -69,7 +69,7 @@ export interface Walk {
   /** Names that a timer can be named after: see timerCallbacks.ts. */
   readonly plainFunctions: ReadonlySet<string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
-  readonly ignoredCalls: ReadonlyMap<Node, SiteKind>;
+  readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;

@@ -2,8 +2,8 @@
 
 import { compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { Comparison } from '../analysis/diff/difference.ts';
-import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { readRun } from '../model/stored/recordedRun.ts';
+import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { replay } from '../replay/replay.ts';
 import type { OpenTrace } from './openTrace.ts';
 

@@ -1,9 +1,9 @@
 // Readable, translated names for the kinds of tasks, events and spans, whose own names belong to the trace format.
 
-import type { EventIndex } from '../model/trace/indexes.ts';
 import { markTraits } from '../model/kinds/markKinds.ts';
 import { spanTraits } from '../model/kinds/spanKinds.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
+import type { EventIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { type EventKind, eventKinds, markKinds, nameOf, spanKinds, taskKinds } from '../model/vocabulary.ts';
 import { t, translatable } from '../text/translate.ts';

@@ -2,8 +2,8 @@
 
 import { threadName } from '../analysis/threadNames.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
-import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
+import type { EventIndex, MessageIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';

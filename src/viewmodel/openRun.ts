@@ -1,8 +1,8 @@
 // Opens a recorded run for views: shows the first part of a large trace immediately, and loads a long run in excerpts.
 
+import { countRecords, type RecordedRun } from '../model/stored/recordedRun.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
-import { countRecords, type RecordedRun } from '../model/stored/recordedRun.ts';
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { RunReplay } from '../replay/runReplay.ts';
 import { OpenTrace } from './openTrace.ts';

@@ -1,8 +1,8 @@
 // Signals that are sent to the command line, to its process group, and by a terminal.
 
 import { describe, expect, it } from 'vitest';
-import { listProcesses } from '../../src/host/system/processes.ts';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
+import { listProcesses } from '../../src/host/system/processes.ts';
 import { type Machine, makeMachine, startInTerminal, startSession } from './support/oldNode.ts';
 import { commandLine } from './support/runs.ts';
 

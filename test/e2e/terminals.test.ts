@@ -3,12 +3,12 @@
 import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { adoptRun } from '../../src/host/launch/adoptRun.ts';
 import { type AutoRecording, autoVariable } from '../../src/host/auto/autoRecording.ts';
 import { listAnnouncements, readAnnouncement } from '../../src/host/auto/inbox.ts';
 import { disableTerminals, enableTerminals } from '../../src/host/auto/terminalFiles.ts';
-import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { adoptRun } from '../../src/host/launch/adoptRun.ts';
 import { liveWriters } from '../../src/host/runFolder/writers.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { noLimits, unknownSignal } from '../../src/model/contract/launch.ts';
 import { withPreload } from '../../src/model/contract/nodeOptions.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';

@@ -1,8 +1,9 @@
 // Creates segments for tests: a manifest, thread headers, and frames with the given records.
 
 import type { RunManifest, ThreadHeader } from '../../src/model/contract/launch.ts';
-import { codeOf, type SiteKind, siteKinds } from '../../src/model/vocabulary.ts';
-import type { Site } from '../../src/model/wire/records.ts';
+import type { Site, SiteKind } from '../../src/model/facts/sites.ts';
+import { siteKinds } from '../../src/model/facts/sites.ts';
+import { codeOf } from '../../src/model/vocabulary.ts';
 import { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import type { SegmentInput } from '../../src/replay/replay.ts';
 

@@ -1,6 +1,7 @@
 // Synthetic traces of any size, deterministic for a given seed.
 
 import { indexes } from '../../src/analysis/time/orderByTime.ts';
+import { siteKinds } from '../../src/model/facts/sites.ts';
 import { noCounters } from '../../src/model/trace/counters.ts';
 import { Times } from '../../src/model/trace/times.ts';
 import type { AggregateTable, Lane, Thread, Trace } from '../../src/model/trace/trace.ts';
@@ -10,15 +11,12 @@ import {
   laneKinds,
   markKinds,
   outcomes,
-  siteKinds,
   spanKinds,
   taskKinds,
   transports,
   unmatchedReasons,
 } from '../../src/model/vocabulary.ts';
-import { ObservationRows } from '../../src/replay/rows/observationRows.ts';
 import { noPendingPromises } from '../../src/replay/rows/pendingPromiseRows.ts';
-import { viewColumns } from '../../src/replay/rows/viewTables.ts';
 import { NumberList } from './numberList.ts';
 import { type Recording, simulateThreads } from './simulateThreads.ts';
 
@@ -70,6 +68,7 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     threads: threadList,
     tasks: {
       count: taskCount,
+      resource: new Uint8Array(taskCount),
       thread: Uint16Array.from(taskOrder, (task) => recording.functionOf.at(task) % threads),
       lane: Uint32Array.from(taskOrder, groupOf),
       kind: new Uint8Array(taskCount).fill(codeOf(taskKinds, 'async function')),
@@ -124,9 +123,9 @@ export function syntheticTrace({ events, processes = 3, threads = 8, functions =
     },
     messages: messagesOf(recording, messageText),
     aggregates: noAggregates,
-    promises: { hasGaps: [], ignored: [], backlogs: [] },
+    promises: { ignored: [], backlogs: [] },
     spans: spansOf(recording, strings.length - 1),
-    observations: viewColumns(new ObservationRows(), 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
+    observations: [],
     pendingPromises: noPendingPromises,
     counters: noCounters,
   };
@@ -184,6 +183,7 @@ function sourcesOf(functions: number): Trace['sources'] {
     column: perPlace(() => 1),
     kind: new Uint8Array(count).fill(codeOf(siteKinds, 'async function')),
     name: perPlace((f) => 2 + f),
+    facts: Array.from({ length: count }, () => ({})),
   };
 }
 
@@ -232,6 +232,7 @@ function threadsOf(recording: Recording, processes: number, lanes: readonly Lane
     exitCode: 0,
     isFinished: true,
     lost: 0,
+    level: 'full',
     complete: true,
     gaps: [],
     unrecordedWork: [],
@@ -245,6 +246,7 @@ function messagesOf(recording: Recording, name: number): Trace['messages'] {
   const reason = (message: number): number => codeOf(unmatchedReasons, receives.at(message) < 0 ? 'inFlight' : 'none');
   return {
     count,
+    status: new Uint16Array(count),
     transport: new Uint8Array(count).fill(codeOf(transports, 'http')),
     send: Int32Array.from({ length: count }, (_, m) => sends.at(m)),
     receive: Int32Array.from({ length: count }, (_, m) => receives.at(m)),
@@ -269,6 +271,7 @@ function spansOf(recording: Recording, name: number): Trace['spans'] {
   const count = starts.length;
   return {
     count,
+    status: new Uint16Array(count),
     thread: Uint16Array.from({ length: count }, (_, s) => threads.at(s)),
     kind: new Uint8Array(count).fill(codeOf(spanKinds, 'gc')),
     startNs: Times.of(Float64Array.from({ length: count }, (_, s) => starts.at(s))),

@@ -7,8 +7,8 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { tailRun } from '../../src/host/runFolder/tailRun.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import type { RecordedRun } from '../../src/model/stored/recordedRun.ts';
 import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
 import { isThorough } from '../support/thorough.ts';
@@ -17,7 +17,6 @@ import { createUiFixture, type UiFixture, waitForPaint, windowText } from './sup
 
 /** Runs two async functions for two seconds and until the file `enough` exists, and starts a worker after one second. */
 const program = `
-import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 const sleep = (ms) => new Promise((resume) => setTimeout(resume, ms));
 async function fetchPage(n) { await sleep(8); for (let i = 0; i < 2e5; i++); await sleep(4); return n; }

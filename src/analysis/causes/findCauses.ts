@@ -1,14 +1,16 @@
 // Follows the causes of a moment back in time, and reports why the chain ends.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import { resourceOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { arrivalsIn } from '../path/arrivals.ts';
 import { type Point, threadOfSlice } from '../path/blocks.ts';
 import { decidingHop, type Hop } from './hops.ts';
-import { arrivalStep, momentOfPoint, resumeStep, type Step } from './step.ts';
+import { arrivalStep, type ChainStep, momentOfPoint, resumeStep } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
 
 /** `sender`: the send of the last step's message is unknown. `limit`: the chain continues before its last step. */
@@ -16,7 +18,7 @@ export type ChainEnd = 'programStart' | 'threadStart' | 'interval' | 'io' | 'sen
 
 export interface CauseChain {
   /** The latest first. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ChainStep[];
   readonly end: ChainEnd;
   /** The earliest block. */
   readonly block: SliceIndex;
@@ -24,7 +26,7 @@ export interface CauseChain {
 
 const maxHops = 1000;
 /** Node.js runs these callbacks as a continuation of the code just before them. */
-const continuations = /^(?:stream\.finished|http request)$/;
+const continuations: readonly ResourceKind[] = ['end of stream', 'http request'];
 const maxBreakNs = 1e6;
 
 /** O(slices + events) once per trace, then O({@link maxHops} × log slices). */
@@ -59,7 +61,7 @@ function followHop(trace: Trace, collector: StepCollector, hop: Hop): ChainEnd |
       collector.steps.push({ ...arrivalStep(trace, receive), ...(isAnswer ? { from: momentOfPoint(trace, hop) } : {}) });
       return isAnswer ? null : 'sender';
     }
-    const isContinuation = continuations.test(trace.strings[tasks.name[task]]) && hop.to.atNs - hop.atNs < maxBreakNs;
+    const isContinuation = continuations.includes(resourceOf(trace, task)) && hop.to.atNs - hop.atNs < maxBreakNs;
     if (!isAnswer && !isContinuation) return 'io';
   }
   collector.follow(hop);

@@ -6,9 +6,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import type { ClockIndex } from '../clocks/clocks.ts';
 import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
+import { runHas } from '../coverage.ts';
 import { blocksOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
 import { type Hop, hopsInto } from './hops.ts';
-import { arrivalStep, type Step } from './step.ts';
+import { arrivalStep, type ChainStep } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
 
 export interface Connection {
@@ -18,7 +19,7 @@ export interface Connection {
    */
   readonly kind: 'synchronous' | 'causal' | 'scheduled' | 'undecided';
   /** The earliest first. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ChainStep[];
 }
 
 /** A path that leads forward in time from `hop`. */
@@ -73,7 +74,7 @@ function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'schedu
     expand({ block: hop.block, atNs }, path);
   }
   if (fromStart !== undefined) return fromStart;
-  return header.level === 'full' && trace.threads.every(({ complete }) => complete) ? 'scheduled' : 'undecided';
+  return runHas(trace, 'level full') && runHas(trace, 'whole life') ? 'scheduled' : 'undecided';
 }
 
 /** The top-level code of a thread runs before all its callbacks, even those whose creation was not recorded. */
@@ -83,13 +84,13 @@ function startsThreadOf(trace: Trace, { block }: Point, other: Point): boolean {
 }
 
 /** A path with the fewest edges between threads. O(edges in the past of `second`). */
-function edgesBetween({ trace, edges }: ClockIndex, first: EventIndex, second: EventIndex): readonly Step[] {
+function edgesBetween({ trace, edges }: ClockIndex, first: EventIndex, second: EventIndex): readonly ChainStep[] {
   const expanded = edges.first.slice(0, -1);
   const queue = [{ event: second, edge: -1, next: -1 }];
   for (const [at, { event }] of queue.entries()) {
     const thread = threadOfEvent(trace, event);
     if (thread === threadOfEvent(trace, first) && event >= first) {
-      const steps: Step[] = [];
+      const steps: ChainStep[] = [];
       for (let node = queue[at]; node.edge >= 0; node = queue[node.next]) steps.push(arrivalStep(trace, edges.into[node.edge]));
       return steps;
     }

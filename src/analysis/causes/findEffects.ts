@@ -8,9 +8,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../path/blocks.ts';
-import { actorOf } from './waits.ts';
 import { hopsInto } from './hops.ts';
-import { eventStep, resumeStep, type Step } from './step.ts';
+import { type ChainStep, eventStep, resumeStep } from './step.ts';
+import { actorOf } from './waits.ts';
 
 const shownKinds: ReadonlySet<EventKind> = new Set(['send', 'spawn', 'mark', 'abort']);
 /** The limits of one search, in blocks and events. */
@@ -26,7 +26,7 @@ export interface Code {
 }
 
 /** In order of time. Looks through the code of Node.js and libraries. */
-export function findEffects(trace: Trace, code: Code): readonly Step[] {
+export function findEffects(trace: Trace, code: Code): readonly ChainStep[] {
   return new EffectSearch(trace).search(code).sort((a, b) => a.to.atNs - b.to.atNs);
 }
 
@@ -38,7 +38,7 @@ function isUnknownHandle({ tasks, slices }: Trace, block: SliceIndex): boolean {
 
 class EffectSearch {
   readonly #trace: Trace;
-  readonly #steps: Step[] = [];
+  readonly #steps: ChainStep[] = [];
   /** By block: the part of it that is an effect. */
   readonly #reached = new Map<SliceIndex, readonly [Nanoseconds, Nanoseconds]>();
   readonly #seen = new Set<SliceIndex>();
@@ -49,7 +49,7 @@ class EffectSearch {
     this.#trace = trace;
   }
 
-  search({ start, toNs: endNs, slice }: Code): Step[] {
+  search({ start, toNs: endNs, slice }: Code): ChainStep[] {
     this.#reached.set(start.block, [start.atNs, endNs]);
     for (const [block, [fromNs, toNs]] of this.#reached) {
       if (this.#work >= maxWork) break;

@@ -12,7 +12,7 @@ export interface Moment {
 }
 
 /** `count`: the number of equal steps of a loop that it represents. */
-export type Step = { readonly from: Moment; readonly to: Moment; readonly count?: number } & (
+export type ChainStep = { readonly from: Moment; readonly to: Moment; readonly count?: number } & (
   | { readonly kind: 'event'; readonly event: EventIndex }
   /** `event` is a receive, an accept, a join or the start of a thread. */
   | { readonly kind: 'arrived'; readonly event: EventIndex }
@@ -31,17 +31,17 @@ export function momentOfPoint(trace: Trace, { block, atNs }: Point): Moment {
   return { thread: threadOfSlice(trace, block), atNs };
 }
 
-export function eventStep(trace: Trace, event: EventIndex): Step {
+export function eventStep(trace: Trace, event: EventIndex): ChainStep {
   return { kind: 'event', event, from: momentOfEvent(trace, event), to: momentOfEvent(trace, event) };
 }
 
 /** From the cause of the event, if that is known. */
-export function arrivalStep(trace: Trace, event: EventIndex): Step {
+export function arrivalStep(trace: Trace, event: EventIndex): ChainStep {
   const cause = trace.events.cause[event];
   return { kind: 'arrived', event, from: momentOfEvent(trace, cause < 0 ? event : cause), to: momentOfEvent(trace, event) };
 }
 
-export function resumeStep(trace: Trace, slice: SliceIndex): Step {
+export function resumeStep(trace: Trace, slice: SliceIndex): ChainStep {
   const start = { thread: threadOfSlice(trace, slice), atNs: trace.slices.startNs.at(slice) };
   return { kind: 'resumed', slice, from: start, to: start };
 }

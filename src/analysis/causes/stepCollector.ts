@@ -8,9 +8,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { taskCodesOf, waitReasons } from '../../model/vocabulary.ts';
 import { type Point, threadOfSlice, waitBefore } from '../path/blocks.ts';
 import { extendChain, type WaitChain } from '../path/pathSteps.ts';
-import { wakerOf } from './waits.ts';
 import type { Hop } from './hops.ts';
-import { arrivalStep, momentOfPoint, type Step } from './step.ts';
+import { arrivalStep, type ChainStep, momentOfPoint } from './step.ts';
+import { wakerOf } from './waits.ts';
 
 /** Shorter times in which code ran or was ready, and shorter waits inside of Node.js and libraries, are no steps. */
 export const minStepNs = 2e6;
@@ -20,7 +20,7 @@ const functionCodes = taskCodesOf('function');
 /** Goes back in time: call `enter` and `follow` in turn. */
 export class StepCollector {
   /** The latest first. */
-  readonly steps: Step[] = [];
+  readonly steps: ChainStep[] = [];
   readonly #trace: Trace;
   #chain: WaitChain | null = null;
 
@@ -70,7 +70,7 @@ export class StepCollector {
       this.#addOrRepeat({ kind, wait, outer, isWhole, from, to });
   }
 
-  #addOrRepeat(step: Step & { readonly outer: WaitIndex; readonly wait: WaitIndex }): void {
+  #addOrRepeat(step: ChainStep & { readonly outer: WaitIndex; readonly wait: WaitIndex }): void {
     const { waits, tasks } = this.#trace;
     const keyOf = ({ kind, outer, wait }: typeof step): string =>
       [kind, waits.task[outer], waits.source[outer], tasks.lane[waits.task[wait]]].join();

@@ -4,10 +4,12 @@ import type { EventIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { markKinds, taskCodesOf, taskKinds, transports, waitReasons } from '../../model/vocabulary.ts';
+import { requestNameIn } from '../../model/wire/responses.ts';
+import { statusOfEvent } from '../requests/statusOfEvent.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
-import type { Step } from './step.ts';
+import type { RunStep } from './step.ts';
 
-export interface Action extends Pick<Step, 'kind' | 'name' | 'source'> {
+export interface Action extends Pick<RunStep, 'kind' | 'name' | 'source'> {
   /** For a message, the key of the thread that sent it. */
   readonly sender?: number;
 }
@@ -45,8 +47,7 @@ export function actionOfReceive(trace: Trace, event: EventIndex, threads: readon
   const transport = transports[events.detail[event]];
   const name = strings[events.name[event]];
   if ((transport === 'http' || transport === 'http2') && name !== '') {
-    const response = parseResponse(name);
-    return response === null ? { kind: 'request', name, source } : { kind: 'response', name: response.request, source };
+    return statusOfEvent(trace, event) === 0 ? { kind: 'request', name, source } : { kind: 'response', name: requestNameIn(name), source };
   }
   return sender !== undefined && messageTransports.has(transport)
     ? { kind: 'message', name: sender.name, source, sender: sender.key }
@@ -57,10 +58,4 @@ export function actionOfReceive(trace: Trace, event: EventIndex, threads: readon
 export function actionOfMark({ events, strings }: Trace, event: EventIndex, thread: ThreadIdentity): Action | null {
   const isOutput = markKinds[events.detail[event]] === 'console' && !thread.isRunner;
   return isOutput ? { kind: 'output', name: strings[events.name[event]], source: events.source[event] } : null;
-}
-
-/** @param name - of a message: `200 for GET /item/17` */
-export function parseResponse(name: string): { readonly status: string; readonly request: string } | null {
-  const match = /^(\d{3})(?: \w+)? for (.*)/.exec(name);
-  return match === null ? null : { status: match[1], request: match[2] };
 }

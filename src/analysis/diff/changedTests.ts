@@ -4,7 +4,7 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type ActivityOutcome, activityOutcomes } from '../../model/vocabulary.ts';
 import { testsOf } from '../tests.ts';
-import type { Run, Step } from './step.ts';
+import type { Run, RunStep } from './step.ts';
 
 export interface ChangedTest {
   readonly name: string;
@@ -34,7 +34,7 @@ function testsWith({ trace }: Run, ...outcomes: readonly ActivityOutcome[]): Rea
 }
 
 /** Whether a step happened while the test ran and failed, on its thread or on one that this thread has started. */
-export function isDuring({ failedIn, span }: ChangedTest, step: Step): boolean {
+export function isDuring({ failedIn, span }: ChangedTest, step: RunStep): boolean {
   const { spans, threads } = failedIn.trace;
   const near = nearestIn(failedIn, step);
   if (near === null || ![near.thread, threads[near.thread].creator].includes(spans.thread[span])) return false;
@@ -42,11 +42,11 @@ export function isDuring({ failedIn, span }: ChangedTest, step: Step): boolean {
 }
 
 /** The step as `run` has it, or else its cause. */
-export function nearestIn(run: Run, step: Step): Step | null {
+export function nearestIn(run: Run, step: RunStep): RunStep | null {
   return step.run === run ? step : (step.twin ?? step.cause?.twin ?? null);
 }
 
 /** For a step that has not happened, the start of the wait for it. */
-export function timeOf({ run: { trace }, hasHappened, position, wait }: Step): Nanoseconds {
+export function timeOf({ run: { trace }, hasHappened, position, wait }: RunStep): Nanoseconds {
   return hasHappened ? trace.events.timeNs.at(position) : trace.waits.startNs.at(wait);
 }

@@ -5,10 +5,11 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, outcomes } from '../../model/vocabulary.ts';
 import { actorOf } from '../causes/waits.ts';
+import { runHas } from '../coverage.ts';
 import { type Action, actionOfCreate, actionOfMark, actionOfReceive, actionOfWait } from './actions.ts';
 import { identifyThreads } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';
-import type { Run, Step } from './step.ts';
+import type { Run, RunStep } from './step.ts';
 import { createStepKeys } from './stepKeys.ts';
 
 /** Limits the memory of a comparison. */
@@ -25,7 +26,7 @@ export function collectSteps(run: Run, identities: Identities): void {
   const stepOfEvent = new Int32Array(events.count).fill(-1);
   const stepOfTask = new Int32Array(tasks.count).fill(-1);
 
-  function add(action: Action, at: Pick<Step, 'task' | 'thread' | 'wait' | 'position' | 'hasHappened'>, causeIndex: number): number {
+  function add(action: Action, at: Pick<RunStep, 'task' | 'thread' | 'wait' | 'position' | 'hasHappened'>, causeIndex: number): number {
     const { kind, name, source } = action;
     const { task, thread, wait, position, hasHappened } = at;
     const { key, label } = keys.addStep(action, task, thread, hasHappened ? events.timeNs.at(position) : trace.header.durationNs);
@@ -66,9 +67,10 @@ export function collectSteps(run: Run, identities: Identities): void {
 }
 
 /** The position of the step that a task waited for in vain; −1 if there is none, or it may be in a gap. */
-function positionIfMissed({ tasks, waits, events, header }: Trace, task: TaskIndex): EventIndex {
+function positionIfMissed(trace: Trace, task: TaskIndex): EventIndex {
+  const { tasks, waits, events } = trace;
   const wait = tasks.lastWait[task];
-  if (wait < 0 || header.dropped + header.lost > 0) return -1;
+  if (wait < 0 || !runHas(trace, 'no gaps')) return -1;
   if (outcomes[tasks.outcome[task]] === 'cancelled') return tasks.settleEvent[task];
   return Number.isNaN(waits.endNs.at(wait)) ? events.count : -1;
 }

@@ -2,19 +2,19 @@
 
 import { translatableText } from '../../model/texts/translatableText.ts';
 import { describeStep, placeOf } from './describeStep.ts';
-import { type Divergence, groupByLabel, happenedInBoth, type Run, type Step } from './step.ts';
+import { type Divergence, groupByLabel, happenedInBoth, type Run, type RunStep } from './step.ts';
 
 /** Reports only the first of the additional steps that follow from each other. @param reported - the steps of other differences */
-export function compareCounts(a: Run, b: Run, reported: ReadonlySet<Step>): readonly Divergence[] {
+export function compareCounts(a: Run, b: Run, reported: ReadonlySet<RunStep>): readonly Divergence[] {
   const counts = { A: countLabels(a), B: countLabels(b) };
-  const countsOf = ({ label }: Step): readonly number[] => [counts.A.get(label) ?? 0, counts.B.get(label) ?? 0];
+  const countsOf = ({ label }: RunStep): readonly number[] => [counts.A.get(label) ?? 0, counts.B.get(label) ?? 0];
   // Equal totals mean that the work was only distributed differently, as in a pool.
-  const isAdditional = (step: Step): boolean => {
+  const isAdditional = (step: RunStep): boolean => {
     if (!step.hasHappened || happenedInBoth(step)) return false;
     const [inA, inB] = countsOf(step);
     return step.run === a ? inA > inB : inB > inA;
   };
-  const isFirst = (step: Step): boolean => isAdditional(step) && !(step.cause !== null && isAdditional(step.cause));
+  const isFirst = (step: RunStep): boolean => isAdditional(step) && !(step.cause !== null && isAdditional(step.cause));
   const steps = [a, b]
     .flatMap((run) => run.steps.filter(isFirst))
     // The number of ticks depends on the duration of a run, and output contains times.
@@ -32,7 +32,7 @@ function countLabels({ steps }: Run): ReadonlyMap<number, number> {
   return counts;
 }
 
-function describeCount(step: Step, [inA, inB]: readonly number[]): Divergence {
+function describeCount(step: RunStep, [inA, inB]: readonly number[]): Divergence {
   const isInBoth = inA > 0 && inB > 0;
   // Without a twin, the last common step shows where the other run went another way.
   const other = step.twin ?? step.cause?.twin ?? null;

@@ -1,9 +1,9 @@
 // Reports the findings that only one of two runs has.
 
-import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
-import type { Finding } from '../findings/finding.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { collectFindings, compareRank } from '../findings/collectFindings.ts';
+import type { Finding } from '../findings/finding.ts';
 import type { Difference } from './difference.ts';
 import type { Identities } from './identities.ts';
 import type { Run } from './step.ts';

@@ -3,14 +3,14 @@
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeStep, nameOf, placeOf } from './describeStep.ts';
 import { findSwaps, type Swap } from './findSwaps.ts';
-import type { Divergence, Run, Step } from './step.ts';
+import type { Divergence, Run, RunStep } from './step.ts';
 
 /** @param isSuspect - whether a step belongs to a test whose result has changed */
-export function compareOrder(a: Run, isSuspect: (step: Step) => boolean): readonly Divergence[] {
+export function compareOrder(a: Run, isSuspect: (step: RunStep) => boolean): readonly Divergence[] {
   const { swaps, isUnordered } = findSwaps(a);
   const ordinals = numberTasks(a);
   // All unordered lines of a function count as one, and so does everything that an interval has overtaken.
-  const codeOf = (step: Step): number | string => (isUnordered(step) ? a.trace.tasks.source[step.task] : step.source) || step.kind;
+  const codeOf = (step: RunStep): number | string => (isUnordered(step) ? a.trace.tasks.source[step.task] : step.source) || step.kind;
   const groupOf = (swap: Swap): string => String(swap.find(({ kind }) => kind === 'interval')?.source ?? swap.map(codeOf).sort());
   const groups = Map.groupBy(swaps, (swap) => `${swap.some(isSuspect)} ${groupOf(swap)}`);
   return Array.from(groups.values(), (alike) => ({
@@ -24,7 +24,7 @@ function describeSwap(swap: Swap, ordinals: Uint32Array): Omit<Divergence, 'coun
   const [first, second] = swap;
   const { tasks } = first.run.trace;
   const isSameFunction = tasks.source[first.task] === tasks.source[second.task];
-  const describe = (step: Step, inA: Step = step): TranslatableText =>
+  const describe = (step: RunStep, inA: RunStep = step): TranslatableText =>
     isSameFunction && first.kind === second.kind ? describeCall(step, ordinals[inA.task]) : describeStep(step);
   return {
     kind: 'order',
@@ -38,7 +38,7 @@ function describeSwap(swap: Swap, ordinals: Uint32Array): Omit<Divergence, 'coun
 }
 
 /** Starts with a run in which both steps have happened. */
-function swapText([first, second]: Swap, describe: (step: Step, inA?: Step) => TranslatableText): TranslatableText {
+function swapText([first, second]: Swap, describe: (step: RunStep, inA?: RunStep) => TranslatableText): TranslatableText {
   const inA = [describe(first), describe(second)];
   const inB = [describe(second.twin, second), describe(first.twin, first)];
   if (second.hasHappened && first.twin.hasHappened) return translatableText('In A, {0} before {1}. In B, the order was reversed.', ...inA);
@@ -48,7 +48,7 @@ function swapText([first, second]: Swap, describe: (step: Step, inA?: Step) => T
 }
 
 /** Distinguishes calls of the same function. */
-function describeCall(step: Step, ordinal: number): TranslatableText {
+function describeCall(step: RunStep, ordinal: number): TranslatableText {
   if (ordinal === 0 || step.source === 0) return describeStep(step);
   const text = describeStep(step, translatableText('{0} (call {1})', nameOf(step), { count: ordinal }));
   const { cause } = step;

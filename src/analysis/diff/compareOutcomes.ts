@@ -2,9 +2,9 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { outcomes } from '../../model/vocabulary.ts';
-import { parseResponse } from './actions.ts';
+import { statusOfEvent } from '../requests/statusOfEvent.ts';
 import { lineOf, nameOf, placeOf } from './describeStep.ts';
-import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type Step } from './step.ts';
+import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** The error of a test's own function is already a finding. */
 const testCallback = /^(test|it)[.(]/;
@@ -16,7 +16,7 @@ export function compareOutcomes(a: Run, b: Run): readonly Divergence[] {
 /** Without the callers that only passed the error on. */
 function findRejections({ steps }: Run): readonly Divergence[] {
   const calls = steps.filter(happenedInBoth).filter((step) => step.kind === 'call' && isRejectedOnlyHere(step));
-  const lastSteps = new Map<number, Step>(calls.map((call) => [call.task, call]));
+  const lastSteps = new Map<number, RunStep>(calls.map((call) => [call.task, call]));
   for (const step of steps) if (step.kind === 'resume' && lastSteps.has(step.task)) lastSteps.set(step.task, step);
   const origins = calls.filter(({ task }) => {
     const { kind, cause } = lastSteps.get(task)!;
@@ -38,7 +38,7 @@ function findRejections({ steps }: Run): readonly Divergence[] {
 }
 
 function isRejectedOnlyHere(call: MatchedStep): boolean {
-  const outcomeOf = ({ run, task }: Step): string => outcomes[run.trace.tasks.outcome[task]];
+  const outcomeOf = ({ run, task }: RunStep): string => outcomes[run.trace.tasks.outcome[task]];
   return outcomeOf(call) === 'rejected' && outcomeOf(call.twin) === 'fulfilled';
 }
 
@@ -46,7 +46,7 @@ function compareStatuses(a: Run): readonly Divergence[] {
   const changed = a.steps.filter(happenedInBoth).filter((step) => step.kind === 'response' && statusOf(step) !== statusOf(step.twin));
   return groupByLabel(changed).map((alike) => {
     const steps = [alike[0], alike[0].twin];
-    const describe = (step: Step): TranslatableText => translatableText('{0} got status {1}', step.name, statusOf(step));
+    const describe = (step: RunStep): TranslatableText => translatableText('{0} got status {1}', step.name, statusOf(step));
     return {
       kind: 'outcome',
       message: translatableText('In A, {0}. In B, {1} instead.', ...steps.map(describe)),
@@ -58,6 +58,6 @@ function compareStatuses(a: Run): readonly Divergence[] {
   });
 }
 
-function statusOf({ run: { trace }, position }: Step): string {
-  return parseResponse(trace.strings[trace.events.name[position]])!.status;
+function statusOf({ run: { trace }, position }: RunStep): string {
+  return String(statusOfEvent(trace, position));
 }

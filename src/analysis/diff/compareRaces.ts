@@ -1,10 +1,10 @@
 // Reports calls of `Promise.race` and `Promise.any` that had another winner.
 
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { describeStep, lineOf, placeOf } from './describeStep.ts';
-import { type Divergence, groupByLabel, happenedInBoth, type Run, type Step } from './step.ts';
+import { type Divergence, groupByLabel, happenedInBoth, type Run, type RunStep } from './step.ts';
 
 export function compareRaces(a: Run): readonly Divergence[] {
   const changed = a.steps.filter(happenedInBoth).filter((step) => {
@@ -29,7 +29,7 @@ export function compareRaces(a: Run): readonly Divergence[] {
 }
 
 /** The position of the deciding promise, from 1; 0 if it is unknown, or the step did not wait for a race. */
-function winnerOf({ run: { trace }, wait }: Step): number {
+function winnerOf({ run: { trace }, wait }: RunStep): number {
   const { mode, firstMember, memberSettle } = trace.aggregates;
   const row = aggregateOfWait(trace, wait);
   const waker = trace.waits.wokenBy[wait];
@@ -40,7 +40,7 @@ function winnerOf({ run: { trace }, wait }: Step): number {
   return 0;
 }
 
-function describeWinner(step: Step): TranslatableText {
+function describeWinner(step: RunStep): TranslatableText {
   const text = translatableText('promise {0} won', { count: winnerOf(step) });
   return step.cause?.effect === step && step.cause.task !== step.task
     ? translatableText('{0} (after {1})', text, describeStep(step.cause))

@@ -1,6 +1,7 @@
 // Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
 
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { runHas } from '../coverage.ts';
 import { type ChangedTest, findChangedTests } from './changedTests.ts';
 import { collectSteps, maxSteps } from './collectSteps.ts';
 import { compareFindings } from './compareFindings.ts';
@@ -73,10 +74,11 @@ function describeAgreement(isComplete: boolean): TranslatableText {
 }
 
 function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
-  const texts = [a, b].flatMap(({ name, steps, damage, trace: { header } }) => {
+  const texts = [a, b].flatMap(({ name, steps, damage, trace }) => {
+    const { header } = trace;
     if (damage !== null) return [translatableText('{0} is damaged, and was compared up to the damage: {1}', name, damage)];
     if (steps.length >= maxSteps) return [translatableText('Only the first {0} steps of {1} were compared.', { count: maxSteps }, name)];
-    const isPartial = header.dropped + header.lost > 0 || header.hasUnreadRecords || header.excerpt !== null || header.ended === null;
+    const isPartial = !runHas(trace, 'no gaps') || header.excerpt !== null || header.ended === null;
     return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so steps may be matched wrongly.', name)] : [];
   });
   if (a.trace.header.level !== b.trace.header.level) texts.push(translatableText('The runs were recorded at different levels.'));

@@ -4,7 +4,7 @@ import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { lineOf, nameOf, placeOf } from './describeStep.ts';
 import type { Difference } from './difference.ts';
-import { groupByLabel, happenedInBoth, type MatchedStep, type Run, type Step } from './step.ts';
+import { groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** Smaller changes are common between two runs of the same program. */
 const minGrowthNs = 100e6;
@@ -16,7 +16,7 @@ export function findLongerWaits(run: Run): readonly Difference[] {
   const resumes = run.steps.filter(happenedInBoth).filter(({ kind }) => kind === 'resume');
   const growthOfTask = new Float64Array(run.trace.tasks.count);
   for (const step of resumes) growthOfTask[step.task] += growthOf(step);
-  const inheritedBy = ({ task, cause }: Step): Nanoseconds =>
+  const inheritedBy = ({ task, cause }: RunStep): Nanoseconds =>
     cause?.kind === 'resume' && cause.task !== task ? growthOfTask[cause.task] : 0;
   return groupByLabel(resumes)
     .map((steps) => ({ steps, growthNs: sum(steps, growthOf) }))
@@ -32,7 +32,7 @@ function isSignificant(steps: readonly MatchedStep[], growthNs: Nanoseconds): bo
 
 function describeWaits(steps: readonly MatchedStep[]): Difference {
   const worst = steps.reduce((most, step) => (growthOf(step) > growthOf(most) ? step : most));
-  const describe = (step: Step, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOf(step), { ns }, lineOf(step));
+  const describe = (step: RunStep, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOf(step), { ns }, lineOf(step));
   const before = { ns: sum(steps, ({ twin }) => durationOf(twin)) };
   return {
     kind: 'wait',
@@ -52,7 +52,7 @@ function growthOf(step: MatchedStep): Nanoseconds {
   return durationOf(step) - durationOf(step.twin);
 }
 
-function durationOf({ run: { trace }, wait }: Step): Nanoseconds {
+function durationOf({ run: { trace }, wait }: RunStep): Nanoseconds {
   return trace.waits.endNs.at(wait) - trace.waits.startNs.at(wait);
 }
 

@@ -1,11 +1,11 @@
 // Describes a step in words, and as a place that leads to its source line and its evidence.
 
-import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { functionName } from '../findings/rule.ts';
 import type { Place } from './difference.ts';
-import type { Step, StepKind } from './step.ts';
+import type { RunStep, StepKind } from './step.ts';
 
 type Clause = (name: TextValue, line: string) => TranslatableText;
 
@@ -23,21 +23,21 @@ const clauses: Readonly<Record<StepKind, Clause>> = {
 };
 
 /** `save resumed at store.ts:12` */
-export function describeStep(step: Step, name: TextValue = nameOf(step)): TranslatableText {
+export function describeStep(step: RunStep, name: TextValue = nameOf(step)): TranslatableText {
   return clauses[step.kind](name, lineOf(step));
 }
 
-export function nameOf({ kind, name }: Step): TextValue {
+export function nameOf({ kind, name }: RunStep): TextValue {
   return kind === 'output' ? name : functionName(name.replace(/, async …\)$/, ')'));
 }
 
 /** `store.ts:12`; empty if unknown. */
-export function lineOf({ run, source }: Step): string {
+export function lineOf({ run, source }: RunStep): string {
   const location = sourceLocation(run.trace, source);
   return location === null ? '' : shortLocation(location);
 }
 
-export function placeOf(step: Step, message: TranslatableText = describeStep(step)): Place {
+export function placeOf(step: RunStep, message: TranslatableText = describeStep(step)): Place {
   return {
     run: step.run.name,
     message: step.hasHappened ? message : translatableText('did not happen: {0}', message),
@@ -46,7 +46,7 @@ export function placeOf(step: Step, message: TranslatableText = describeStep(ste
   };
 }
 
-function evidenceOf({ kind, task, wait, position }: Step): Evidence {
+function evidenceOf({ kind, task, wait, position }: RunStep): Evidence {
   if (wait >= 0) return { kind: 'wait', index: wait };
   return kind === 'call' ? { kind: 'task', index: task } : { kind: 'event', index: position };
 }

@@ -1,7 +1,7 @@
 // The result of comparing two runs, which are called A and B.
 
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Evidence } from '../findings/finding.ts';
 
 export type RunName = 'A' | 'B';

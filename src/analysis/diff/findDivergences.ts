@@ -5,11 +5,11 @@ import { compareCounts } from './compareCounts.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes } from './compareOutcomes.ts';
 import { compareRaces } from './compareRaces.ts';
-import type { Divergence, Run, Step } from './step.ts';
+import type { Divergence, Run, RunStep } from './step.ts';
 
 /** @param isComplete - whether a step that a trace does not contain has not happened */
 export function findDivergences(a: Run, b: Run, tests: readonly ChangedTest[], isComplete: boolean): readonly Divergence[] {
-  const isSuspect = (step: Step): boolean => tests.some((test) => isDuring(test, step));
+  const isSuspect = (step: RunStep): boolean => tests.some((test) => isDuring(test, step));
   const changes = [...compareOrder(a, isSuspect), ...compareRaces(a), ...compareOutcomes(a, b)];
   const reported = new Set(changes.flatMap(({ kind, steps }) => (kind === 'order' ? steps : [])));
   const all = isComplete ? changes.concat(compareCounts(a, b, reported)) : changes;

@@ -3,7 +3,7 @@
 // One swap reorders everything that follows from its two steps. So a pair counts only if both were possible at once: in each run, the
 // cause of the later step had already happened when the earlier step did.
 
-import { happenedInBoth, isMatched, type MatchedStep, type Run, type Step } from './step.ts';
+import { happenedInBoth, isMatched, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** Two steps of run A, in their order. */
 export type Swap = readonly [MatchedStep, MatchedStep];
@@ -20,7 +20,7 @@ const minUnorderedSteps = 4;
 export interface Swaps {
   readonly swaps: readonly Swap[];
   /** Whether a step of run A belongs to a line that swaps all the time. */
-  readonly isUnordered: (step: Step) => boolean;
+  readonly isUnordered: (step: RunStep) => boolean;
 }
 
 /** O(steps × (log steps + maxDistance)). */
@@ -28,7 +28,7 @@ export function findSwaps(a: Run): Swaps {
   const steps = a.steps.filter(isMatched).filter((step) => step.hasHappened || step.twin.hasHappened);
   const nearest = swapsAmong(steps);
   const byLine = Map.groupBy(new Set(nearest.flat()), ({ source, kind }) => source || kind);
-  const isUnordered = ({ source, kind }: Step): boolean =>
+  const isUnordered = ({ source, kind }: RunStep): boolean =>
     kind === 'interval' || (byLine.get(source || kind)?.length ?? 0) >= minUnorderedSteps;
   // Unordered steps get between any two others, and hide their swap.
   const hidden = nearest.length === 0 ? [] : swapsAmong(steps.filter((step) => !isUnordered(waiterOf(step))));
@@ -60,7 +60,7 @@ function isSwap(first: MatchedStep, second: MatchedStep): boolean {
   return wasPossible(second, first) && wasPossible(first.twin, second.twin);
 }
 
-function precedes(first: Step, second: Step): boolean {
+function precedes(first: RunStep, second: RunStep): boolean {
   return first.position < second.position && first.thread === second.thread && first.hasHappened;
 }
 
@@ -69,11 +69,11 @@ function hasOtherCause(step: MatchedStep): boolean {
   return step.wait >= 0 && step.cause !== null && step.cause.twin !== step.twin.cause && happenedInBoth(step);
 }
 
-function wasCaused({ cause }: Step, at: Step): boolean {
+function wasCaused({ cause }: RunStep, at: RunStep): boolean {
   return (cause?.position ?? -1) < at.position;
 }
 
-function wasWaiting({ run: { trace }, wait }: Step, at: Step): boolean {
+function wasWaiting({ run: { trace }, wait }: RunStep, at: RunStep): boolean {
   return trace.waits.startNs.at(wait) <= trace.events.timeNs.at(at.position);
 }
 
@@ -95,6 +95,6 @@ function waiterOf(step: MatchedStep): MatchedStep {
   return step;
 }
 
-function follows(effect: Step, cause: Step): boolean {
+function follows(effect: RunStep, cause: RunStep): boolean {
   return cause.hasHappened ? effect.cause === cause : !effect.hasHappened;
 }

@@ -1,9 +1,9 @@
 // Matches the source locations of two runs, also if the project is in another folder or an edit has moved lines.
 
+import { siteKinds } from '../../model/facts/sites.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { siteKinds } from '../../model/vocabulary.ts';
 import { withoutIds } from './identities.ts';
 
 interface Site {
@@ -56,6 +56,7 @@ function sitesOf({ sources, strings, header }: Trace): Set<Site> {
   let lastFunction = 0;
   for (let source = 1; source < sources.count; source++) {
     const kind = sources.kind[source];
+    if (siteKinds[kind] === 'unused') continue;
     const line = sources.line[source];
     if (siteKinds[kind] === 'async function' || siteKinds[kind] === 'async generator') lastFunction = source;
     const anchor = `${strings[sources.name[lastFunction]]} ${line - sources.line[lastFunction]}`;

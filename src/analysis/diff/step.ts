@@ -6,7 +6,7 @@ import type { Difference, RunName } from './difference.ts';
 
 export type StepKind = 'call' | 'resume' | 'reaction' | 'callback' | 'interval' | 'request' | 'response' | 'message' | 'output';
 
-export interface Step {
+export interface RunStep {
   readonly run: Run;
   readonly kind: StepKind;
   /** Of the function, the request or the sender; the text of output. */
@@ -25,11 +25,11 @@ export interface Step {
   /** Its event, which orders it within its thread. For a step that has not happened, the cancellation or else the number of events. */
   readonly position: EventIndex;
   /** The latest step of its thread that had to happen before it. */
-  readonly cause: Step | null;
+  readonly cause: RunStep | null;
   /** The first step whose wait it ended; for a request, the first step that handled it. */
-  effect: Step | null;
+  effect: RunStep | null;
   /** The corresponding step of the other run. */
-  twin: Step | null;
+  twin: RunStep | null;
 }
 
 export interface ComparedTrace {
@@ -43,29 +43,29 @@ export interface Run extends ComparedTrace {
   /** By source: a number that is the same for the same code in both runs; 0 for none. */
   readonly sites: Uint32Array;
   /** Causes come before their effects. */
-  readonly steps: Step[];
+  readonly steps: RunStep[];
 }
 
-export interface MatchedStep extends Step {
+export interface MatchedStep extends RunStep {
   readonly twin: MatchedStep;
 }
 
 /** A difference in what the program did. */
 export interface Divergence extends Difference {
   /** The steps that it is about. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunStep[];
   /** Whether correct programs often have it too. */
   readonly isCommon: boolean;
 }
 
-export function isMatched(step: Step): step is MatchedStep {
+export function isMatched(step: RunStep): step is MatchedStep {
   return step.twin !== null;
 }
 
-export function happenedInBoth(step: Step): step is MatchedStep {
+export function happenedInBoth(step: RunStep): step is MatchedStep {
   return step.hasHappened && step.twin?.hasHappened === true;
 }
 
-export function groupByLabel<Grouped extends Step>(steps: readonly Grouped[]): readonly (readonly Grouped[])[] {
+export function groupByLabel<Grouped extends RunStep>(steps: readonly Grouped[]): readonly (readonly Grouped[])[] {
   return [...Map.groupBy(steps, ({ label }) => label).values()];
 }

@@ -7,12 +7,12 @@ import { createTestFinder } from '../tests.ts';
 import type { Action } from './actions.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
 import type { Identities } from './identities.ts';
-import type { Run, Step } from './step.ts';
+import type { Run, RunStep } from './step.ts';
 
 /** Both functions must be called in the order of each thread's events. */
 export interface StepKeys {
   addTask(task: TaskIndex): void;
-  addStep(action: Action, task: TaskIndex, thread: ThreadIndex, atNs: Nanoseconds): Pick<Step, 'key' | 'label'>;
+  addStep(action: Action, task: TaskIndex, thread: ThreadIndex, atNs: Nanoseconds): Pick<RunStep, 'key' | 'label'>;
 }
 
 export function createStepKeys({ trace, sites }: Run, identities: Identities, threads: readonly ThreadIdentity[]): StepKeys {

@@ -1,14 +1,14 @@
 // Follows an error back to the code that led to it: along its stack, which includes emitters, and then across timers, ticks and calls.
 
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
 import type { Finding } from '../findings/finding.ts';
+import { functionName } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { functionName } from '../findings/rule.ts';
 
 const functionCodes = taskCodesOf('function');
 const maxAncestors = 200;
@@ -16,13 +16,12 @@ const maxPlaces = 8;
 
 /** By the source where an error was created: the callers of the first error from there. */
 export const callersOf: (trace: Trace) => ReadonlyMap<SourceIndex, readonly SourceIndex[]> = oncePerTrace((trace) => {
-  const { source, value } = trace.observations;
   const bySource = new Map<SourceIndex, SourceIndex[]>();
   let callers: SourceIndex[] = [];
-  for (const row of observationsOf(trace, 'errorFrame')) {
-    if (value[row] === 0) callers = [];
-    else if (callers.length < maxPlaces) callers.push(source[row]);
-    if (value[row] === 0 && !bySource.has(source[row])) bySource.set(source[row], callers);
+  for (const { source, depth } of observationsOf(trace, 'errorFrame')) {
+    if (depth === 0) callers = [];
+    else if (callers.length < maxPlaces) callers.push(source);
+    if (depth === 0 && !bySource.has(source)) bySource.set(source, callers);
   }
   return bySource;
 });

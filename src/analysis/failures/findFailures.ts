@@ -4,16 +4,16 @@
 // rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
 // rejected in the same turn and that no task has waited for since.
 
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
 import { codeOf, eventKinds, markKinds, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
 import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import { hasSucceeded, isProvokedByTest } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
 import { WorkerErrors } from './workerErrors.ts';

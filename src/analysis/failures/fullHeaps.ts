@@ -1,9 +1,9 @@
 // Finds the processes that aborted while their heap was nearly full.
 
-import type { CounterSeries } from '../../model/trace/counters.ts';
-import type { EventIndex, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { unknownSignal } from '../../model/contract/launch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
+import type { CounterSeries } from '../../model/trace/counters.ts';
+import type { EventIndex, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type CounterKind, codeOf, counterKinds, eventKinds, markKinds, spanKinds } from '../../model/vocabulary.ts';

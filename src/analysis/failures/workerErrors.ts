@@ -4,6 +4,7 @@ import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 
 const mark = codeOf(eventKinds, 'mark');
 
@@ -37,7 +38,7 @@ export class WorkerErrors {
     const { threads } = this.#trace;
     const { threadId, creator, exitCode } = threads[thread];
     // A worker that continues has a listener of its own, as those of test runners do.
-    if (threadId === 0 || creator < 0 || !exitCode || !threads[creator].complete) return false;
+    if (threadId === 0 || creator < 0 || !exitCode || !threadHas(this.#trace, creator, 'whole life')) return false;
     return !this.#keysOf(creator, event).some((key) => this.#inThreads.has(key));
   }
 

@@ -1,11 +1,16 @@
 // Collects the findings of all rules.
 
+import { siteKinds } from '../../model/facts/sites.ts';
+import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { Finding, Severity } from './finding.ts';
-import { foldSymptoms } from './foldSymptoms.ts';
-import { withoutIgnored } from './ignoredFindings.ts';
+import { threadHas } from '../coverage.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from '../rules/allRules.ts';
+import type { Evidence, Finding, Severity } from './finding.ts';
+import { foldSymptoms } from './foldSymptoms.ts';
+import type { Found, Rule } from './rule.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
 
@@ -24,8 +29,7 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
   if (known.has(trace)) return known.get(trace)!;
   const found: Finding[] = [];
   for (const rule of rules) {
-    if (rule.needsFullDetail && trace.header.level !== 'full') continue;
-    for (const each of rule.find(trace)) {
+    for (const each of findInCoveredThreads(trace, rule)) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';
       found.push({ suggestion: isReduced ? null : rule.suggestion, ...each, rule: rule.name });
@@ -36,9 +40,35 @@ export function* applyRules(trace: Trace): Pausable<readonly Finding[]> {
   return known.get(trace)!;
 }
 
+function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Found[] {
+  const isCovered = trace.threads.map((_, thread) => needs === undefined || threadHas(trace, thread, needs));
+  if (!isCovered.includes(false)) return find(trace);
+  if (!isCovered.includes(true)) return [];
+  return find(trace)
+    .map((found) => ({ ...found, evidence: found.evidence.filter((row) => isCovered[threadOfEvidence(trace, row)]) }))
+    .filter(({ evidence }) => evidence.length > 0);
+}
+
+function threadOfEvidence(trace: Trace, { kind, index }: Evidence): ThreadIndex {
+  if (kind === 'event') return threadOfEvent(trace, index);
+  return kind === 'span' ? trace.spans.thread[index] : trace.tasks.thread[kind === 'wait' ? trace.waits.task[index] : index];
+}
+
 type Ranked = Pick<Finding, 'severity' | 'rule'>;
 
 /** Sorts the most severe first, then in the order of the rules. */
 export function compareRank(a: Ranked, b: Ranked): number {
   return severities.indexOf(a.severity) - severities.indexOf(b.severity) || ruleOrder.get(a.rule)! - ruleOrder.get(b.rule)!;
+}
+
+/** Removes the findings that comments in the source silence. O(sources + findings). */
+function withoutIgnored({ sources, strings }: Trace, findings: readonly Finding[]): readonly Finding[] {
+  const comments = [];
+  for (let source = 1; source < sources.count; source++) {
+    const kind = sources.kind[source];
+    if (siteKinds[kind] === 'ignored line' || siteKinds[kind] === 'ignored file')
+      comments.push({ kind, file: strings[sources.file[source]], name: strings[sources.name[source]], line: sources.line[source] });
+  }
+  const checks = new Map([...Map.groupBy(comments, ({ file }) => file)].map(([file, inFile]) => [file, createIgnoreCheck(inFile)]));
+  return findings.filter(({ rule, location }) => location === null || !checks.get(location.file)?.(rule, location.line));
 }

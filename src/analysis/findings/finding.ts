@@ -1,7 +1,7 @@
 // Findings: problems that a trace proves, with their source location and the rows of the trace that show them.
 
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 
 export type Severity = 'error' | 'warning' | 'information';
 

@@ -1,9 +1,9 @@
 // Builds a related location from a row of the source table.
 
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { Finding } from './finding.ts';
 
 /** Empty if the source is unknown. */

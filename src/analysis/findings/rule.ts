@@ -1,7 +1,8 @@
 // A rule finds one kind of problem in a trace and explains it.
 
-import type { Trace } from '../../model/trace/trace.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Coverage } from '../coverage.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
 
 export interface Rule {
@@ -15,8 +16,8 @@ export interface Rule {
   readonly severity: Severity;
   /** What to try next, in one sentence. Null if that depends on the program. */
   readonly suggestion: TranslatableText | null;
-  /** Set if the rule concludes from what a trace lacks, or from counts. It is then applied only if no thread was at level `watch`. */
-  readonly needsFullDetail?: true;
+  /** Set if the rule concludes from what a trace lacks, or from counts. Its findings are then limited to the threads that have this. */
+  readonly needs?: Coverage;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

@@ -1,14 +1,14 @@
 // Finds the handles that kept a thread running at a given time.
 
-import type { ObservationIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { awaitBehind } from '../causes/awaitBehind.ts';
-import { observationsOf } from '../observations.ts';
+import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { watchCallBehind } from './watchCalls.ts';
 
@@ -21,14 +21,11 @@ export interface OpenHandle {
   readonly caller: SourceLocation | null;
 }
 
+type Opened = Observation<'handlesOpen'> & { readonly caller: SourceIndex };
+
 const gap = codeOf(spanKinds, 'gap');
 
-const rowsByThread = oncePerTrace((trace) =>
-  Map.groupBy(
-    observationsOf(trace, 'handleCreated', 'handlesOpen', 'handlesReleased'),
-    (row) => trace.tasks.thread[trace.observations.task[row]],
-  ),
-);
+const rowsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'handleCreated', 'handlesOpen', 'handlesReleased')));
 
 /** By thread: the end of its last gap, in which earlier handles may have been closed. */
 const gapEnds = oncePerTrace(({ spans, threads }) => {
@@ -40,35 +37,30 @@ const gapEnds = oncePerTrace(({ spans, threads }) => {
 
 /** Those that were open during the whole range, in the order of `handleKinds`, one for each line. O(observations of the thread). */
 export function handlesOpenDuring(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly OpenHandle[] {
-  const { kind, object, timeNs, value } = trace.observations;
-  const created = new Map<number, ObservationIndex>();
-  const open = new Map<number, readonly ObservationIndex[]>();
+  const created = new Map<number, Observation>();
+  const open = new Map<number, Opened>();
   const knownFromNs = gapEnds(trace)[thread];
   for (const row of rowsByThread(trace).get(thread) ?? []) {
-    if (timeNs.at(row) > toNs) break;
-    const name = observationKinds[kind[row]];
-    if (name === 'handleCreated') created.set(object[row], row);
-    else if (name === 'handlesReleased') open.delete(object[row]);
-    else if (timeNs.at(row) <= fromNs && timeNs.at(row) >= knownFromNs) open.set(object[row], [open.get(object[row])?.[0] ?? row, row]);
+    if (row.timeNs > toNs) break;
+    if (row.kind === 'handleCreated') created.set(row.group, row);
+    else if (row.kind === 'handlesReleased') open.delete(row.group);
+    else if (row.timeNs <= fromNs && row.timeNs >= knownFromNs)
+      open.set(row.group, row.isCaller && open.has(row.group) ? { ...open.get(row.group)!, caller: row.source } : { ...row, caller: 0 });
   }
   const handles = Array.from(open.values())
-    .sort(([a], [b]) => value[a] - value[b])
-    .flatMap(([first, last]) => describeHandle(trace, first, last, created.get(object[first])) ?? []);
+    .sort((a, b) => codeOf(handleKinds, a.handle) - codeOf(handleKinds, b.handle))
+    .flatMap((opened) => describeHandle(trace, opened, created.get(opened.group)) ?? []);
   return Array.from(Map.groupBy(handles, ({ location }) => `${location.file}:${location.line}`).values(), ([first]) => first);
 }
 
 /** Null if no user code is known to be responsible, as for the handles of a test runner. */
 function describeHandle(
   trace: Trace,
-  first: ObservationIndex,
-  last: ObservationIndex,
-  created: ObservationIndex | undefined,
+  { handle: kind, source, remotePort, caller }: Opened,
+  created: Observation | undefined,
 ): OpenHandle | null {
-  const { name, source, task, timeNs, value } = trace.observations;
-  const wait = created === undefined ? -1 : awaitBehind(trace, task[created], timeNs.at(created));
-  const kind = handleKinds[value[first]];
-  const call = created !== undefined && kind === 'watcher' ? watchCallBehind(trace, task[created]) : 0;
-  const location = sourceLocation(trace, call || (wait < 0 ? source[first] : trace.waits.source[wait]));
-  if (location === null || kind === undefined) return null;
-  return { kind, port: trace.strings[name[first]], location, caller: last === first ? null : sourceLocation(trace, source[last]) };
+  const wait = created === undefined ? -1 : awaitBehind(trace, created.task, created.timeNs);
+  const call = created !== undefined && kind === 'watcher' ? watchCallBehind(trace, created.task) : 0;
+  const location = sourceLocation(trace, call || (wait < 0 ? source : trace.waits.source[wait]));
+  return location && { kind, port: remotePort, location, caller: sourceLocation(trace, caller) };
 }

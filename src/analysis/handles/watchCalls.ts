@@ -10,7 +10,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 
 const maxAncestors = 64;
 
-const callsByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'watchRequested'), (row) => trace.observations.task[row]));
+const callsByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'watchRequested'), (row) => row.task));
 
 /** The call that started the work that led to `task`; 0 if there is none. */
 export function watchCallBehind(trace: Trace, task: TaskIndex): SourceIndex {
@@ -23,11 +23,10 @@ export function watchCallBehind(trace: Trace, task: TaskIndex): SourceIndex {
 }
 
 function nextCallInSlice(trace: Trace, task: TaskIndex, fromNs: Nanoseconds): SourceIndex {
-  const { source, timeNs } = trace.observations;
   const calls = callsByTask(trace).get(task) ?? [];
-  const call = calls[countBefore(calls.length, (at) => timeNs.at(calls[at]) < fromNs)];
+  const call = calls[countBefore(calls.length, (at) => calls[at].timeNs < fromNs)];
   if (call === undefined) return 0;
   const waits = waitsOf(trace, task);
   const resumesUntil = (ns: Nanoseconds): number => countBefore(waits.length, (at) => trace.waits.endNs.at(waits[at]) <= ns);
-  return resumesUntil(fromNs) === resumesUntil(timeNs.at(call)) ? source[call] : 0;
+  return resumesUntil(fromNs) === resumesUntil(call.timeNs) ? call.source : 0;
 }

@@ -1,11 +1,12 @@
 // Adds to the wait-for graph a parent that waits for the end of a child process, which can't write because the parent does not read.
 
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, transports } from '../../model/vocabulary.ts';
 import { seenUntil } from '../traceEnd.ts';
-import { awaitedEventOf, nameOfTask } from './describeWaits.ts';
+import { awaitedEventOf } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 import { threadStatesOf } from './threadStates.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
@@ -35,7 +36,7 @@ export function addUnreadPipes(trace: Trace, graph: WaitGraph): void {
 }
 
 export function isStreamWrite(trace: Trace, task: TaskIndex): boolean {
-  return nameOfTask(trace, task) === 'stream write';
+  return resourceOf(trace, task) === 'stream write';
 }
 
 /** The threads that have written more to stdout or stderr than fits into the buffer of their parent, which has read only that much. */

@@ -1,23 +1,22 @@
 // Says why a wait could not end, if the trace shows it: its event came too early, or the worker that was to answer has ended.
 
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { type Transport, transports } from '../../model/vocabulary.ts';
-import { observationsOf } from '../observations.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import { relatedAt } from '../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { sameEndNs } from './addThreads.ts';
-import { isLooping, nameOfSource } from './describeWaits.ts';
+import { isLooping } from './describeWaits.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
 import { waitGraphOf } from './waitGraph.ts';
 
-const missedByTask = oncePerTrace((trace) =>
-  Map.groupBy(observationsOf(trace, 'unheardEvent', 'lateListener'), (row) => trace.observations.task[row]),
-);
+const missedByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'lateListener'), ({ task }) => task));
 
 /** A child that fails writes its error to its output. */
 const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);
@@ -95,9 +94,8 @@ function describeMissedEvent(
   // A consumer that waits for its next job has not listened during the last one.
   if (event === '' || promise === null || ((ending === 'stopped' || ending === 'running') && isLooping(waitGraphOf(trace), waiting[0])))
     return null;
-  const { source, timeNs } = trace.observations;
-  const [emitted, listened] = missedByTask(trace).get(promise.creator)?.slice(-2) ?? [];
-  if (listened === undefined || nameOfSource(trace, source[listened]) !== event || timeNs.at(listened) < promise.createdNs) return null;
+  const listened = missedByTask(trace).get(promise.creator)?.at(-1);
+  if (listened === undefined || factsAt(trace, listened.source).event !== event || listened.timeNs < promise.createdNs) return null;
   return {
     message: translatableText(
       '{0} waits for the event "{1}", which was emitted before the listener was added.',
@@ -105,7 +103,7 @@ function describeMissedEvent(
       event,
     ),
     suggestion: translatableText('Add the listener before the event can be emitted, or check first whether it has happened.'),
-    related: relatedAt(trace, source[emitted], translatableText('The event was emitted here')).concat(related),
+    related: relatedAt(trace, listened.emitSource, translatableText('The event was emitted here')).concat(related),
   };
 }
 

@@ -1,16 +1,17 @@
 // Describes the obstacles that did harm, such as an unread response or a callback that was not called.
 
+import type { ObstacleKind } from '../../model/facts/observations.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Evidence, findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { describeWaiters, evidenceOf, nameOfSource, tasksAmong } from './describeWaits.ts';
 import { findUnsettled } from './findUnsettled.ts';
-import { lastingObstacles, type Obstacle, type ObstacleKind } from './lastingObstacles.ts';
+import { lastingObstacles, type Obstacle } from './lastingObstacles.ts';
 import {
   type Victims,
   victimsOfAgent,

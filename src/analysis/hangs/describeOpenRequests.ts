@@ -1,17 +1,18 @@
 // Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: it was saved while the
 // program ran, or records are missing since their start.
 
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 import { findingId } from '../findings/finding.ts';
 import { relatedAt } from '../findings/relatedAt.ts';
-import { tasksAfterArrival } from '../requests/handlerCalls.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { tasksAfterArrival } from '../requests/handlerCalls.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 
@@ -36,7 +37,7 @@ function isLongOpen(trace: Trace, span: SpanIndex, blockedSince: ReadonlyMap<num
   if (spanKinds[spans.kind[span]] !== 'request' || activityOutcomes[spans.outcome[span]] !== 'unfinished') return false;
   const thread = threads[spans.thread[span]];
   const endNs = endOf(trace, span);
-  const hasResponse = spans.detail[span] !== 0;
+  const hasResponse = spans.status[span] !== 0;
   const isOpenAtEnd = endNs >= (header.ended === null ? header.durationNs : thread.endNs);
   if (hasResponse || !isOpenAtEnd || (header.ended !== null && !hasGapSinceStart(trace, span))) return false;
   return Math.min(endNs, blockedSince.get(thread.pid) ?? endNs) - spans.startNs.at(span) >= longWaitNs;
@@ -80,18 +81,18 @@ function explainGaps(gaps: readonly ThreadGap[]): TranslatableText {
 
 /** At level `watch`, other callbacks can run without a record. A call may then belong to other work, so only its time is stated. */
 function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitIndex[]): Pick<Found, 'name' | 'location' | 'related'> {
-  const { header, spans, tasks, waits } = trace;
+  const { spans, tasks, waits } = trace;
+  const isCertain = threadHas(trace, spans.thread[request], 'level full');
   const nameOf = (wait: WaitIndex): string => nameOfTask(trace, waits.task[wait]);
   const related = (wait: WaitIndex): Found['related'] => {
     const name = capitalizedFunctionName(nameOf(wait));
     const ns = tasks.createdNs.at(waits.task[wait]) - spans.startNs.at(request);
-    const message =
-      header.level === 'full'
-        ? translatableText('{0} is waiting for it here', name)
-        : translatableText('{0} was called {1} after the request arrived, and is waiting here', name, { ns });
+    const message = isCertain
+      ? translatableText('{0} is waiting for it here', name)
+      : translatableText('{0} was called {1} after the request arrived, and is waiting here', name, { ns });
     return relatedAt(trace, waits.source[wait], message);
   };
-  if (chain.length === 0 || header.level !== 'full') return { name: '', location: null, related: chain.flatMap(related) };
+  if (chain.length === 0 || !isCertain) return { name: '', location: null, related: chain.flatMap(related) };
   return { name: nameOf(chain[0]), location: sourceLocation(trace, waits.source[chain[0]]), related: chain.slice(1).flatMap(related) };
 }
 

@@ -1,8 +1,8 @@
 // The parts of a finding that the rules `never-settled` and `exited-early` share.
 
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { relatedAt } from '../findings/relatedAt.ts';
 import type { Found } from '../findings/rule.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from './describeWaits.ts';

@@ -1,11 +1,11 @@
 // Describes the nodes of the wait-for graph: where they wait, for what, and who waits behind them.
 
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { PendingPromiseIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
-import { siteKinds, waitReasons } from '../../model/vocabulary.ts';
+import { waitReasons } from '../../model/vocabulary.ts';
 import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
 import { relatedAt } from '../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
@@ -43,8 +43,7 @@ export function awaitedEventOf(
 ): string {
   const { trace } = graph;
   const places = [trace.waits.source[graph.waitOf(node)], trace.pendingPromises.source[promise]];
-  const source = places.find((each) => each > 0 && siteKinds[trace.sources.kind[each + 1]] === 'awaited event');
-  return source === undefined ? '' : nameOfSource(trace, source + 1);
+  return places.map((source) => factsAt(trace, source).event).find(Boolean) ?? '';
 }
 
 /** Whether the task has waited at the same place before, or is in a `for await`. */

@@ -1,7 +1,7 @@
 // Follows the tasks that the program needed through the wait-for graph, to the waits for something outside of it.
 
-import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { unsettledExitCode } from '../../model/contract/launch.ts';
+import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type PendingPromise, pendingPromiseAt } from '../../model/trace/pendingPromise.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, waitReasons } from '../../model/vocabulary.ts';

@@ -1,5 +1,6 @@
 // A lock and its uses. Semaphores, pools and limiters count as locks.
 
+import type { Observation } from '../../model/facts/observations.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
@@ -27,3 +28,5 @@ export interface LockUse {
 }
 
 export const never: Nanoseconds = Number.POSITIVE_INFINITY;
+
+export type LockObservation = Extract<Observation, { readonly lock: number }>;

@@ -1,8 +1,8 @@
 // Facts about a lock that follow from its uses.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { namesMutex, namesSharedLock } from '../../model/lockNames.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';

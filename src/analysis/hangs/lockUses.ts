@@ -1,12 +1,13 @@
 // Reconstructs from observations who requested, held and released each lock.
 
-import type { ObservationIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
+import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { observationsOf } from '../observations.ts';
+import { threadHas } from '../coverage.ts';
+import { entryOf } from '../entryOf.ts';
+import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';
-import { entryOf } from './entryOf.ts';
+import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 
 /** Maximum number of tasks between one that acquires a lock and the callback that releases it. */
@@ -14,14 +15,13 @@ const maxCallbackDepth = 8;
 
 /** Empty for an earlier part of a run. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
-  const { observations, tasks } = trace;
   if (!reachesEnd(trace.header)) return [];
   const direct = observationsOf(trace, 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed');
   const jobs = observationsOf(trace, 'jobQueued', 'jobStarted', 'jobReturned');
   if (direct.length + jobs.length === 0) return [];
-  const threadOf = (row: ObservationIndex): ThreadIndex => tasks.thread[observations.task[row]];
+
   const incomplete = incompleteThreads(trace);
-  const [directOf, jobsOf] = [Map.groupBy(direct, threadOf), Map.groupBy(jobs, threadOf)];
+  const [directOf, jobsOf] = [byThread(trace, direct), byThread(trace, jobs)];
   return trace.threads.flatMap((_, thread) => {
     if (incomplete.has(thread)) return [];
     const acquired = replayAcquisitions(trace, thread, directOf.get(thread) ?? []);
@@ -31,30 +31,28 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
 
 /** Those in which uses of locks may be missing. */
 export function incompleteThreads(trace: Trace): ReadonlySet<ThreadIndex> {
-  const { observations, tasks, threads } = trace;
-  const found = new Set(observationsOf(trace, 'lockLimitReached').map((row) => tasks.thread[observations.task[row]]));
-  for (const [thread, { gaps }] of threads.entries()) if (gaps.length > 0) found.add(thread);
+  const { tasks, threads } = trace;
+  const found = new Set(observationsOf(trace, 'lockLimitReached').map((row) => tasks.thread[row.task]));
+  for (const thread of threads.keys()) if (!threadHas(trace, thread, 'no gaps')) found.add(thread);
   return found;
 }
 
 /** By id. */
-function replayAcquisitions(trace: Trace, thread: ThreadIndex, rows: readonly ObservationIndex[]): ReadonlyMap<number, Lock> {
-  const { observations } = trace;
+function replayAcquisitions(trace: Trace, thread: ThreadIndex, rows: readonly LockObservation[]): ReadonlyMap<number, Lock> {
   const locks = new Map<number, Lock>();
   const requests = new Map<TaskIndex, LockUse>();
   const held = new Map<number, LockUse[]>();
   for (const row of rows) {
-    const kind = observationKinds[observations.kind[row]];
-    const task = observations.task[row];
+    const { kind, task } = row;
     const request = requests.get(task);
     if (kind === 'lockReleased') release(trace, row, held);
     else if (kind === 'lockRequested' || kind === 'poolUsed') {
-      const lock = entryOf(locks, observations.object[row], () => ({ thread, uses: [] }));
-      requests.set(task, addUse(trace, row, lock, kind === 'poolUsed' ? 'internal' : 'direct'));
+      const lock = entryOf(locks, row.lock, () => ({ thread, uses: [] }));
+      requests.set(task, addUse(row, lock, kind === 'poolUsed' ? 'internal' : 'direct'));
     } else if (request !== undefined && requests.delete(task)) {
       request.kind = kind === 'lockGranted' ? 'direct' : 'callback';
       request.holder = task;
-      request.grantedNs = observations.timeNs.at(row);
+      request.grantedNs = row.timeNs;
       entryOf(held, task * trace.sources.count + request.source, () => []).push(request);
     }
   }
@@ -63,11 +61,11 @@ function replayAcquisitions(trace: Trace, thread: ThreadIndex, rows: readonly Ob
 }
 
 /** Ends the hold of the running task or, in a callback, of the task that started it. */
-function release({ observations, tasks, sources }: Trace, row: ObservationIndex, held: Map<number, LockUse[]>): void {
-  for (let task = observations.task[row], depth = 0; task >= 0 && depth < maxCallbackDepth; task = tasks.parent[task], depth++) {
-    const own = held.get(task * sources.count + observations.source[row]) ?? [];
+function release({ tasks, sources }: Trace, row: LockObservation, held: Map<number, LockUse[]>): void {
+  for (let task = row.task, depth = 0; task >= 0 && depth < maxCallbackDepth; task = tasks.parent[task], depth++) {
+    const own = held.get(task * sources.count + row.source) ?? [];
     if (own.length === 0 || (depth > 0 && own[0].kind === 'direct')) continue;
-    own.pop()!.releasedNs = observations.timeNs.at(row);
+    own.pop()!.releasedNs = row.timeNs;
     return;
   }
 }
@@ -76,21 +74,20 @@ function release({ observations, tasks, sources }: Trace, row: ObservationIndex,
 function replayJobs(
   trace: Trace,
   thread: ThreadIndex,
-  rows: readonly ObservationIndex[],
+  rows: readonly LockObservation[],
   acquired: ReadonlyMap<number, Lock>,
 ): readonly Lock[] {
-  const { kind, object, source } = trace.observations;
-  const isQueued = (row: ObservationIndex): boolean => observationKinds[kind[row]] === 'jobQueued';
-  const byLock = Map.groupBy(rows, (row) => object[row]);
+  const isQueued = (row: LockObservation): boolean => row.kind === 'jobQueued';
+  const byLock = Map.groupBy(rows, (row) => row.lock);
   byLock.delete(0);
   return Array.from(byLock, ([id, own]) => {
     const known = acquired.get(id);
     // A lock that calls `this.acquire()` for each job would count that job twice.
     const isSame = known?.uses.every((use) => !/^this\.[#\w]+\(\)$/.test(trace.strings[trace.sources.name[use.source]]));
     const lock: Lock = isSame ? known! : { thread, uses: [] };
-    const starts = Map.groupBy(own.filter((row) => !isQueued(row)).reverse(), (row) => source[row]);
+    const starts = Map.groupBy(own.filter((row) => !isQueued(row)).reverse(), (row) => row.source);
     for (const row of own.filter(isQueued)) {
-      const use = addUse(trace, row, lock, 'job');
+      const use = addUse(row, lock, 'job');
       const start = starts.get(use.source)?.pop();
       if (start !== undefined) startJob(trace, start, use);
     }
@@ -99,24 +96,23 @@ function replayJobs(
   });
 }
 
-function startJob({ observations, tasks }: Trace, row: ObservationIndex, use: LockUse): void {
-  use.grantedNs = observations.timeNs.at(row);
-  use.result = observations.value[row];
-  if (observationKinds[observations.kind[row]] === 'jobStarted') use.holder = observations.task[row];
+function startJob({ tasks }: Trace, row: LockObservation, use: LockUse): void {
+  use.grantedNs = row.timeNs;
+  use.result = row.promise;
+  if (row.kind === 'jobStarted') use.holder = row.task;
   use.releasedNs = use.holder < 0 ? use.grantedNs : tasks.settledNs.at(use.holder) || never;
 }
 
-export function addUse({ observations }: Trace, row: ObservationIndex, lock: Lock, kind: LockUse['kind']): LockUse {
-  const { source, task, value, timeNs } = observations;
+export function addUse(row: LockObservation, lock: Lock, kind: LockUse['kind']): LockUse {
   const use = {
     kind,
     lock,
-    source: source[row],
-    requester: task[row],
+    source: row.source,
+    requester: row.task,
     holder: -1,
-    promise: value[row],
+    promise: row.promise,
     result: 0,
-    requestedNs: timeNs.at(row),
+    requestedNs: row.timeNs,
     grantedNs: never,
     releasedNs: never,
   };

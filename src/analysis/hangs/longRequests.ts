@@ -1,10 +1,10 @@
 // Finds the requests to a running server that have long been without a response, although no async function waits for them.
 
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { activitiesOf } from '../requests/adjacentWork.ts';

@@ -1,9 +1,9 @@
 // A wait in a running program that has lasted long enough to be listed.
 
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { unheldTime } from '../time/heldTime.ts';

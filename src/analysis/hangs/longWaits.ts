@@ -1,15 +1,14 @@
 // Finds the calls and requests of a running program that have waited unusually long, and says what they wait for.
 
-import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
-import type { Trace } from '../../model/trace/trace.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { siteKinds } from '../../model/vocabulary.ts';
 import type { Evidence } from '../findings/finding.ts';
+import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { isListening } from '../handles/listening.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { causeOf } from './describeCause.ts';
 import { obstaclesByVictim } from './describeObstacles.ts';
 import { describeAwaited } from './describeUnsettled.ts';
@@ -97,8 +96,8 @@ function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event,
 
 /** Whether the loop is known to read the items of a collection, so that it should end. */
 function isInCollection(graph: WaitGraph, node: WaitNode): boolean {
-  const kind = siteKinds[graph.trace.sources.kind[sourceOfWait(graph, node) + 1]];
-  return kind === 'loop step' || kind === 'possible loop step';
+  const { step } = factsAt(graph.trace, sourceOfWait(graph, node));
+  return step === 'loop step' || step === 'possible loop step';
 }
 
 interface Waiter {

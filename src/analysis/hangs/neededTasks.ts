@@ -4,6 +4,7 @@ import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.t
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 import { isLooping } from './describeWaits.ts';
 import { lastProgress } from './lastProgress.ts';
 import { hungActivityOf } from './overdue.ts';
@@ -100,7 +101,11 @@ function keyOf({ sources, tasks, waits }: Trace, wait: WaitIndex): number {
 }
 
 /** Whether the wait may be for an event that need not happen: its promise comes from Node.js or a library, for example from `events.once`. */
-function mayBeEvent({ header, tasks, waits }: Trace, wait: WaitIndex): boolean {
+function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
+  const { tasks, waits } = trace;
   const awaited = waits.awaited[wait];
-  return header.level !== 'full' || (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0);
+  return (
+    !threadHas(trace, tasks.thread[waits.task[wait]], 'level full') ||
+    (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0)
+  );
 }

@@ -1,7 +1,7 @@
 // Finds out what could still wake each thread at the end of a run.
 
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
@@ -26,7 +26,7 @@ const join = codeOf(eventKinds, 'join');
 
 /** By thread. O(tasks + events + messages). */
 export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] = oncePerTrace((trace) => {
-  const { tasks, waits, observations } = trace;
+  const { tasks, waits } = trace;
   const states = countUntracedChildren(trace).map((count): ThreadState => ({ hasOwnWork: count > 0, timedWait: -1, unreadSender: -1 }));
   for (let task = 0; task < tasks.count; task++) states[tasks.thread[task]].hasOwnWork ||= isActive(trace, task);
   trace.threads.forEach((_, thread) => {
@@ -34,11 +34,9 @@ export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] 
     states[thread].hasOwnWork ||= handlesOpenDuring(trace, thread, endNs, endNs).some(({ kind }) => kind === 'stdin' || kind === 'watcher');
   });
   addMessages(trace, states);
-  for (const row of observationsOf(trace, 'timedSleep')) {
-    const task = observations.task[row];
+  for (const { task, timeNs } of observationsOf(trace, 'timedSleep')) {
     const previous = waits.previous[tasks.lastWait[task]];
-    if (!(previous >= 0 && waits.endNs.at(previous) > observations.timeNs.at(row)))
-      states[tasks.thread[task]].timedWait = tasks.lastWait[task];
+    if (!(previous >= 0 && waits.endNs.at(previous) > timeNs)) states[tasks.thread[task]].timedWait = tasks.lastWait[task];
   }
   return states;
 });

@@ -1,7 +1,7 @@
 // The nodes of the wait-for graph: what had not ended when the run did, and what each needs to go on.
 
-import type { IndexOf, PendingPromiseIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { IndexOf, PendingPromiseIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { Edges } from './edges.ts';

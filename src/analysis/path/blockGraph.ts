@@ -12,7 +12,7 @@ import { lastPointOfRun } from './criticalPath.ts';
 import { dependenciesOf } from './dependencies.ts';
 
 /** The lists are indexed by block. */
-export interface WaitGraph {
+export interface BlockGraph {
   readonly dependencies: readonly (readonly Point[])[];
   readonly dependents: readonly (readonly SliceIndex[] | undefined)[];
   /** From this time until its start, the block waited for something outside of the graph, such as a timer or the network. */
@@ -22,7 +22,7 @@ export interface WaitGraph {
 }
 
 /** O(slices × log slices). */
-export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
+export const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
   const { slices, events } = trace;
   const required = requiredWork(trace);
   const dependencies = new Array<readonly Point[]>(slices.count);

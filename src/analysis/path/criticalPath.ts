@@ -1,14 +1,14 @@
 // The critical path: the steps that determined when a run, a task, a request or a test ended.
 
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { openWaitOf, taskEnd } from '../../model/trace/taskHistory.ts';
+import { openWaitOf, resourceOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { activityOutcomes, taskCodesOf } from '../../model/vocabulary.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from './blocks.ts';
 import { lastWorkUpTo } from './lastWork.ts';
-import { lastSignalOf, launchedBy } from './launchers.ts';
 import { PathSearch } from './pathSearch.ts';
 import type { StepList } from './stepList.ts';
 
@@ -110,4 +110,30 @@ function boundsOfTask(trace: Trace, task: TaskIndex): Bounds {
   const inner = open.at(-1);
   const last = inner === undefined ? pointOfTask(trace, task, toNs) : pointOfTask(trace, waits.task[inner], waits.startNs.at(inner));
   return { fromNs: tasks.createdNs.at(task), toNs, last, open };
+}
+
+/** Ctrl+C reaches all processes at once, so the child may end before its launcher handles the signal. */
+const sameSignalNs = 5e8;
+
+/**
+ * A launcher, such as npm or a test runner, has no user code. If it is stopped, the run was waiting for its child.
+ * The innermost process that a launcher had started last and that still ran at `atNs`; otherwise `first`. O(tasks + threads).
+ */
+function launchedBy(trace: Trace, first: ThreadIndex, atNs: Nanoseconds): ThreadIndex {
+  const { threads, tasks } = trace;
+  const lastChild = new Map<ThreadIndex, ThreadIndex>();
+  for (const [thread, { creator, threadId, startNs, endNs }] of threads.entries())
+    if (threadId === 0 && creator < thread && startNs < atNs && !(endNs < atNs - sameSignalNs)) lastChild.set(creator, thread);
+  for (let task = 0; task < tasks.count && lastChild.has(first); task++)
+    if (lastChild.has(tasks.thread[task]) && isUserCall(trace, task)) lastChild.delete(tasks.thread[task]);
+  let thread = first;
+  while (lastChild.has(thread)) thread = lastChild.get(thread)!;
+  return thread;
+}
+
+/** When a thread last handled a signal; null if it never did. O(blocks). */
+function lastSignalOf(trace: Trace, thread: ThreadIndex): Nanoseconds | null {
+  const { slices } = trace;
+  const block = blocksOf(trace)[thread].findLast((own) => resourceOf(trace, slices.task[own]) === 'signal');
+  return block === undefined ? null : slices.startNs.at(block);
 }

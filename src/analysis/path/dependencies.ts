@@ -1,11 +1,11 @@
 // The edges of the graph of waits: what had to happen before a block could start.
 
 import type { EventIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, resourceOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { isWatchedBetween } from '../watchedTime.ts';
+import { detailOf, threadHas } from '../coverage.ts';
 import { arrivalsIn, isAccept } from './arrivals.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
 import { endOfPreviousCommand, guessCause, type PresumedCause, presumedCauses } from './presumedCauses.ts';
@@ -57,8 +57,8 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
 
 /** A server accepts a connection whenever the client is ready. If that edge is unknown, the one of the first message says more. */
 function isUnknownAccept(trace: Trace, point: Point | null): boolean {
-  const { slices, tasks, strings } = trace;
-  const isServer = point !== null && /^(?:tcp|pipe) server$/.test(strings[tasks.name[slices.task[point.block]]]);
+  const { slices } = trace;
+  const isServer = point !== null && resourceOf(trace, slices.task[point.block]) === 'server';
   return isServer && !arrivalsIn(trace, point.block).some((event) => isAccept(trace, event));
 }
 
@@ -75,7 +75,7 @@ function causeOfUnknownHandle(trace: Trace, block: SliceIndex): PresumedCause | 
 /** Such a callback can be of any kind, and the code before it has no records. */
 function isScheduledAtWatch(trace: Trace, block: SliceIndex, since: Point | null): boolean {
   const startNs = trace.slices.startNs.at(block);
-  return hasUnknownHandle(trace, block) && isWatchedBetween(trace, threadOfSlice(trace, block), since?.atNs ?? 0, startNs);
+  return hasUnknownHandle(trace, block) && detailOf(trace, threadOfSlice(trace, block), since?.atNs ?? 0, startNs) !== 'full';
 }
 
 function hasUnknownHandle({ slices, tasks }: Trace, block: SliceIndex): boolean {
@@ -90,7 +90,7 @@ function startOfWait(trace: Trace, block: SliceIndex): Point | null {
   if (previous >= 0) return { block: blockOf(trace, previous), atNs: slices.endNs.at(previous) };
   const task = slices.task[block];
   // At level `watch`, the callback that has called a function has no records.
-  if (tasks.parent[task] < 0 && trace.header.level !== 'full' && taskKinds[tasks.kind[task]] !== 'io') return null;
+  if (tasks.parent[task] < 0 && !threadHas(trace, tasks.thread[task], 'level full') && taskKinds[tasks.kind[task]] !== 'io') return null;
   const createdNs = Math.min(tasks.createdNs.at(task), slices.startNs.at(block));
   return tasks.parent[task] < 0 ? pointOfThread(trace, tasks.thread[task], createdNs) : pointOfTask(trace, tasks.parent[task], createdNs);
 }

@@ -3,10 +3,10 @@
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
+import { wasAnyThreadThrottled } from '../coverage.ts';
 import { hasListeningThread } from '../handles/listening.ts';
 import { isStop } from '../handles/stoppedProcesses.ts';
 import { testsOf } from '../tests.ts';
-import { wasAnyThreadThrottled } from '../watchedTime.ts';
 
 /**
  * Whether the trace is a part of a run that continued, its path is mostly a server's waits for clients, or it has only samples of a server's

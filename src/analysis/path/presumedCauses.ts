@@ -1,12 +1,15 @@
 // Presumes what led to a block whose cause is not recorded, such as the callback of a socket to a database.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import type { EventIndex, SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { arrivalsIn } from './arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from './blocks.ts';
@@ -16,9 +19,9 @@ import { lastPossibleCause } from './lastWork.ts';
 const maxBreakNs = 1e6;
 const maxSearchedBlocks = 32;
 /** The handles that close when a child process or worker ends. */
-const closesWithChild = /^(?:pipe|message)$/;
+const closesWithChild: readonly ResourceKind[] = ['pipe', 'port'];
 /** The handles that a parent can close or signal. `callback` is one that is older than the recording, such as the IPC channel. */
-const sharedWithParent = /^(?:pipe|message|signal|tcp socket|callback)$/;
+const sharedWithParent: readonly ResourceKind[] = ['pipe', 'port', 'signal', 'tcp socket', 'unknown'];
 
 export interface PresumedCause extends Point {
   /** True if nothing speaks for it, except that it was the last code to run before the thread became idle. */
@@ -27,29 +30,31 @@ export interface PresumedCause extends Point {
 
 /** `wait`: the one before the block. Empty for timers and operations, which take their time from when they were started. */
 export function presumedCauses(trace: Trace, block: SliceIndex, wait: WaitIndex): readonly (PresumedCause | null)[] {
-  const { slices, tasks, waits, header } = trace;
+  const { slices, tasks, waits } = trace;
   const task = slices.task[block];
   if (isCallback(trace, block))
     return taskKinds[tasks.kind[task]] === 'io' && tasks.createEvent[task] < 0 ? causesOfHandle(trace, block) : [];
   const previous = endOfBlock(trace, blockOf(trace, block, -1));
   const isAdjacent = previous !== null && slices.startNs.at(block) - previous.atNs < maxBreakNs;
-  return isAdjacent && header.level === 'full' && waitReasons[waits.reason[wait]] !== 'debugger' ? [previous] : [];
+  return isAdjacent && threadHas(trace, tasks.thread[task], 'level full') && waitReasons[waits.reason[wait]] !== 'debugger'
+    ? [previous]
+    : [];
 }
 
 /** A handle may have been idle for long. Its callback answers the code that waits for it or else, like a `close` event, the last code that ran. */
 function causesOfHandle(trace: Trace, block: SliceIndex): readonly (PresumedCause | null)[] {
-  const { slices, waits, events, threads, tasks, strings } = trace;
+  const { slices, waits, events, threads } = trace;
   const thread = threadOfSlice(trace, block);
   const startNs = slices.startNs.at(block);
   const answered = waitEndedBy(trace, block);
   const asked = answered < 0 ? null : pointOfTask(trace, waits.task[answered], waits.startNs.at(answered));
   if (arrivalsIn(trace, block).some((arrival) => eventKinds[events.kind[arrival]] === 'receive')) return [asked];
-  const handle = strings[tasks.name[slices.task[block]]];
-  const child = closesWithChild.test(handle) ? endOfLastChild(trace, thread, startNs) : null;
+  const handle = resourceOf(trace, slices.task[block]);
+  const child = closesWithChild.includes(handle) ? endOfLastChild(trace, thread, startNs) : null;
   if (asked !== null) return [asked, child];
   const { creator } = threads[thread];
   const previous = endOfBlock(trace, blockOf(trace, block, -1));
-  const parent = creator >= 0 && sharedWithParent.test(handle) ? pointOfThread(trace, creator, startNs) : null;
+  const parent = creator >= 0 && sharedWithParent.includes(handle) ? pointOfThread(trace, creator, startNs) : null;
   return [child, guessCause(trace, previous, startNs), guessCause(trace, parent, startNs)];
 }
 

@@ -1,7 +1,7 @@
 // Stores the steps of a critical path as columns, because a path can have millions of them.
 
-import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';

@@ -5,10 +5,11 @@ import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
+import { runHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { blockGraphOf } from './blockGraph.ts';
 import { BlockQueue } from './blockQueue.ts';
 import { blocksOf, type Point, pointOfTask, threadOfSlice } from './blocks.ts';
-import { waitGraphOf } from './blockGraph.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
 interface Speedup {
@@ -20,9 +21,10 @@ interface Speedup {
 const maxQuickSlices = 30_000;
 
 /** Whether the run has exited, and the trace has all of its dependencies and undisturbed times. */
-export function canPredict({ header, spans }: Trace): boolean {
+export function canPredict(trace: Trace): boolean {
+  const { header, spans } = trace;
   for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]] === 'paused') return false;
-  return typeof header.ended?.code === 'number' && header.level === 'full' && header.excerpt === null && header.dropped + header.lost === 0;
+  return typeof header.ended?.code === 'number' && header.excerpt === null && runHas(trace, 'all records');
 }
 
 export function canPredictQuickly(trace: Trace): boolean {
@@ -50,7 +52,7 @@ const unchanged = oncePerTrace((trace) => ({ endNs: simulate(trace, speedupOf(tr
 /** A wait is half as long if everything that it depends on is twice as fast while it lasts. */
 function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
   const { waits, slices } = trace;
-  const { dependencies } = waitGraphOf(trace);
+  const { dependencies } = blockGraphOf(trace);
   const speedup: Speedup = { delays: new Map(), code: new Map() };
   for (const wait of halved.toSorted((a, b) => waits.startNs.at(a) - waits.startNs.at(b))) {
     const sinceNs = waits.startNs.at(wait);
@@ -74,7 +76,7 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
 /** Each thread runs its blocks one at a time, in the order in which they become ready. Returns the end of the run; NaN if there is a cycle. */
 function simulate(trace: Trace, { delays, code }: Speedup): Nanoseconds {
   const { slices, threads } = trace;
-  const { dependencies, dependents, delayedFromNs, ends } = waitGraphOf(trace);
+  const { dependencies, dependents, delayedFromNs, ends } = blockGraphOf(trace);
   const readyNs = new Float64Array(slices.count);
   const startNs = new Float64Array(slices.count).fill(Number.NaN);
   const fulfilled = new Uint32Array(slices.count);

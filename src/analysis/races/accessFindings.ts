@@ -1,9 +1,9 @@
 // Builds one finding for all occurrences of a problem at one access.
 
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 

@@ -1,8 +1,7 @@
 // Reads the recorded pairs of accesses to shared state, with the write that came between them.
 
+import type { AccessKind } from '../../model/kinds/accessKinds.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { type AccessKind, accessKinds } from '../../model/kinds/accessKinds.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -29,25 +28,15 @@ export interface Conflict extends AccessPair {
   readonly other: TaskAccess;
 }
 
-export const accessPairsOf: (trace: Trace) => readonly AccessPair[] = oncePerTrace((trace) => {
-  const { observations: rows, tasks } = trace;
-  const pairs: AccessPair[] = [];
-  const earlierByThread = new Map<ThreadIndex, Access[]>();
-  for (const row of observationsOf(trace, 'firstAccess', 'otherWrite', 'secondAccess')) {
-    const [role, task, source] = [observationKinds[rows.kind[row]], rows.task[row], rows.source[row]];
-    const thread = tasks.thread[task];
-    if (role === 'firstAccess') earlierByThread.set(thread, []);
-    if (role !== 'secondAccess') {
-      earlierByThread.get(thread)?.push({ source, timeNs: rows.object[row] * 2 ** 32 + rows.value[row] });
-      continue;
-    }
-    const [first, other] = earlierByThread.get(thread) ?? [];
-    const kind = accessKinds[rows.value[row]];
-    earlierByThread.delete(thread);
-    if (first && kind) pairs.push({ kind, thread, first, other, second: { source, task, timeNs: rows.timeNs.at(row) } });
-  }
-  return pairs;
-});
+export const accessPairsOf: (trace: Trace) => readonly AccessPair[] = oncePerTrace((trace) =>
+  observationsOf(trace, 'secondAccess').map(({ access, source, task, timeNs, firstSource, firstNs, otherSource, otherNs }) => ({
+    kind: access,
+    thread: trace.tasks.thread[task],
+    first: { source: firstSource, timeNs: firstNs },
+    second: { source, task, timeNs },
+    other: otherNs === 0 ? undefined : { source: otherSource, timeNs: otherNs },
+  })),
+);
 
 /** The pairs with a write of the same thread between them, if its task is known. */
 export const conflictsOf: (trace: Trace) => readonly Conflict[] = oncePerTrace((trace) => {

@@ -5,9 +5,10 @@ import { adjacentEvent, countEventsBefore, eventAt } from '../../model/trace/thr
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, spanKinds } from '../../model/vocabulary.ts';
-import { isThrottled } from '../watchedTime.ts';
+import { isThrottled } from '../coverage.ts';
 import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
 import { excludesChance, spanningCall } from './spanningCall.ts';
+import { statusOfEvent } from './statusOfEvent.ts';
 
 /** The part of a call that came before the response. */
 export interface HandlerCall {
@@ -95,12 +96,11 @@ function followsDirectly(trace: Trace, request: SpanIndex, fromNs: Nanoseconds, 
 
 /** Whether the task of `last` has sent a response with the request's status since it last resumed. */
 function hasSentResponse(trace: Trace, request: SpanIndex, last: EventIndex): boolean {
-  const { events, spans, strings } = trace;
-  const start = `${strings[spans.detail[request]].replace('HTTP ', '')} for `;
+  const { events, spans } = trace;
   for (const event of eventsFrom(trace, last, -1)) {
     const kind = eventKinds[events.kind[event]];
     if (kind === 'wake' || events.task[event] !== events.task[last]) break;
-    if (kind === 'send' && strings[events.name[event]].startsWith(start))
+    if (kind === 'send' && statusOfEvent(trace, event) === spans.status[request] && spans.status[request] > 0)
       return followsDirectly(trace, request, events.timeNs.at(event), spans.endNs.at(request));
   }
   return false;

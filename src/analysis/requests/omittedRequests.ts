@@ -6,10 +6,9 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 
 /** O(observations) once per trace. */
 export const omittedRequests: (trace: Trace) => { readonly count: number; readonly failed: number } = oncePerTrace((trace) => {
-  const { object, value } = trace.observations;
   const rows = observationsOf(trace, 'omittedRequests');
   return {
-    count: rows.reduce((sum, row) => sum + object[row], 0),
-    failed: rows.reduce((sum, row) => sum + Math.min(value[row], object[row]), 0),
+    count: rows.reduce((sum, { count }) => sum + count, 0),
+    failed: rows.reduce((sum, { count, failed }) => sum + Math.min(failed, count), 0),
   };
 });

@@ -1,11 +1,11 @@
 // Finds the call that handled a slow request of a throttled thread, where the short calls before and after it are missing.
 
-import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { throttledCallNs } from '../../model/contract/levels.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
-import { isThrottled } from '../watchedTime.ts';
+import { isThrottled } from '../coverage.ts';
 import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
 
 /** Between the last step of a handler and the end of its request. A longer time would match more calls of other work. */

@@ -1,7 +1,6 @@
 // Finds where the work on a request without a response stopped. What its thread ran later belongs to other work.
 
 import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
@@ -14,7 +13,7 @@ import { seenUntil } from '../traceEnd.ts';
 import { activitiesOf } from './adjacentWork.ts';
 
 export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
-  return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.detail[span] === 0;
+  return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.status[span] === 0;
 }
 
 /** The innermost wait of its handler; −1 if the handler is not known to wait. */
@@ -48,8 +47,8 @@ const maxHandlers = 100;
 
 /** Without the async functions that are still waiting. O(tasks × lines + observations + spans). */
 export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerTrace((trace) => {
-  const { observations, spans, tasks } = trace;
-  const own = openObstacles(trace).filter(([row]) => observationKinds[observations.kind[row]] === 'unansweredRequest');
+  const { spans, tasks } = trace;
+  const own = openObstacles(trace).flatMap(([row, end]) => (row.kind === 'unansweredRequest' ? [[row, end] as const] : []));
   const unanswered =
     own.length === 0
       ? []
@@ -57,12 +56,12 @@ export const lastHandlersOf: (trace: Trace) => readonly LastHandler[] = oncePerT
           .flat()
           .filter((span) => isUnanswered(trace, span) && openWaitOfRequest(trace, span) < 0);
   const handlers = own.slice(0, maxHandlers).map(([row, end]): LastHandler => {
-    const [thread, sinceNs] = [tasks.thread[observations.task[row]], observations.timeNs.at(row)];
+    const [thread, sinceNs] = [tasks.thread[row.task], row.timeNs];
     const isNear = (span: SpanIndex): boolean => spans.startNs.at(span) <= sinceNs && sinceNs - spans.startNs.at(span) < maxDelayNs;
     const ofThread = unanswered.filter((span) => spans.thread[span] === thread);
-    const received = receivedWith(trace, ofThread, sinceNs - (observations.value[row] - 1) * 1000);
-    const requests = received >= 0 && observations.value[row] > 0 ? [received] : ofThread.filter(isNear);
-    return { thread, source: observations.source[row], sinceNs, isOpen: end === undefined, requests };
+    const received = receivedWith(trace, ofThread, row.receivedNs);
+    const requests = received >= 0 && row.receivedNs > 0 ? [received] : ofThread.filter(isNear);
+    return { thread, source: row.source, sinceNs, isOpen: end === undefined, requests };
   });
   const isWaiting = ([{ thread, source, sinceNs }]: readonly LastHandler[]): boolean =>
     hasLastingCall(trace, { thread, source, fromNs: sinceNs, toNs: seenUntil(trace, thread) });

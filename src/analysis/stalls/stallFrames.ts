@@ -14,15 +14,17 @@ export interface StallFrame {
 
 /** The result returns the frames in user code, innermost first. O(observations), then O(1). */
 export function createFrameFinder(trace: Trace): (stall: SpanIndex) => readonly StallFrame[] {
-  const { observations, sources, spans, strings, tasks } = trace;
-  const { task, object, source, name } = observations;
-  const byStall = Map.groupBy(observationsOf(trace, 'stallFrame'), (row) => `${tasks.thread[task[row]]} ${object[row]}`);
+  const { sources, spans, strings, tasks } = trace;
+  const byStall = Map.groupBy(
+    observationsOf(trace, 'stallFrame'),
+    ({ task, stallNs }) => `${tasks.thread[task]} ${Math.floor(stallNs / 1e6)}`,
+  );
   return (stall) => {
-    const rowsAt = (offsetMs: number) => byStall.get(`${spans.thread[stall]} ${(spans.startNs.at(stall) / 1e6 + offsetMs) >>> 0}`);
+    const framesAt = (offsetMs: number) => byStall.get(`${spans.thread[stall]} ${Math.floor(spans.startNs.at(stall) / 1e6 + offsetMs)}`);
     // Recorded times are rounded.
-    return (rowsAt(-0.5) ?? rowsAt(0.5) ?? []).slice(0, 3).flatMap((row) => {
-      const location = sourceLocation(trace, source[row]);
-      return location === null ? [] : [{ location, name: strings[sources.name[source[row]]], callee: strings[name[row]] }];
+    return (framesAt(-0.5) ?? framesAt(0.5) ?? []).slice(0, 3).flatMap(({ source, callee }) => {
+      const location = sourceLocation(trace, source);
+      return location === null ? [] : [{ location, name: strings[sources.name[source]], callee }];
     });
   };
 }

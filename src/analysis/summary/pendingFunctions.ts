@@ -26,7 +26,7 @@ interface PendingFunction {
 }
 
 /** Most tasks first. Ignores tasks that were in progress when their thread was ended. O(pending tasks). */
-export function neverSettled(totals: RunTotals): readonly NeverSettled[] {
+export function pendingFunctions(totals: RunTotals): readonly NeverSettled[] {
   const rows = new Map<number, PendingFunction>();
   for (const { group, name, source, wait } of totals.pending) {
     const thread = totals.threads[totals.lanes[group].thread];

@@ -2,16 +2,16 @@
 
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TraceLevel } from '../../model/contract/levels.ts';
-import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
+import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
+import { threadName } from '../threadNames.ts';
+import { recordedTime } from '../time/recordedTime.ts';
+import { unrecordedTime } from '../time/unrecordedWork.ts';
 import { type FunctionSummary, functionSummaries } from './functionSummary.ts';
 import { type MachineUse, machineUse } from './machineUse.ts';
-import { type NeverSettled, neverSettled } from './pendingFunctions.ts';
-import { recordedTime } from '../time/recordedTime.ts';
-import { threadName } from '../threadNames.ts';
-import { unrecordedTime } from '../time/unrecordedWork.ts';
+import { type NeverSettled, pendingFunctions } from './pendingFunctions.ts';
 
 export type { FunctionSummary } from './functionSummary.ts';
 export type { MachineUse } from './machineUse.ts';
@@ -101,7 +101,7 @@ export function summarize(totals: RunTotals): Summary {
     functions: functionSummaries(totals),
     transports: transportSummaries(totals),
     stalls: stallSummaries(totals),
-    neverSettled: neverSettled(totals),
+    neverSettled: pendingFunctions(totals),
     machine: machineUse(totals),
     lost: header.lost,
     lostAtMost: header.lostAtMost,

@@ -4,8 +4,8 @@ import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../m
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, outcomes, spanKinds } from '../../model/vocabulary.ts';
 import { indexes, orderByTime } from '../time/orderByTime.ts';
-import { pendingTasks } from './pendingTasks.ts';
 import { readyLength, selfTimes, waitLength } from '../time/selfTime.ts';
+import { pendingTasks } from './pendingTasks.ts';
 
 const pending = codeOf(outcomes, 'pending');
 const rejected = codeOf(outcomes, 'rejected');

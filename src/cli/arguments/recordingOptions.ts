@@ -1,12 +1,12 @@
 // The options of `run` and `attach` for what a recording contains, its limits, and how it is written.
 
 import type { RunRequest } from '../../host/launch/runTraced.ts';
-import { parseLevel } from '../../model/deprecatedNames.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../../model/contract/launch.ts';
 import { defaultLevel, levelOptions } from '../../model/contract/levels.ts';
+import { type SaveTriggers, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
+import { parseLevel } from '../../model/deprecatedNames.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
-import { parseSaveOn } from './saveOnOption.ts';
 import { UsageError } from './usageError.ts';
 
 export const recordingOptions: OptionKinds = {
@@ -64,4 +64,29 @@ export function readQuantity(
   const value = parse(text);
   if (value === null) throw new UsageError(`--${option}: expected ${expected}, found ${JSON.stringify(text)}`);
   return value;
+}
+
+const kinds = triggerKinds.filter((kind) => triggerTraits[kind].option !== 'never');
+
+/** Parses the value of `--save-on`, such as `error,slow-request=500ms`. @throws UsageError */
+function parseSaveOn(text: string): SaveTriggers {
+  return Object.fromEntries(text.split(',').map(parseTrigger));
+}
+
+function parseTrigger(text: string): [TriggerKind, number] {
+  const [, name, value] = /^([^=]*)(?:=(.*))?$/s.exec(text.trim())!;
+  const kind = kinds.find((known) => known === name);
+  if (kind === undefined) throw unexpected(`one of ${kinds.map(exampleOf).join(', ')}`, text);
+  const plain = value === undefined ? 0 : null;
+  const thresholdNs = triggerTraits[kind].option === 'duration' ? parseDuration(value ?? '') : plain;
+  if (thresholdNs === null) throw unexpected(exampleOf(kind), text);
+  return [kind, thresholdNs];
+}
+
+function exampleOf(kind: TriggerKind): string {
+  return triggerTraits[kind].option === 'duration' ? `${kind}=DURATION` : kind;
+}
+
+function unexpected(expected: string, found: string): UsageError {
+  return new UsageError(`--save-on: expected ${expected}, found ${JSON.stringify(found)}`);
 }

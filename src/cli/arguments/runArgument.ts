@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { findRunOfProcess } from '../../host/runFolder/findRun.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
-import { TraceFormatError } from '../../model/errors.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { TraceFormatError } from '../../model/errors.ts';
 import { UsageError } from './usageError.ts';
 
 interface NamedRun {

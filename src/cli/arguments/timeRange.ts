@@ -1,7 +1,7 @@
 // The options `--from` and `--to`, which choose a part of a run.
 
-import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { OptionKinds, ParsedOptions } from './options.ts';
 import { UsageError } from './usageError.ts';
 

@@ -1,8 +1,8 @@
 // The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
 
+import { collectFindings } from '../../analysis/findings/collectFindings.ts';
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
-import { collectFindings } from '../../analysis/findings/collectFindings.ts';
 import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { criticalPath } from '../../analysis/path/criticalPath.ts';
@@ -11,15 +11,15 @@ import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
-import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { OlderLayout, RunExcerpt } from '../../model/contract/launch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
-import { describeOutcome } from './outcome.ts';
 import { missingTexts } from '../summary/summaryText.ts';
+import { describeOutcome } from './outcome.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport {

@@ -2,11 +2,11 @@
 
 import { compareRank } from '../../analysis/findings/collectFindings.ts';
 import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
-import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
+import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 import { missingTexts } from '../summary/summaryText.ts';
+import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 
 /** Excerpts share the sections that overlap them. This limits the average number of reads per record, because a trace is untrusted. */
 const maxReadsPerRecord = 4;

@@ -3,12 +3,12 @@
 import type { Prediction } from '../../analysis/path/predictions.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
-import { findingLines } from './findingLines.ts';
+import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
-import { missingSection } from '../summary/summaryText.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
+import { type CheckReport, failedRequestsText, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { findingLines } from './findingLines.ts';
 
 const maxSteps = 20;
 const stepColumns: readonly Column[] = [

@@ -1,10 +1,10 @@
 // Formats findings for a terminal: severity and sentence, the source location, and the suggestion.
 
 import { type Severity, withoutRepeatedSuggestions } from '../../analysis/findings/finding.ts';
-import type { ReportedFinding } from './checkReport.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
+import type { ReportedFinding } from './checkReport.ts';
 
 const severityColors: Readonly<Record<Severity, keyof Colors>> = { error: 'bad', warning: 'heading', information: 'dim' };
 

@@ -2,10 +2,10 @@
 
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
-import { predictionText } from './checkText.ts';
 import { joinBlocks, markdownPlace, markdownText, section } from '../output/markdownText.ts';
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
+import { type CheckReport, failedRequestsText, type ReportedFinding, type ReportedStep, withoutFindings } from './checkReport.ts';
+import { predictionText } from './checkText.ts';
 
 export interface MarkdownPage {
   /** At least 2,000. */

@@ -2,9 +2,9 @@
 
 import { longestParts, type PathPart } from '../../analysis/path/pathParts.ts';
 import { isDetached, unknownSignal } from '../../model/contract/launch.ts';
+import type { Trigger } from '../../model/contract/triggers.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
-import type { Trigger } from '../../model/contract/triggers.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatDuration } from '../../text/format.ts';
 

@@ -1,5 +1,8 @@
 // Findings in the Static Analysis Results Interchange Format (SARIF) 2.1.0, with the properties that GitHub code scanning requires.
 
+import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Severity } from '../../analysis/findings/finding.ts';
 import { rules } from '../../analysis/rules/allRules.ts';
 import { crc32 } from '../../model/stored/crc32.ts';
@@ -98,4 +101,24 @@ function fingerprint(text: string, counts: Map<string, number>): string {
   const count = (counts.get(hash) ?? 0) + 1;
   counts.set(hash, count);
   return `${hash}:${count}`;
+}
+
+/**
+ * URIs of source files relative to their repository, as code scanning expects them.
+ * The closest folder above `folder` that contains a Git repository; without one, `folder` itself.
+ */
+export function sourceRoot(folder: string): string {
+  for (let at = folder; ; at = dirname(at)) {
+    if (existsSync(join(at, '.git'))) return at;
+    if (dirname(at) === at) return folder;
+  }
+}
+
+/** Returns a relative URI for files in `root`, and an absolute one for others. `file`: absolute path or URL. */
+export function uriOf(file: string, root: string): string {
+  const path = file.startsWith('file:') && URL.canParse(file) ? fileURLToPath(file) : file;
+  if (!isAbsolute(path)) return URL.canParse(path) ? path : encodeURI(path);
+  const near = relative(root, path);
+  if (near === '' || isAbsolute(near) || near.split(sep)[0] === '..') return pathToFileURL(path).href;
+  return near.split(sep).map(encodeURIComponent).join('/');
 }

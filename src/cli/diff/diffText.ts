@@ -1,11 +1,11 @@
 // The output of `diff` for a terminal, and as Markdown.
 
 import { formatCount } from '../../text/format.ts';
-import type { DiffReport, ReportedDifference } from './diffReport.ts';
 import { joinBlocks, markdownCode, markdownText } from '../output/markdownText.ts';
+import { fitList } from '../output/tokenBudget.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, showPath, type TextStyle, wrap } from '../terminal/style.ts';
-import { fitList } from '../output/tokenBudget.ts';
+import type { DiffReport, ReportedDifference } from './diffReport.ts';
 
 /** Keeps many swaps from hiding a finding. */
 const maxOfKind = 10;

@@ -1,6 +1,6 @@
 // Formats the result of an exploration, for a terminal or as Markdown.
 
-import type { ExplorationReport, FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
+import type { DecidingEvent, ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
@@ -80,7 +80,7 @@ const failsUnscheduled =
 const passesUnscheduled = 'It passes without the scheduler. It may depend on real time, such as the duration of a computation.';
 
 function failureParagraphs({ error, story, file, timelines }: FoundFailure, headline: string): readonly Paragraph[] {
-  const item = (label: string, { text, place }: StoryEvent): Line => ({ text: label + translateText(text), isItem: true, place });
+  const item = (label: string, { text, place }: DecidingEvent): Line => ({ text: label + translateText(text), isItem: true, place });
   const places = story.order?.flatMap(({ place }, index) =>
     place === null ? [] : [{ text: index === 0 ? 'First:' : 'Second:', isItem: true, place }],
   );

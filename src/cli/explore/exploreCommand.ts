@@ -7,7 +7,13 @@ import type { Runner } from '../../explore/run.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { type CommandRequest, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import type { ExplorationOutcome, ExplorationProgress, ExplorationReport, FailureStory, StoryEvent } from '../../model/schedule/report.ts';
+import type {
+  DecidingEvent,
+  ExplorationOutcome,
+  ExplorationProgress,
+  ExplorationReport,
+  FailureExplanation,
+} from '../../model/schedule/report.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { recordTimelines } from './timelines.ts';
@@ -130,8 +136,8 @@ async function keepFailure(found: ExplainedFailure, usualErrors: readonly string
   return { kind: 'failure', failure: { error: failure.error, seed, story: withAbsolutePlaces(story, cwd), output, file: path, timelines } };
 }
 
-function withAbsolutePlaces({ sentence, order, delays }: FailureStory, cwd: string): FailureStory {
-  const locate = (event: StoryEvent): StoryEvent => ({
+function withAbsolutePlaces({ sentence, order, delays }: FailureExplanation, cwd: string): FailureExplanation {
+  const locate = (event: DecidingEvent): DecidingEvent => ({
     ...event,
     place: event.place && { ...event.place, file: resolve(cwd, event.place.file) },
   });

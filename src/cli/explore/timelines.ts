@@ -5,12 +5,12 @@ import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { type FoundFailure, orderMarks, type StoryEvent } from '../../model/schedule/report.ts';
+import { type DecidingEvent, type FoundFailure, orderMarks } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
 import { translateText } from '../../text/translate.ts';
-import { timelinePage } from '../output/htmlExport.ts';
 import type { Installation } from '../installation.ts';
+import { timelinePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 
 /** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
@@ -44,7 +44,7 @@ async function recordIfSame(
   command: ScheduledCommand,
   usualErrors: readonly string[],
   run: Run,
-  order: readonly StoryEvent[],
+  order: readonly DecidingEvent[],
   trace: string,
 ): Promise<string | null> {
   const marks = order.map(({ thread, lineage, text }, index) => ({

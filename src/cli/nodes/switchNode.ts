@@ -3,13 +3,13 @@
 import { type StdioOptions, spawn } from 'node:child_process';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
+import { exitLike, programSignals, SignalForwarding } from '../../host/launch/signals.ts';
 import { linkNode } from '../../host/nodes/nodeOnPath.ts';
 import { chooseNode, type NodeInUse } from '../../host/nodes/nodeVersion.ts';
-import { exitLike, programSignals, SignalForwarding } from '../../host/launch/signals.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
+import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
 import type { Installation } from '../installation.ts';
 import { obtainNode } from './obtainNode.ts';
-import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
 
 /** Set for the second command line, which removes it. */
 const switchedVariable = 'TRACE_CONCURRENCY_SWITCHED';

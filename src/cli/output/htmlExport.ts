@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createGzip } from 'node:zlib';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { packRun } from '../../host/traces/packRun.ts';
-import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import { endOfRun } from '../../model/trace/excerpt.ts';
 import { traceStartTag } from '../../protocol/pageElements.ts';
 
 /** The placeholder for the trace in `dist/timeline.html`. */

@@ -1,8 +1,8 @@
 // Writes an export to a file, atomically, or to standard output.
 
 import { writeSync } from 'node:fs';
-import { openAtomicFile } from '../../host/files/atomicFile.ts';
 import { reportAsUnwritable } from '../../host/errors.ts';
+import { openAtomicFile } from '../../host/files/atomicFile.ts';
 
 /** Writes all `parts` to the file `out`, or to standard output for `-`. `mode`: see {@link openAtomicFile}. @throws HostError OUTPUT_UNWRITABLE; no partial file remains */
 export async function writeOutput(out: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, mode?: number): Promise<void> {

@@ -1,16 +1,19 @@
 // Creates the run of `trace-concurrency/register` and starts its helper. A separate bundle, which is loaded from V8's code cache.
 
+import { resolve } from 'node:path';
 import { createOwnRun } from '../../host/auto/createOwnRun.ts';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { handleRecorderSignal } from '../../host/flight/recorderSignal.ts';
 import { startHelper } from '../../host/flight/startHelper.ts';
-import { describeHardware } from '../../host/system/machine.ts';
 import { runTimeNs } from '../../host/runFolder/runFolder.ts';
+import { describeHardware } from '../../host/system/machine.ts';
 import { makeTracesFolder } from '../../host/traces/tracesFolder.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
 import { recorderSignal } from '../../model/contract/triggers.ts';
+import { parseOptions } from '../arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { optionsVariable, type RegisterOptions, readRegisterOptions } from './registerOptions.ts';
 import { warn } from './warn.ts';
 
 /** @param dist - the folder of the bundles. @throws Error with a message for the user */
@@ -39,4 +42,26 @@ function handOver(dist: string, contract: LaunchContract): void {
   startHelper(dist, { folder, limits }, (why) => warn(`its helper process has ended (${why}). No more traces are saved.`));
   // Only on request, because the program could count the listener.
   if (limits.saveOn?.signal !== undefined) process.on(recorderSignal, () => handleRecorderSignal(folder, limits, runTimeNs(contract)));
+}
+
+/** The options of `trace-concurrency/register`, from its environment variable. */
+const optionsVariable = 'TRACE_CONCURRENCY_OPTIONS';
+
+/** The program runs unattended, so its recording is small, and is only kept if something has gone wrong. */
+const defaults = { limit: '100MB', 'save-on': 'exit,error' };
+
+type RegisterOptions = ReturnType<typeof readRecordingOptions> & { readonly traces: string };
+
+/** @throws UsageError */
+function readRegisterOptions(text: string): RegisterOptions {
+  const parsed = parseOptions(splitWords(text), { ...recordingOptions, traces: 'value' }, false);
+  if (parsed.positionals.length > 0) throw new UsageError(`expected only options, found ${JSON.stringify(parsed.positionals[0])}`);
+  const values = new Map([...Object.entries(defaults), ...parsed.values]);
+  return { ...readRecordingOptions({ ...parsed, values }), traces: resolve(values.get('traces') ?? tracesFolderName) };
+}
+
+/** As in NODE_OPTIONS, double quotes keep spaces. */
+function splitWords(text: string): readonly string[] {
+  if (text.split('"').length % 2 === 0) throw new UsageError('expected a closing quote, found the end');
+  return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));
 }

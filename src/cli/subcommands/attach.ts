@@ -2,16 +2,16 @@
 
 import { attachRun } from '../../host/attach/attachRun.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { attachHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { printable } from '../terminal/printable.ts';
-import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
-import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../arguments/usageError.ts';
+import { printable } from '../terminal/printable.ts';
 
 export const attachSubcommand: Subcommand = {
   help: attachHelp,

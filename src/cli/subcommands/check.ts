@@ -1,30 +1,29 @@
 // `trace-concurrency check`: reports the problems that a trace proves, as text or for other tools.
 
 import { pathToFileURL } from 'node:url';
-import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
 import { excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type CheckReport, withFindings } from '../check/checkReport.ts';
-import { checkRun } from '../check/checkRun.ts';
-import { checkLines } from '../check/checkText.ts';
-import { exitCodes } from '../exitCodes.ts';
-import { checkHelp } from '../help.ts';
-import type { Installation } from '../installation.ts';
-import { checkMarkdown } from '../check/markdown.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
-import { printableJson } from '../terminal/printable.ts';
 import { ruleNamed } from '../arguments/ruleNamed.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
-import { sarifLog } from '../check/sarif.ts';
-import { sourceRoot, uriOf } from '../check/sourceRoot.ts';
-import { styleFor } from '../terminal/style.ts';
-import type { Subcommand } from '../subcommand.ts';
 import { parseTimeRange, timeRangeOptions } from '../arguments/timeRange.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 import { predictOption } from '../arguments/whatIfOption.ts';
+import { type CheckReport, withFindings } from '../check/checkReport.ts';
+import { checkRun } from '../check/checkRun.ts';
+import { checkLines } from '../check/checkText.ts';
+import { checkMarkdown } from '../check/markdown.ts';
+import { sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
+import { exitCodes } from '../exitCodes.ts';
+import { checkHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { printableJson } from '../terminal/printable.ts';
+import { styleFor } from '../terminal/style.ts';
+import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
 type Format = (report: CheckReport, trace: Trace, installation: Installation) => string;
 

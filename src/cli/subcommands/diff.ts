@@ -1,14 +1,14 @@
 // `trace-concurrency diff`: reports how two runs of a program differ.
 
+import type { ParsedOptions } from '../arguments/options.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { createDiffReport, type DiffReport } from '../diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../diff/diffText.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { diffHelp } from '../help.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
-import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 export const diffSubcommand: Subcommand = {
   help: diffHelp,

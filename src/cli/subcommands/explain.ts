@@ -3,10 +3,10 @@
 import type { Rule } from '../../analysis/findings/rule.ts';
 import { rules } from '../../analysis/rules/allRules.ts';
 import { ignoreComment } from '../../model/source/ignoreComments.ts';
-import { explainHelp } from '../help.ts';
 import { ruleNamed } from '../arguments/ruleNamed.ts';
-import { styleFor, wrap } from '../terminal/style.ts';
+import { explainHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { styleFor, wrap } from '../terminal/style.ts';
 
 export const explainSubcommand: Subcommand = {
   help: explainHelp,

@@ -2,6 +2,10 @@
 
 import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { readProgram } from '../arguments/readProgram.ts';
+import { readQuantity } from '../arguments/recordingOptions.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
@@ -9,13 +13,9 @@ import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.t
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { printableJson } from '../terminal/printable.ts';
-import { readProgram } from '../arguments/readProgram.ts';
-import { readQuantity } from '../arguments/recordingOptions.ts';
-import { styleFor } from '../terminal/style.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../arguments/usageError.ts';
+import { printableJson } from '../terminal/printable.ts';
+import { styleFor } from '../terminal/style.ts';
 
 export const exploreSubcommand: Subcommand = {
   help: exploreHelp,

@@ -5,20 +5,20 @@ import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
-import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
+import { divideRun, excerptOf, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount } from '../../text/format.ts';
-import { exportHelp } from '../help.ts';
-import { timelinePage } from '../output/htmlExport.ts';
-import type { Installation } from '../installation.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
-import { blocksOf, writeOutput } from '../output/output.ts';
-import type { Subcommand } from '../subcommand.ts';
 import { suggest } from '../arguments/suggest.ts';
 import { parseTimeRange, timeRangeOptions } from '../arguments/timeRange.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
+import { exportHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import { timelinePage } from '../output/htmlExport.ts';
+import { blocksOf, writeOutput } from '../output/output.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { warnOfDamage, warnOfUnreadRecords } from '../terminal/warnings.ts';
 
 export const exportSubcommand: Subcommand = {

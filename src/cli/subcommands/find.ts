@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { describeSystemError, HostError } from '../../host/errors.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { excerptOf, type TimeRange } from '../../model/trace/excerpt.ts';
 import { manifestFileName, tracesFolderName } from '../../model/contract/launch.ts';
-import type { RecordedRun } from '../../model/stored/recordedRun.ts';
-import type { Trace } from '../../model/trace/trace.ts';
 import { isTraceId } from '../../model/contract/traceId.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import { excerptOf, type TimeRange } from '../../model/trace/excerpt.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { findHelp } from '../help.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
 import { showPath } from '../terminal/style.ts';
-import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 export const findSubcommand: Subcommand = { help: findHelp, options: {}, stopsAtPositional: false, run: find };
 

@@ -3,20 +3,20 @@
 import { type Summary, summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
-import { formatVersion } from '../../model/stored/container.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
+import { formatVersion } from '../../model/stored/container.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
-import { infoHelp } from '../help.ts';
-import { machineText, processTexts } from '../summary/machineText.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
-import { printable } from '../terminal/printable.ts';
-import { styleFor } from '../terminal/style.ts';
+import { traceArgument } from '../arguments/traceArgument.ts';
+import { infoHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { machineText, processTexts } from '../summary/machineText.ts';
 import { summaryJson } from '../summary/summaryJson.ts';
 import { summaryLines } from '../summary/summaryText.ts';
-import { traceArgument } from '../arguments/traceArgument.ts';
+import { printable } from '../terminal/printable.ts';
+import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage } from '../terminal/warnings.ts';
 
 export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'flag' }, stopsAtPositional: false, run: info };

@@ -4,12 +4,12 @@ import { lookCloser } from '../../host/runFolder/lookCloser.ts';
 import { defaultLookNs } from '../../model/contract/levels.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import { formatDuration } from '../../text/format.ts';
-import { lookHelp } from '../help.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { changeRun } from '../arguments/runArgument.ts';
-import { showPath } from '../terminal/style.ts';
-import type { Subcommand } from '../subcommand.ts';
 import { UsageError } from '../arguments/usageError.ts';
+import { lookHelp } from '../help.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { showPath } from '../terminal/style.ts';
 
 export const lookSubcommand: Subcommand = { help: lookHelp, options: { for: 'value' }, stopsAtPositional: false, run: look };
 

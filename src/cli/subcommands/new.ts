@@ -6,13 +6,13 @@ import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
 import { installDependencies } from '../../scaffold/installDependencies.ts';
 import { type NameProblem, nameProblem, suggestName } from '../../scaffold/projectName.ts';
-import { newHelp, templatesHelp } from '../help.ts';
-import type { Installation } from '../installation.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
-import { showPath } from '../terminal/style.ts';
-import type { Subcommand } from '../subcommand.ts';
 import { suggest } from '../arguments/suggest.ts';
 import { UsageError } from '../arguments/usageError.ts';
+import { newHelp, templatesHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { showPath } from '../terminal/style.ts';
 
 export const templatesSubcommand: Subcommand = {
   help: templatesHelp,

@@ -2,8 +2,8 @@
 
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { pauseFileOf } from '../../model/olderLayouts/convert.ts';
-import { pauseHelp, resumeHelp } from '../help.ts';
 import { changeRun } from '../arguments/runArgument.ts';
+import { pauseHelp, resumeHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
 
 export const pauseSubcommand: Subcommand = {

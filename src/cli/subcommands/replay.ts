@@ -9,16 +9,16 @@ import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
+import type { ParsedOptions } from '../arguments/options.ts';
+import { UsageError } from '../arguments/usageError.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { replayHelp } from '../explore/help.ts';
 import { readCount, readMs } from '../explore/optionValues.ts';
 import { quoteForShell } from '../explore/quoteForShell.ts';
 import type { Installation } from '../installation.ts';
-import type { ParsedOptions } from '../arguments/options.ts';
-import { printable } from '../terminal/printable.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { UsageError } from '../arguments/usageError.ts';
+import { printable } from '../terminal/printable.ts';
 
 export const replaySubcommand: Subcommand = {
   help: replayHelp,

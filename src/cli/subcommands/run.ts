@@ -2,27 +2,27 @@
 
 import { accessSync, constants } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { checkReplaceable } from '../../host/files/atomicFile.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
-import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
-import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { exitLike } from '../../host/launch/signals.ts';
-import { failureOf } from '../exitCodes.ts';
-import { runHelp } from '../help.ts';
-import { timelinePage } from '../output/htmlExport.ts';
-import type { Installation } from '../installation.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
-import { writeOutput } from '../output/output.ts';
-import { printable } from '../terminal/printable.ts';
-import { showProgress } from '../terminal/progress.ts';
 import { readProgram } from '../arguments/readProgram.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { failureOf } from '../exitCodes.ts';
+import { runHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
+import { switchedFlag } from '../nodes/switchNode.ts';
+import { timelinePage } from '../output/htmlExport.ts';
+import { writeOutput } from '../output/output.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { hasTrace, type RunWithTrace, reportRun } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
-import type { Subcommand } from '../subcommand.ts';
-import { switchedFlag } from '../nodes/switchNode.ts';
+import { printable } from '../terminal/printable.ts';
+import { showProgress } from '../terminal/progress.ts';
 
 export const runSubcommand: Subcommand = {
   help: runHelp,

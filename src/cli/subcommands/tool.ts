@@ -4,14 +4,14 @@ import { dirname, join, resolve } from 'node:path';
 import { callTool } from '../../host/callTool.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { isToolName, toolNames } from '../../protocol/agentTools.ts';
-import { mcpHelp, toolHelp } from '../help.ts';
-import type { Installation } from '../installation.ts';
 import type { OptionKinds, ParsedOptions } from '../arguments/options.ts';
 import { readRecordingOptions, recordingOptions } from '../arguments/recordingOptions.ts';
+import { UsageError } from '../arguments/usageError.ts';
+import { mcpHelp, toolHelp } from '../help.ts';
+import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { ToolOptions } from '../tools/recordProgram.ts';
 import { runTool } from '../tools/runTool.ts';
-import { UsageError } from '../arguments/usageError.ts';
 
 const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingOptions };
 

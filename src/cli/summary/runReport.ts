@@ -3,12 +3,12 @@
 import { statSync } from 'node:fs';
 import { summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
-import { loadTotals, loadTrace } from '../../host/traces/loadTrace.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
-import { levelInJson } from '../../model/deprecatedNames.ts';
-import { endOfRun } from '../../model/trace/excerpt.ts';
+import { loadTotals, loadTrace } from '../../host/traces/loadTrace.ts';
 import { isDetached } from '../../model/contract/launch.ts';
+import { levelInJson } from '../../model/deprecatedNames.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
+import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';

@@ -1,16 +1,16 @@
 // Formats the summary of a run for a terminal.
 
 import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
-import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { isDetached } from '../../model/contract/launch.ts';
 import type { TraceLevel } from '../../model/contract/levels.ts';
+import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
-import type { Colors } from '../terminal/colors.ts';
-import { warningTexts } from './machineText.ts';
 import { describeSave, endOf } from '../check/outcome.ts';
+import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
 import { fillLines, formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
+import { warningTexts } from './machineText.ts';
 
 const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
   full: [],

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { isAbsolute, join, sep } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
 import { columnEditsExpression } from '../../model/contract/debugging.ts';
+import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
 import type * as Transformer from '../../transform/transform.ts';
 import { realPath } from '../workspacePath.ts';
 

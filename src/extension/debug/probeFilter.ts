@@ -3,8 +3,8 @@
 // VS Code passes each message to trackers before it forwards it, so they can change it in place. That is not documented. If it ends,
 // debugging still works, but shows the instrumentation.
 
-import { type ColumnEdits, editedColumn, originalColumn } from '../../model/source/columnEdits.ts';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { type ColumnEdits, editedColumn, originalColumn } from '../../model/source/columnEdits.ts';
 import type { AdapterMessage, Arguments, Body, Range, StackFrame } from './adapterMessages.ts';
 
 /** How many more frames to request, to make up for the hidden ones. */

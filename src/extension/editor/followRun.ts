@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { HostError } from '../../host/errors.ts';
-import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { type RunUpdate, tailRun } from '../../host/runFolder/tailRun.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { t } from '../../text/translate.ts';
 import type { Timing } from '../../viewmodel/live/changeNotifier.ts';

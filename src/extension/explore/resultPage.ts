@@ -1,7 +1,7 @@
 // The HTML page for the result of an exploration. It has no script: its links and buttons run commands.
 
 import { stripVTControlCharacters } from 'node:util';
-import type { ExplorationReport, FailureStory, FoundFailure, StoryEvent } from '../../model/schedule/report.ts';
+import type { DecidingEvent, ExplorationReport, FailureExplanation, FoundFailure } from '../../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount, translateText } from '../../text/translate.ts';
 import { moreRuns } from './exploration.ts';
@@ -22,7 +22,7 @@ export const resultCommands = [
 export type ResultCommand = (typeof resultCommands)[number];
 
 /** The argument of `showFailureSource` is an index in this list. */
-export function eventsOf({ order, delays }: FailureStory): readonly StoryEvent[] {
+export function eventsOf({ order, delays }: FailureExplanation): readonly DecidingEvent[] {
   return [...(order ?? []), ...delays];
 }
 
@@ -83,7 +83,7 @@ function noFailureParts(report: ExplorationReport & { kind: 'noFailure' }, sched
 }
 
 function failureParts({ error, story, timelines, output: printed }: FoundFailure, again: string): readonly string[] {
-  const list = (tag: 'ol' | 'ul', events: readonly StoryEvent[]): string =>
+  const list = (tag: 'ol' | 'ul', events: readonly DecidingEvent[]): string =>
     `<${tag}>${events.map((event) => `<li>${eventLink(event, eventsOf(story).indexOf(event))}</li>`).join('')}</${tag}>`;
   const links = [
     ...(timelines === null ? [] : [link('showFailureTimelines', timelines.passing ? t('Show Both Timelines') : t('Show Timeline'))]),
@@ -104,7 +104,7 @@ function failureParts({ error, story, timelines, output: printed }: FoundFailure
   ];
 }
 
-function eventLink({ text: clause, place }: StoryEvent, index: number): string {
+function eventLink({ text: clause, place }: DecidingEvent, index: number): string {
   return place === null ? escapeHtml(translateText(clause)) : link('showFailureSource', translateText(clause), [index]);
 }
 

@@ -2,10 +2,10 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { timePrefix } from '../../host/traces/tracesFolder.ts';
 import { liveWriters } from '../../host/runFolder/writers.ts';
-import { cleanText } from '../../model/texts/cleanText.ts';
+import { timePrefix } from '../../host/traces/tracesFolder.ts';
 import { isDetached, type RunManifest, unknownSignal } from '../../model/contract/launch.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';

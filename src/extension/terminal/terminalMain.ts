@@ -5,8 +5,8 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
-import { findProcess } from '../../host/system/processes.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
+import { findProcess } from '../../host/system/processes.ts';
 import type { RunReport, TerminalRun } from './terminalRun.ts';
 import { watchOutput } from './watchOutput.ts';
 

@@ -5,8 +5,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LaunchContract, launchVariable, runtimeGlobal } from '../../model/contract/launch.ts';
 import { chooseNode } from '../nodes/nodeVersion.ts';
-import { readStat } from '../system/processes.ts';
 import { isAlive } from '../runFolder/writers.ts';
+import { readStat } from '../system/processes.ts';
 import { listOpenFiles, type NodeProcess } from './nodeProcess.ts';
 import { runInProcess } from './runInProcess.ts';
 

@@ -1,7 +1,7 @@
 // Schedules code in the event loop of another process, through its inspector.
 
-import { signalProcess } from '../system/processes.ts';
 import { isAlive } from '../runFolder/writers.ts';
+import { signalProcess } from '../system/processes.ts';
 import { connectInspector } from './inspectorClient.ts';
 import { listeningPorts } from './listeningPorts.ts';
 import { type NodeProcess, readList } from './nodeProcess.ts';

@@ -4,8 +4,8 @@ import { basename, join } from 'node:path';
 import type { LaunchContract, ProcessIdentity } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { prepareRun, type RecordingOptions } from '../launch/prepareRun.ts';
-import { identifyProcess } from '../system/processes.ts';
 import { makeRunFolderIn, type RunPaths, removeRunFolder } from '../runFolder/runFolder.ts';
+import { identifyProcess } from '../system/processes.ts';
 import type { AutoRecording } from './autoRecording.ts';
 
 type OwnRecording = Omit<RecordingOptions, 'command' | 'cwd' | 'environment' | 'preload'> & Pick<AutoRecording, 'dist' | 'traces'>;

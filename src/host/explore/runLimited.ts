@@ -2,11 +2,11 @@
 
 import { execFile, spawn } from 'node:child_process';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
-import { captureOutput } from '../launch/captureOutput.ts';
 import { describeSystemError, HostError } from '../errors.ts';
+import { captureOutput } from '../launch/captureOutput.ts';
+import type { CommandLine } from '../launch/runTraced.ts';
 import { identifyProcess, listPids, readEnvironment, signalProcess } from '../system/processes.ts';
 import { descendantsOf } from '../system/processTree.ts';
-import type { CommandLine } from '../launch/runTraced.ts';
 
 export interface LimitedCommand {
   readonly line: CommandLine;

@@ -12,8 +12,8 @@ import {
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
 import type { OperationSite, Step, ThreadSchedule } from '../../model/schedule/schedule.ts';
-import { createFolders } from '../files/createFolders.ts';
 import { HostError } from '../errors.ts';
+import { createFolders } from '../files/createFolders.ts';
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
 export function prepareLogs(folder: string, contract: SchedulerContract, recorded: readonly ThreadSchedule[]): void {

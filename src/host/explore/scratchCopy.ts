@@ -15,8 +15,8 @@ import {
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
-import { createFolders } from '../files/createFolders.ts';
 import { describeSystemError, HostError } from '../errors.ts';
+import { createFolders } from '../files/createFolders.ts';
 
 /** A run must not commit to the user's repository. */
 const omitted: ReadonlySet<string> = new Set(['.git', tracesFolderName]);

@@ -4,8 +4,8 @@ import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
-import { createFolders } from './createFolders.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { createFolders } from './createFolders.ts';
 
 /** The subfolder in which Node.js caches the compiled code of the command line. */
 export const launcherCacheName = 'launcher';

@@ -1,8 +1,8 @@
 // Reads parts of files. Opens the file for each part, so that nothing has to be closed later.
 
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import type { ByteSource } from '../../model/stored/byteSource.ts';
 import { TraceFormatError } from '../../model/errors.ts';
+import type { ByteSource } from '../../model/stored/byteSource.ts';
 
 /**
  * @throws the Node.js system error if the file can't be read, also from `read`; TraceFormatError if it is a pipe or device, which could block or

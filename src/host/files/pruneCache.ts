@@ -2,8 +2,8 @@
 
 import { lstatSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { launcherCacheName, openPrivateFolder } from './cacheFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { launcherCacheName, openPrivateFolder } from './cacheFolder.ts';
 
 const dayMs = 86_400_000;
 const maxUnusedMs = 30 * dayMs;

@@ -2,11 +2,11 @@
 
 import { isDetached, type RecordingLimits, type RunManifest } from '../../model/contract/launch.ts';
 import { recorderSignal, type Trigger, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
-import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
 import { describeSystemError } from '../errors.ts';
 import type { Pace } from '../launch/pace.ts';
-import { readManifest } from '../traces/readRecordedRun.ts';
+import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
 import { runTimeNs } from '../runFolder/runFolder.ts';
+import { readManifest } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { handleRecorderSignal } from './recorderSignal.ts';
 import { limitSavedTraces, savedTracePath } from './savedTraces.ts';

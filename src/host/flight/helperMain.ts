@@ -3,13 +3,13 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
-import { adoptRun } from '../launch/adoptRun.ts';
 import { describeSystemError } from '../errors.ts';
+import { adoptRun } from '../launch/adoptRun.ts';
+import { writeManifest } from '../runFolder/runFolder.ts';
+import { isAlive } from '../runFolder/writers.ts';
 import { describeMachine } from '../system/machine.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
-import { writeManifest } from '../runFolder/runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { isAlive } from '../runFolder/writers.ts';
 import { Heartbeats, heartbeatMs, listAbandoned } from './heartbeat.ts';
 import type { HelperRequest } from './startHelper.ts';
 

@@ -3,13 +3,13 @@
 import { lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { describeSystemError, HostError } from '../errors.ts';
 import { findExit } from '../launch/adoptRun.ts';
 import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
-import { describeSystemError, HostError } from '../errors.ts';
-import { readManifest } from '../traces/readRecordedRun.ts';
 import { lastWriteNs, runTimeNs } from '../runFolder/runFolder.ts';
-import { valueOrNull } from '../valueOrNull.ts';
 import { liveWriters } from '../runFolder/writers.ts';
+import { readManifest } from '../traces/readRecordedRun.ts';
+import { valueOrNull } from '../valueOrNull.ts';
 import { isBeating } from './heartbeat.ts';
 import { removeUnfinished, savedTracePath } from './savedTraces.ts';
 import { describeSnapshot, saveSnapshot } from './saveSnapshot.ts';

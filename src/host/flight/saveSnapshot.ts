@@ -5,10 +5,10 @@ import type { RunManifest } from '../../model/contract/launch.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { readCurrentStalls } from '../runFolder/endlessStalls.ts';
-import { packRun } from '../traces/packRun.ts';
 import { withoutCuts } from '../runFolder/present.ts';
-import { readThreads } from '../traces/readRecordedRun.ts';
 import { groupByThread, type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
+import { packRun } from '../traces/packRun.ts';
+import { readThreads } from '../traces/readRecordedRun.ts';
 import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
 
 interface SnapshotOptions {

@@ -2,8 +2,8 @@
 
 import { lstatSync, readFileSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseTrigger } from '../../model/stored/manifest.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
+import { parseTrigger } from '../../model/stored/manifest.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const maxFileBytes = 4096;

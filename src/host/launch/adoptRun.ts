@@ -3,13 +3,13 @@
 import { type ProcessIdentity, type RecordingLimits, type RunManifest, unknownSignal } from '../../model/contract/launch.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
-import { Pace } from './pace.ts';
-import { readManifest } from '../traces/readRecordedRun.ts';
 import { lastWriteNs, listSegments, type RunPaths } from '../runFolder/runFolder.ts';
 import { readFinalFrame } from '../runFolder/segmentFrames.ts';
-import { type PackedRun, type SaveOptions, superviseRun } from './superviseRun.ts';
-import { valueOrNull } from '../valueOrNull.ts';
 import { isAlive, isRunning } from '../runFolder/writers.ts';
+import { readManifest } from '../traces/readRecordedRun.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { Pace } from './pace.ts';
+import { type PackedRun, type SaveOptions, superviseRun } from './superviseRun.ts';
 
 const pollMs = 100;
 

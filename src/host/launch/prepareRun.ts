@@ -1,12 +1,20 @@
 // Writes the manifest of a new run, and creates its launch contract.
 
+import {
+  defaultLimits,
+  type LaunchContract,
+  launchVariable,
+  type RecordingLimits,
+  type RunManifest,
+  type WriteMode,
+} from '../../model/contract/launch.ts';
+import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { formatVersion } from '../../model/stored/container.ts';
-import { defaultLimits, type LaunchContract, type RecordingLimits, type RunManifest, type WriteMode } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
-import { describeMachine } from '../system/machine.ts';
 import { pauseRecording } from '../runFolder/pauseAndResume.ts';
 import { writeManifest } from '../runFolder/runFolder.ts';
+import { describeMachine } from '../system/machine.ts';
 import { rememberRun } from '../traces/runHistory.ts';
 
 export interface RecordingOptions
@@ -81,4 +89,13 @@ function describeRun({ command, cwd, level, adopted, machine }: RecordingOptions
 export function makeRunId(): string {
   const random = Array.from({ length: 2 }, () => Math.floor(Math.random() * 2 ** 52).toString(36));
   return [Date.now().toString(36), process.pid.toString(36), ...random].join('-');
+}
+
+/** The environment variables that load the tracer into a program. The preload removes them again. */
+export function programEnvironment(environment: NodeJS.ProcessEnv, contract: LaunchContract): NodeJS.ProcessEnv {
+  return {
+    ...environment,
+    NODE_OPTIONS: withPreload(contract.nodeOptions ?? undefined, contract.preload),
+    [launchVariable]: JSON.stringify(contract),
+  };
 }

@@ -2,14 +2,14 @@
 // processes.
 
 import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '../../model/contract/launch.ts';
+import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
 import type { SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
-import { deleteExpired, measureSegments } from './expiredThreads.ts';
-import { KilledThreads } from './killedThreads.ts';
-import type { Pace } from './pace.ts';
 import { runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
-import { UntracedNodes } from './untracedNodes.ts';
-import { valueOrNull } from '../valueOrNull.ts';
 import { isRunning } from '../runFolder/writers.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { deleteExpired, measureSegments } from './expiredThreads.ts';
+import type { Pace } from './pace.ts';
+import { UntracedNodes } from './untracedNodes.ts';
 
 const minIntervalMs = 100;
 const maxIntervalMs = 5000;
@@ -88,4 +88,28 @@ export class RunMonitor {
 /** Pids of the processes with records. A process creates an empty file if the disk is full. */
 function writersOf(files: readonly SegmentOnDisk[]): ReadonlySet<number> {
   return new Set(files.filter(({ bytes }) => bytes > 0).map(({ pid }) => pid));
+}
+
+/** Finds out when the threads of killed processes ended, because these can't record it. */
+class KilledThreads {
+  /** By thread, because the system reuses pids. */
+  readonly #ends = new Map<string, number>();
+
+  /** To be called repeatedly. `isKilled`: whether the process with this pid has ended. O(segments). */
+  look(segments: readonly SegmentName[], nowNs: number, isKilled: (pid: number) => boolean): void {
+    const ended = new Set([...new Set(segments.map(({ pid }) => pid))].filter((pid) => pid !== samplerPid && isKilled(pid)));
+    for (const segment of segments) {
+      const key = keyOf(segment);
+      if (ended.has(segment.pid) && !this.#ends.has(key)) this.#ends.set(key, nowNs);
+    }
+  }
+
+  /** Returns the time of the first {@link look} after the end of the process; undefined if it was still running. */
+  endOf(thread: SegmentName): number | undefined {
+    return this.#ends.get(keyOf(thread));
+  }
+}
+
+function keyOf(thread: SegmentName): string {
+  return segmentFileName({ ...thread, fileIndex: 0 });
 }

@@ -1,8 +1,9 @@
 // Forwards the signals that only this process has got to the program, and ends this process with the exit code or signal of the program.
 
 import { constants } from 'node:os';
+import { isatty } from 'node:tty';
+import { readStat } from '../system/processes.ts';
 import { GroupWitness } from './groupWitness.ts';
-import { hasLeftGroup, isInForeground } from './processGroup.ts';
 
 /** Signals that a terminal sends to its whole foreground group, which includes the program. */
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
@@ -97,4 +98,23 @@ export function exitLike(ended: { readonly code: number | null; readonly signal:
   process.exitCode = 128 + (constants.signals[ended.signal] ?? 0);
   process.removeAllListeners(ended.signal);
   process.kill(process.pid, ended.signal);
+}
+
+/**
+ * Facts about the process group of this process, which decide whether a signal reaches the program without being forwarded.
+ * Whether this process is in the foreground group of a terminal. Ctrl+C is then sent to every process of the group, which includes the
+ * program. On other platforms than Linux, assumes so if a standard stream is a terminal.
+ */
+function isInForeground(): boolean {
+  const stat = process.platform === 'linux' ? readStat('self') : null;
+  if (stat === null) return [0, 1, 2].some((descriptor) => isatty(descriptor));
+  const [, , group, , terminal, foregroundGroup] = stat;
+  return terminal !== '0' && group === foregroundGroup;
+}
+
+/** Whether a child process is now in another group, as `timeout` and `setsid` are. Only Linux shows that. */
+function hasLeftGroup(pid: number | undefined): boolean {
+  if (pid === undefined || process.platform !== 'linux') return false;
+  const [group, ownGroup] = [readStat(pid)?.[2], readStat('self')?.[2]];
+  return group !== undefined && group !== ownGroup;
 }

@@ -3,22 +3,22 @@
 import { existsSync } from 'node:fs';
 import type { RecordingLimits, RunManifest } from '../../model/contract/launch.ts';
 import { fullFileBytes } from '../../model/stored/segmentLimits.ts';
+import { describeSystemError } from '../errors.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { cacheFolder } from '../files/cacheFolder.ts';
-import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
-import { describeSystemError } from '../errors.ts';
+import { pruneCache } from '../files/pruneCache.ts';
 import { FlightRecorder, type SaveListener } from '../flight/flightRecorder.ts';
 import { limitSavedTraces, savedTracePath } from '../flight/savedTraces.ts';
-import { Pace } from './pace.ts';
-import { packRun } from '../traces/packRun.ts';
-import { pruneCache } from '../files/pruneCache.ts';
-import { readRunFolder } from '../traces/readRecordedRun.ts';
+import { readEndlessStalls } from '../runFolder/endlessStalls.ts';
 import { type RunPaths, removeRunFolder, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
-import { RunMonitor } from './runMonitor.ts';
+import { awaitWriters } from '../runFolder/writers.ts';
 import { type Sampling, startSampling } from '../sampling/sampler.ts';
+import { packRun } from '../traces/packRun.ts';
+import { readRunFolder } from '../traces/readRecordedRun.ts';
 import { chooseTracePath, fileVersion } from '../traces/tracePath.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { awaitWriters } from '../runFolder/writers.ts';
+import { Pace } from './pace.ts';
+import { RunMonitor } from './runMonitor.ts';
 
 interface RunExit {
   readonly code: number | null;

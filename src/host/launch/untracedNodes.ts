@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { UntracedNode } from '../../model/contract/launch.ts';
 import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { isPartOfRun } from '../runFolder/writers.ts';
 import { readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { isPartOfRun } from '../runFolder/writers.ts';
 
 /** A process that was seen only once may have ended before it could write, for example `node --version`. */
 const minSightings = 2;

@@ -3,13 +3,13 @@
 import { execFile } from 'node:child_process';
 import { linkSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { describeSystemError, HostError } from '../errors.ts';
+import { cacheFolder, openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import type { NodeBuild } from './nodeBuilds.ts';
 import { nodeFileName } from './nodeOnPath.ts';
 import { askNodeVersion, type NodeInUse } from './nodeVersion.ts';
 import { type NpmRequest, runNpm } from './runNpm.ts';
-import { valueOrNull } from '../valueOrNull.ts';
-import type { NodeBuild } from './nodeBuilds.ts';
 
 export const noDownloadVariable = 'TRACE_CONCURRENCY_NO_DOWNLOAD';
 /** The subfolder of the cache folder. It has a folder for each build, and one for each download in progress. */

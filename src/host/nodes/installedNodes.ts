@@ -4,10 +4,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { openCacheFolder } from '../files/cacheFolder.ts';
-import { findOnPath, isExecutable, nodeFileName } from './nodeOnPath.ts';
-import { askNodeVersion, canBeTraced, type NodeInUse } from './nodeVersion.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { downloadsName } from './downloadNode.ts';
+import { findOnPath, isExecutable, nodeFileName } from './nodeOnPath.ts';
+import { askNodeVersion, canBeTraced, type NodeInUse } from './nodeVersion.ts';
 
 /** A Node.js in a folder that is named after its version. */
 interface ManagedNode {

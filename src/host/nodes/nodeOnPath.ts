@@ -2,8 +2,8 @@
 
 import { accessSync, constants, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
-import { openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { HostError } from '../errors.ts';
+import { openCacheFolder, openPrivateFolder } from '../files/cacheFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 /** The file that the command `node` starts. */

@@ -2,10 +2,10 @@
 
 import type { Present, RunManifest } from '../../model/contract/launch.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
-import { readCurrentStalls } from './endlessStalls.ts';
 import { readManifest, readRecordedRun } from '../traces/readRecordedRun.ts';
-import { runTimeNs } from './runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { readCurrentStalls } from './endlessStalls.ts';
+import { runTimeNs } from './runFolder.ts';
 import { liveWriters } from './writers.ts';
 
 /** @throws the Node.js system error if the folder can't be listed */

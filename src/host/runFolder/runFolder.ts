@@ -24,9 +24,9 @@ import {
   segmentFileName,
   tracesFolderName,
 } from '../../model/contract/launch.ts';
+import { describeSystemError, HostError } from '../errors.ts';
 import { checkReplaceable } from '../files/atomicFile.ts';
 import { createFolders } from '../files/createFolders.ts';
-import { describeSystemError, HostError } from '../errors.ts';
 import { makeTracesFolder, traceNameOf } from '../traces/tracesFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 

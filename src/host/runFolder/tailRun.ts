@@ -2,16 +2,16 @@
 
 import { type FSWatcher, statSync, watch } from 'node:fs';
 import { basename } from 'node:path';
-import { TraceFormatError } from '../../model/errors.ts';
 import { manifestFileName, type Present, parseSegmentFileName, type RunManifest, segmentFileName } from '../../model/contract/launch.ts';
+import { TraceFormatError } from '../../model/errors.ts';
 import { convertFrames } from '../../model/olderLayouts/convert.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 import { describeSystemError } from '../errors.ts';
-import { readPresent } from './present.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { readPresent } from './present.ts';
 import { listSegments } from './runFolder.ts';
 import { SegmentTail } from './segmentTail.ts';
-import { valueOrNull } from '../valueOrNull.ts';
 import { liveWriters } from './writers.ts';
 
 /** The manifest is reported first and the end last. The frames of a thread are reported in the order in which they were written. */

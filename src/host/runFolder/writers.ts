@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { launchVariable, type ProcessIdentity } from '../../model/contract/launch.ts';
 import { findProcess, readEnvironment, readStat } from '../system/processes.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
-import { listSegments } from './runFolder.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import { listSegments } from './runFolder.ts';
 
 /** Enough for children that exit because their parent did. Later ones, such as daemons, keep running. */
 const timeoutMs = 500;

@@ -2,9 +2,9 @@
 // full, so that old files can be deleted.
 
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { isRate } from '../../model/trace/counters.ts';
 import type { SamplerEnd, SamplerHeader } from '../../model/stored/machine.ts';
 import { segmentHeader, writeFrameHeader } from '../../model/stored/segment.ts';
+import { isRate } from '../../model/trace/counters.ts';
 import { type CounterKind, codeOf, counterKinds } from '../../model/vocabulary.ts';
 import { maxFixedRecordBytes, RecordWriter } from '../../model/wire/recordWriter.ts';
 

@@ -3,10 +3,10 @@
 import { execFile } from 'node:child_process';
 import { statSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
-import { listProcesses, type RunningProcess } from './processes.ts';
-import { descendantsOf, endProcesses } from './processTree.ts';
 import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
 import { isAlive, isPartOfRun, isRunning } from '../runFolder/writers.ts';
+import { listProcesses, type RunningProcess } from './processes.ts';
+import { descendantsOf, endProcesses } from './processTree.ts';
 
 /** Identifies the processes of one run. */
 export interface RunProcesses {

@@ -2,15 +2,15 @@
 
 import { statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
-import { divideRun, excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
+import { divideRun, excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { replay } from '../../replay/replay.ts';
 import { totalsOf } from '../../replay/totals/runTotals.ts';
-import { readRecordedRun } from './readRecordedRun.ts';
 import { liveWriters } from '../runFolder/writers.ts';
+import { readRecordedRun } from './readRecordedRun.ts';
 
 interface OpenedTrace {
   readonly trace: Trace;

@@ -1,9 +1,9 @@
 // Packs a run into the bytes of one trace file.
 
 import { crc32 } from 'node:zlib';
+import { TraceFormatError } from '../../model/errors.ts';
 import { type Chunk, chunkKinds } from '../../model/stored/container.ts';
 import { encodeChunkHeader, encodeContainerHeader, endChunk, manifestChunk } from '../../model/stored/encodeContainer.ts';
-import { TraceFormatError } from '../../model/errors.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 
 /**

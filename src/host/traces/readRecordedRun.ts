@@ -3,10 +3,10 @@
 import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { TraceFormatError } from '../../model/errors.ts';
 import { manifestFileName, type RunManifest, type SegmentName } from '../../model/contract/launch.ts';
-import { parseManifest } from '../../model/stored/manifest.ts';
+import { TraceFormatError } from '../../model/errors.ts';
 import { convertFrames } from '../../model/olderLayouts/convert.ts';
+import { parseManifest } from '../../model/stored/manifest.ts';
 import { type RecordedRun, type RecordedThread, readRunFrom } from '../../model/stored/recordedRun.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import { openSource } from '../files/fileBytes.ts';

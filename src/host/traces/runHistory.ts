@@ -2,8 +2,8 @@
 
 import { appendFileSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { cleanText } from '../../model/texts/cleanText.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { cleanText } from '../../model/texts/cleanText.ts';
 
 /** One JSON array per run: its id, folder and command. */
 const fileName = 'history.ndjson';

@@ -2,8 +2,8 @@
 
 import { statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
-import { createFolders } from '../files/createFolders.ts';
 import { HostError } from '../errors.ts';
+import { createFolders } from '../files/createFolders.ts';
 
 const writableByAll = 0o002;
 

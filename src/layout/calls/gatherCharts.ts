@@ -1,7 +1,7 @@
 // Collects the concurrency charts of a tile, for the rows that have too many calls or activities for tracks.
 
-import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { FloatColumn } from '../columns.ts';

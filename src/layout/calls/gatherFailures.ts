@@ -1,8 +1,8 @@
 // Collects the moments in a tile at which calls were rejected, however short the calls are.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { EventIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';

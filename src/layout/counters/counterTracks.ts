@@ -1,5 +1,6 @@
 // The counters of each lane as stacked layers, with the scale of the row.
 
+import { runHas } from '../../analysis/coverage.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
@@ -40,13 +41,13 @@ export function isInHole({ holes }: CounterTrack, fromNs: Nanoseconds, toNs: Nan
 }
 
 export class CounterTracks {
-  readonly #trace: Pick<Trace, 'counters' | 'lanes' | 'header'>;
+  readonly #trace: Pick<Trace, 'counters' | 'lanes' | 'header' | 'threads'>;
   /** Series indexes by lane. */
   readonly #series = new Map<number, number[]>();
   readonly #tracks = new Map<number, CounterTrack>();
 
   /** O(series). */
-  constructor(trace: Pick<Trace, 'counters' | 'lanes' | 'header'>) {
+  constructor(trace: Pick<Trace, 'counters' | 'lanes' | 'header' | 'threads'>) {
     this.#trace = trace;
     const { lanes } = trace;
     for (const [index, { lane, kind }] of trace.counters.series.entries()) {
@@ -90,7 +91,7 @@ export class CounterTracks {
     const unit = unitOf(layers[0].kind, above === 'system');
     const isMachine = above === 'machine' && unit === 'cpus';
     const max = maxOf(layers);
-    const isPartial = header.level !== 'full' && (unit === 'time' || unit === 'requests');
+    const isPartial = !runHas(this.#trace, 'level full') && (unit === 'time' || unit === 'requests');
     const holes = isPartial ? holesBetween(byKind.get(layers[0].kind)!) : [];
     const top = isMachine ? header.machine.cpus : topOf(unit, max);
     return { layers, unit, top, facts: factsOf(layers, unit, max, isPartial), isPartial, holes };

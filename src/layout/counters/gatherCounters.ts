@@ -1,7 +1,7 @@
 // Collects the counters of a tile as areas: one per step, or one per pixel with the mean and maximum if steps are narrower than pixels.
 
-import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { FloatColumn } from '../columns.ts';
 import type { Tile } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';

@@ -1,7 +1,8 @@
 // The section "Threads": one strip for each thread of each process, or for a band of similar threads.
 
-import { recordedTime } from '../../analysis/time/recordedTime.ts';
+import { threadHas } from '../../analysis/coverage.ts';
 import { familyName, threadFile, threadName } from '../../analysis/threadNames.ts';
+import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatPercent } from '../../text/format.ts';
@@ -75,5 +76,7 @@ function busyShare(index: TraceIndex, threads: readonly ThreadIndex[]): string {
   const { trace } = index;
   const busyNs = threads.reduce((sum, thread) => sum + busyTimeOf(index, thread), 0);
   const share = busyNs / (threads.reduce((sum, thread) => sum + recordedTime(trace, [thread]), 0) || 1);
-  return trace.header.level === 'full' ? formatPercent(share) : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
+  return threads.every((thread) => threadHas(trace, thread, 'level full'))
+    ? formatPercent(share)
+    : `≥ ${formatPercent(Math.floor(share * 100) / 100)}`;
 }

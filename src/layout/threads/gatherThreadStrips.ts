@@ -1,8 +1,8 @@
 // Collects the strips of threads and bands for a tile.
 
 import { unrecordedWorkIn } from '../../analysis/time/unrecordedWork.ts';
-import type { SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn } from '../columns.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';

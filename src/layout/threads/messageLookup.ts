@@ -2,8 +2,8 @@
 
 import { indexes, orderByTime } from '../../analysis/time/orderByTime.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { Column, EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { Column, EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { MessageTable, Trace } from '../../model/trace/trace.ts';

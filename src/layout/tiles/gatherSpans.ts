@@ -1,7 +1,7 @@
 // Collects the spans of a tile: garbage collection, stalls, measures and gaps on the row of their thread, activities in their lanes.
 
-import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import { hasFailed } from '../activityRows.ts';
 import { FloatColumn } from '../columns.ts';

@@ -1,7 +1,7 @@
 // Growable tables of a tile's rectangles, returned in the order of hue, then row, so that the drawing color changes rarely.
 
-import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { FloatColumn, orderByKey } from '../columns.ts';
 import type { Tile } from '../geometry.ts';

@@ -3,9 +3,9 @@
 // A debugger does not report its stops. The tracer notices them, starts a span of the kind `paused`, and writes out its records.
 
 import type { ColumnEdits } from '../source/columnEdits.ts';
-import { runtimeGlobal } from './launch.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { Transport } from '../vocabulary.ts';
+import { runtimeGlobal } from './launch.ts';
 
 /** The variable in an async function's body that contains the task's id. All inserted names start with {@link runtimeGlobal}. */
 export const taskVariable: string = `${runtimeGlobal}c`;

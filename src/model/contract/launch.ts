@@ -1,7 +1,7 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder.
 
-import type { LevelOption } from './levels.ts';
 import type { MachineDescription } from '../stored/machine.ts';
+import type { LevelOption } from './levels.ts';
 import type { EndlessStall } from './stackSamples.ts';
 import type { SaveTriggers, Trigger } from './triggers.ts';
 

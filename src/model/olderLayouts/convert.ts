@@ -1,9 +1,10 @@
 // Leads traces and run folders of older layouts through their converters, so that all other code knows only the current layout.
+// Format 2 has only replaced records of the second layout, which `retiredRecords.ts` converts while they are read.
 
+import { type OlderLayout, pauseFileName, type RunManifest } from '../contract/launch.ts';
 import type { ByteSource } from '../stored/byteSource.ts';
 import type { Checksum } from '../stored/crc32.ts';
 import { type DecodedContainer, decodeContainer, readVersion } from '../stored/decodeContainer.ts';
-import { type OlderLayout, pauseFileName, type RunManifest } from '../contract/launch.ts';
 import type { Frame } from '../stored/segment.ts';
 import type { Converter, Fields } from './converter.ts';
 import { firstLayout } from './firstLayout.ts';

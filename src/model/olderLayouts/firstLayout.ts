@@ -4,11 +4,11 @@
 // The checksum is the CRC-32 of the chunk without these four bytes.
 
 import { assertUnreachable } from '../assertUnreachable.ts';
+import { TraceFormatError } from '../errors.ts';
 import type { ByteSource } from '../stored/byteSource.ts';
 import { type Chunk, chunkKinds, containerHeaderBytes } from '../stored/container.ts';
 import type { Checksum } from '../stored/crc32.ts';
 import { type ChunkFinder, describeChecksum, describeChunkStart } from '../stored/decodeContainer.ts';
-import { TraceFormatError } from '../errors.ts';
 import { codeOf, type GapReason, gapReasons } from '../vocabulary.ts';
 import { absoluteTimeOf } from '../wire/absoluteTime.ts';
 import { ByteReader } from '../wire/byteReader.ts';
@@ -16,6 +16,7 @@ import { putUnsigned } from '../wire/byteWriter.ts';
 import { type FieldType, op, recordLayouts } from '../wire/opcodes.ts';
 import { encodeUtf8 } from '../wire/utf8.ts';
 import type { Converter, Fields } from './converter.ts';
+import { retiredRecords } from './retiredRecords.ts';
 
 const chunkHeaderBytes = 20;
 const checksumOffset = 16;
@@ -24,7 +25,9 @@ const openingBrace = 0x7b;
 /** By their code in the first layout. Code 2 is the size limit, which dropped the newest records instead of the oldest. */
 const firstGapReasons: readonly GapReason[] = ['expired', 'paused', 'expired', 'rate', 'lost'];
 
-const fieldsByOpcode = new Map(Object.values(recordLayouts).map(({ opcode, fields }) => [opcode, fields]));
+const fieldsByOpcode = new Map<number, readonly FieldType[]>(
+  [...Object.values(recordLayouts), ...Object.values(retiredRecords)].map(({ opcode, fields }) => [opcode, fields]),
+);
 
 export const firstLayout: Converter = {
   // The manifest's JSON starts where the second layout has a zero byte of the chunk's start time, which is −1 for a manifest.
@@ -142,6 +145,7 @@ function skipField(type: FieldType, input: ByteReader): void {
     case 'text':
       return void input.text();
     case 'ids':
+    case 'values':
       return skipList(['unsigned'], input);
     case 'sites':
       return skipList(['byte', 'text', 'unsigned', 'unsigned'], input);

@@ -1,14 +1,14 @@
 // The result of an exploration, as `explore --json` prints it.
 
-import type { SourceLocation } from '../trace/sourceLocation.ts';
 import type { TranslatableText } from '../texts/translatableText.ts';
+import type { SourceLocation } from '../trace/sourceLocation.ts';
 
 export const defaultRuns = 100;
 
 /** In the traces of a failure, the two events whose order decides have performance marks that start with these texts. */
 export const orderMarks = ['First: ', 'Second: '] as const;
 
-export interface StoryEvent {
+export interface DecidingEvent {
   readonly thread: string;
   /** Of its step; empty for a delay. */
   readonly lineage: string;
@@ -19,20 +19,20 @@ export interface StoryEvent {
 }
 
 /** Why a run fails. */
-export interface FailureStory {
+export interface FailureExplanation {
   /** One sentence that names the two events whose order decides, or says that there are none. */
   readonly sentence: TranslatableText;
   /** The two events in the order of the failing run; null if unknown. */
-  readonly order: readonly [first: StoryEvent, second: StoryEvent] | null;
+  readonly order: readonly [first: DecidingEvent, second: DecidingEvent] | null;
   /** What has to be slow for that order, each as a sentence. */
-  readonly delays: readonly StoryEvent[];
+  readonly delays: readonly DecidingEvent[];
 }
 
 export interface FoundFailure {
   /** The line of the output that names the error, or how the command ended. */
   readonly error: string;
   readonly seed: number;
-  readonly story: FailureStory;
+  readonly story: FailureExplanation;
   /** The end of the output. */
   readonly output: string;
   /** Absolute path of the file for `replay`. */

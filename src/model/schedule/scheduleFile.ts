@@ -1,7 +1,7 @@
 // The file of a failure, which `replay` reads. Like a trace, it may come from anywhere.
 
-import { parseCleanJson } from '../texts/cleanText.ts';
 import { TraceFormatError } from '../errors.ts';
+import { parseCleanJson } from '../texts/cleanText.ts';
 import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
 

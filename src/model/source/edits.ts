@@ -1,7 +1,7 @@
 // The edit list that turns user code into instrumented code.
 // The transformer creates it; the tracer caches it as JSON, applies it, and uses it to map positions back.
 
-import type { Site } from '../wire/records.ts';
+import type { Site } from '../facts/sites.ts';
 
 /**
  * Replaces `remove` UTF-16 code units at offset `at` of the original source with `text`. Edits never add or remove line breaks.

@@ -1,7 +1,8 @@
 // Comments that silence rules for the next line or a whole file. They are recorded as sites, so that they apply wherever a trace is read.
 
-import { codeOf, siteKinds } from '../vocabulary.ts';
-import type { Site } from '../wire/records.ts';
+import type { Site } from '../facts/sites.ts';
+import { siteKinds } from '../facts/sites.ts';
+import { codeOf } from '../vocabulary.ts';
 
 /** Followed by the names of rules, and optionally by `-- reason`. */
 export const ignoreComment = 'trace-concurrency-ignore';

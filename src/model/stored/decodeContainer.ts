@@ -1,5 +1,7 @@
 // Finds the chunks of a `.ctrace` file, up to the first damaged header. Reads their payloads only when they are needed.
 
+import { TraceFormatError } from '../errors.ts';
+import { encodeUtf8 } from '../wire/utf8.ts';
 import type { ByteSource } from './byteSource.ts';
 import {
   type Chunk,
@@ -11,8 +13,6 @@ import {
   headerChecksumOffset,
 } from './container.ts';
 import { type Checksum, crc32 } from './crc32.ts';
-import { TraceFormatError } from '../errors.ts';
-import { encodeUtf8 } from '../wire/utf8.ts';
 
 export interface DecodedContainer {
   readonly version: number;

@@ -1,5 +1,7 @@
 // Encodes a `.ctrace` file from its chunks.
 
+import type { RunManifest } from '../contract/launch.ts';
+import { encodeUtf8 } from '../wire/utf8.ts';
 import {
   type Chunk,
   chunkHeaderBytes,
@@ -11,8 +13,6 @@ import {
   headerChecksumOffset,
 } from './container.ts';
 import { type Checksum, crc32 } from './crc32.ts';
-import type { RunManifest } from '../contract/launch.ts';
-import { encodeUtf8 } from '../wire/utf8.ts';
 
 export function encodeContainerHeader(): Uint8Array {
   const header = new Uint8Array(containerHeaderBytes);

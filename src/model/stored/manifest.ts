@@ -1,16 +1,16 @@
 // Parses the manifest of a run. Traces are untrusted input, so every field is validated.
 
-import { parseCleanJson } from '../texts/cleanText.ts';
-import { formatVersion } from './container.ts';
-import { TraceFormatError } from '../errors.ts';
 import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from '../contract/launch.ts';
 import { isLevelOption, levelOptions } from '../contract/levels.ts';
-import type { MachineDescription } from './machine.ts';
-import { convertManifest } from '../olderLayouts/convert.ts';
-import type { Fields } from '../olderLayouts/converter.ts';
-import { parseOptionalMachine } from './parseMachine.ts';
 import type { EndlessStall } from '../contract/stackSamples.ts';
 import { type Trigger, triggerKinds } from '../contract/triggers.ts';
+import { TraceFormatError } from '../errors.ts';
+import { convertManifest } from '../olderLayouts/convert.ts';
+import type { Fields } from '../olderLayouts/converter.ts';
+import { parseCleanJson } from '../texts/cleanText.ts';
+import { formatVersion } from './container.ts';
+import type { MachineDescription } from './machine.ts';
+import { parseOptionalMachine } from './parseMachine.ts';
 
 /** @throws TraceFormatError TRACE_DAMAGED if a field is missing or invalid, TRACE_VERSION_NEWER if the format is not supported yet */
 export function parseManifest(json: string): RunManifest {

@@ -1,14 +1,14 @@
 // The recorded data of a run before replay: the manifest and the frames of each thread.
 
+import type { RunManifest } from '../contract/launch.ts';
+import { TraceFormatError } from '../errors.ts';
+import { convertFrames, decodeAnyContainer } from '../olderLayouts/convert.ts';
+import { decodeUtf8 } from '../wire/utf8.ts';
 import { type ByteSource, sourceOfBytes } from './byteSource.ts';
 import { type Chunk, chunkKinds, type FileEnd } from './container.ts';
 import { type Checksum, crc32 } from './crc32.ts';
-import { TraceFormatError } from '../errors.ts';
-import type { RunManifest } from '../contract/launch.ts';
 import { parseManifest } from './manifest.ts';
-import { convertFrames, decodeAnyContainer } from '../olderLayouts/convert.ts';
 import type { Frame } from './segment.ts';
-import { decodeUtf8 } from '../wire/utf8.ts';
 
 export interface RecordedThread {
   /** In the order in which they were written. Their payloads are read when they are needed, and throw a TraceFormatError if damaged. */

@@ -1,8 +1,8 @@
 // Counters: values measured repeatedly, such as the memory of a process, as step functions over time.
 
-import { Times } from './times.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { CounterKind } from '../vocabulary.ts';
+import { Times } from './times.ts';
 
 /**
  * All samples of a trace, grouped by series. A value holds from the time of its sample until the next sample of the series, or until

@@ -9,7 +9,6 @@ export type WaitIndex = IndexOf<'waits'>;
 export type EventIndex = IndexOf<'events'>;
 export type MessageIndex = IndexOf<'messages'>;
 export type SpanIndex = IndexOf<'spans'>;
-export type ObservationIndex = IndexOf<'observations'>;
 export type PendingPromiseIndex = IndexOf<'pendingPromises'>;
 export type LaneIndex = IndexOf<'lanes'>;
 export type ThreadIndex = IndexOf<'threads'>;

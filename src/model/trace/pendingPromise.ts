@@ -1,8 +1,8 @@
 // The promises that had not settled at the end of a run, and that a task waited for, directly or through other promises.
 
+import type { Nanoseconds } from '../units.ts';
 import type { Column, PendingPromiseIndex, SourceIndex, TaskIndex, ThreadIndex } from './indexes.ts';
 import type { Times } from './times.ts';
-import type { Nanoseconds } from '../units.ts';
 
 export interface PendingPromiseTable {
   readonly count: number;

@@ -1,13 +1,11 @@
 // What a trace keeps of its promises, which are too many for a table of their own.
 
-import type { SourceIndex, TaskIndex } from './indexes.ts';
+import type { SiteUse } from '../facts/sites.ts';
 import type { Nanoseconds } from '../units.ts';
-import { siteKinds } from '../vocabulary.ts';
+import type { SourceIndex, TaskIndex } from './indexes.ts';
 
 /** Only of threads without gaps, at level `full`. */
 export interface PromiseFacts {
-  /** By thread. Level `watch` counts as a gap. Unlike for `Thread.complete`, a thread that still runs or was killed has none. */
-  readonly hasGaps: readonly boolean[];
   readonly ignored: readonly IgnoredPromise[];
   readonly backlogs: readonly Backlog[];
 }
@@ -44,6 +42,6 @@ export interface Backlog {
 }
 
 /** Whether the promise of such a site is ignored only by the `try` statement around it. */
-export function isReturnedCall(siteKind = -1): boolean {
-  return siteKinds[siteKind] === 'returned in try' || siteKinds[siteKind] === 'returned before cleanup';
+export function isReturnedCall(use: SiteUse | undefined): boolean {
+  return use === 'returned in try' || use === 'returned before cleanup';
 }

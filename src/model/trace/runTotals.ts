@@ -1,7 +1,7 @@
 // The totals of a run, from which a summary is built without loading the whole trace.
 
-import type { MessageTable, Thread, Trace } from './trace.ts';
 import type { Nanoseconds } from '../units.ts';
+import type { MessageTable, Thread, Trace } from './trace.ts';
 
 /** Indexes of strings, sources, lanes and threads are the same as in the {@link Trace} of the same run. */
 export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' | 'lanes' | 'counters'> {

@@ -1,5 +1,6 @@
 // Source locations: file, line and column.
 
+import type { SiteFacts } from '../facts/sites.ts';
 import type { SourceIndex } from './indexes.ts';
 import type { Trace } from './trace.ts';
 
@@ -26,4 +27,9 @@ export function sourceLocation(trace: Pick<Trace, 'sources' | 'strings'>, source
   if (source === 0) return null;
   const { file, line, column } = trace.sources;
   return { file: trace.strings[file[source]!]!, line: line[source]!, column: column[source]! };
+}
+
+/** Empty for row 0, and for the value of a row that does not exist. */
+export function factsAt({ sources }: Pick<Trace, 'sources'>, source: SourceIndex): SiteFacts {
+  return sources.facts[source] ?? {};
 }

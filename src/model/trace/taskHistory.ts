@@ -1,9 +1,11 @@
 // The slices and waits of a task.
 
 import { countBefore } from '../columns/binarySearch.ts';
+import type { ResourceKind } from '../kinds/resourceKinds.ts';
+import { resourceKinds } from '../kinds/resourceKinds.ts';
+import type { Nanoseconds } from '../units.ts';
 import type { Column, SliceIndex, TaskIndex, WaitIndex } from './indexes.ts';
 import type { Trace } from './trace.ts';
-import type { Nanoseconds } from '../units.ts';
 
 /** Shorter lists are faster to build than to look up. */
 const minCachedRows = 16;
@@ -109,4 +111,9 @@ function listUpTo(table: { readonly previous: Column<number> }, last: number): r
   rows.reverse();
   if (rows.length >= minCachedRows) cachedLists.set(table, (cached ?? new Map()).set(last, rows));
   return rows;
+}
+
+/** `none` for the index −1. */
+export function resourceOf({ tasks }: Pick<Trace, 'tasks'>, task: TaskIndex): ResourceKind {
+  return resourceKinds[tasks.resource[task] ?? 0]!;
 }

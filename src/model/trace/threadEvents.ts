@@ -1,9 +1,9 @@
 // The order of events within their threads. All functions take O(log ranges).
 
 import { countBefore } from '../columns/binarySearch.ts';
+import type { Nanoseconds } from '../units.ts';
 import type { EventIndex, ThreadIndex } from './indexes.ts';
 import type { EventRange, Thread, Trace } from './trace.ts';
-import type { Nanoseconds } from '../units.ts';
 
 export function threadOfEvent(trace: Trace, event: EventIndex): ThreadIndex {
   return rangeOf(trace, event).thread;

@@ -5,6 +5,15 @@
 // and events of one thread are therefore in order of time. Other tables have no order.
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
+import type { OlderLayout, RunExcerpt, WriteMode } from '../contract/launch.ts';
+import type { TraceLevel } from '../contract/levels.ts';
+import type { EndlessStall } from '../contract/stackSamples.ts';
+import type { Trigger } from '../contract/triggers.ts';
+import type { Observation } from '../facts/observations.ts';
+import type { SiteFacts } from '../facts/sites.ts';
+import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
+import type { Nanoseconds } from '../units.ts';
+import type { GapReason, LaneKind } from '../vocabulary.ts';
 import type { CounterTable } from './counters.ts';
 import type { TimeRange } from './excerpt.ts';
 import type {
@@ -12,7 +21,6 @@ import type {
   EventIndex,
   LaneIndex,
   MessageIndex,
-  ObservationIndex,
   SliceIndex,
   SourceIndex,
   SpanIndex,
@@ -21,17 +29,10 @@ import type {
   ThreadIndex,
   WaitIndex,
 } from './indexes.ts';
-import type { OlderLayout, RunExcerpt, WriteMode } from '../contract/launch.ts';
-import type { TraceLevel } from '../contract/levels.ts';
-import type { MachineDescription, ProcessDescription, SamplerDescription } from '../stored/machine.ts';
 import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
-import type { EndlessStall } from '../contract/stackSamples.ts';
 import type { Standstill } from './standstills.ts';
 import type { Times } from './times.ts';
-import type { Trigger } from '../contract/triggers.ts';
-import type { Nanoseconds } from '../units.ts';
-import type { GapReason, LaneKind } from '../vocabulary.ts';
 
 export interface Trace {
   readonly header: TraceHeader;
@@ -52,7 +53,8 @@ export interface Trace {
   readonly events: EventTable;
   readonly messages: MessageTable;
   readonly spans: SpanTable;
-  readonly observations: ObservationTable;
+  /** Those of one thread are in order of time. */
+  readonly observations: readonly Observation[];
   /** Empty unless the trace reaches the end of the run, or the present. */
   readonly pendingPromises: PendingPromiseTable;
   readonly counters: CounterTable;
@@ -115,6 +117,7 @@ export interface SourceTable {
   /** Code in siteKinds. */
   readonly kind: Column<SourceIndex>;
   readonly name: Column<SourceIndex, StringIndex>;
+  readonly facts: readonly SiteFacts[];
 }
 
 /**
@@ -149,6 +152,8 @@ export interface Thread {
   /** Whether the thread ended because nothing was left to do: not by `process.exit`, by an error, or from outside. */
   readonly isFinished: boolean;
   readonly lost: number;
+  /** This and the next two are read through `analysis/coverage.ts`. */
+  readonly level: TraceLevel;
   /** Whether the thread has no gaps: all its records are known up to its end or, in a live trace, up to now. */
   readonly complete: boolean;
   /** In order of time. The last one ends at infinity if recording was not resumed. */
@@ -185,6 +190,8 @@ export interface TaskTable {
   /** Code in taskKinds. */
   readonly kind: Column<TaskIndex>;
   readonly name: Column<TaskIndex, StringIndex>;
+  /** Code in resourceKinds. See `resourceOf`. */
+  readonly resource: Column<TaskIndex>;
   /** The function's definition, or the call that created the task. */
   readonly source: Column<TaskIndex, SourceIndex>;
   /** The task that was running when this one was created. */
@@ -284,6 +291,8 @@ export interface MessageTable {
   readonly bytes: Column<MessageIndex>;
   /** For example `GET /item/17`, or the name of a channel. */
   readonly name: Column<MessageIndex, StringIndex>;
+  /** Of an HTTP response; otherwise 0. */
+  readonly status: Column<MessageIndex>;
   /** Code in unmatchedReasons: why the send or the receive is missing. */
   readonly reason: Column<MessageIndex>;
   /** Address of the peer, which identifies a missing endpoint. */
@@ -311,23 +320,10 @@ export interface SpanTable {
   readonly outcome: Column<SpanIndex>;
   /** For an activity: more about its outcome, such as the error. */
   readonly detail: Column<SpanIndex, StringIndex>;
+  /** For a request: the status of its response; 0 if it has none. */
+  readonly status: Column<SpanIndex>;
   /** For an activity: where its error was created. */
   readonly source: Column<SpanIndex, SourceIndex>;
   /** For a request: the id of its distributed trace; empty if it has none. */
   readonly traceId: Column<SpanIndex, StringIndex>;
-}
-
-/** See `observationKinds.ts`. Those of one thread are in order of time. */
-interface ObservationTable {
-  readonly count: number;
-  readonly timeNs: Times<ObservationIndex>;
-  /** Code in observationKinds. */
-  readonly kind: Column<ObservationIndex>;
-  /** The task that was running; the thread's top-level code if none was. */
-  readonly task: Column<ObservationIndex, TaskIndex>;
-  readonly source: Column<ObservationIndex, SourceIndex>;
-  /** Identifies what was observed, such as a lock, within the thread. */
-  readonly object: Column<ObservationIndex>;
-  readonly value: Column<ObservationIndex>;
-  readonly name: Column<ObservationIndex, StringIndex>;
 }

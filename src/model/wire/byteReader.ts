@@ -1,7 +1,7 @@
 // Decodes the integers and texts of records.
 
-import { cleanText } from '../texts/cleanText.ts';
 import { TraceFormatError } from '../errors.ts';
+import { cleanText } from '../texts/cleanText.ts';
 import { decodeUtf8 } from './utf8.ts';
 
 /** The inverse of `ByteWriter`. Its methods throw a TraceFormatError TRACE_DAMAGED if a value extends past the end of `bytes`. */

@@ -114,12 +114,14 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
     this.output.endRecord();
   }
 
-  http(time: Nanoseconds, endpoint: number, mark: number, offset: number, name: string): void {
+  http(time: Nanoseconds, endpoint: number, mark: number, offset: number, name: string, status: number, sequel: number): void {
     this.beginTimedRecord(op.http, time);
     this.output.unsigned(endpoint);
     this.output.byte(mark);
     this.output.unsigned(offset);
     this.output.text(name);
+    this.output.unsigned(status);
+    this.output.byte(sequel);
     this.output.endRecord();
   }
 

@@ -1,6 +1,9 @@
 // The opcode and the fields of each record. Never change or reuse an opcode, because existing traces contain it.
+// `olderLayouts/retiredRecords.ts` has those that are no longer written.
 
-import type { Records, Site } from './records.ts';
+import type { StoredValue } from '../facts/fields.ts';
+import type { Site } from '../facts/sites.ts';
+import type { Records } from './records.ts';
 
 /** The types of fields, with the values that they hold. */
 export interface FieldValues {
@@ -13,6 +16,7 @@ export interface FieldValues {
   readonly signed: number;
   readonly text: string;
   readonly ids: readonly number[];
+  readonly values: readonly StoredValue[];
   readonly sites: readonly Site[];
 }
 export type FieldType = keyof FieldValues;
@@ -32,7 +36,7 @@ export type PlainRecordName = Exclude<keyof Records, keyof typeof customRecords>
 export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<FieldsFor<Parameters<Records[Name]>>> } = {
   thread: { opcode: 1, fields: ['text'] },
   string: { opcode: 2, fields: ['text'] },
-  sourceFile: { opcode: 3, fields: ['text', 'sites'] },
+  sourceFile: { opcode: 4, fields: ['text', 'sites'] },
   listener: { opcode: 35, fields: ['unsigned'] },
   spawnThread: { opcode: 40, fields: ['time', 'unsigned', 'text'] },
   threadExited: { opcode: 41, fields: ['time', 'unsigned', 'signed'] },
@@ -46,11 +50,11 @@ export const plainRecords: { readonly [Name in PlainRecordName]: RecordLayout<Fi
   abort: { opcode: 62, fields: ['time'] },
   abortEnd: { opcode: 63, fields: ['time'] },
   activityStart: { opcode: 66, fields: ['time', 'unsigned', 'byte', 'text'] },
-  activityEnd: { opcode: 67, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned', 'byte', 'text'] },
+  activityEnd: { opcode: 65, fields: ['time', 'unsigned', 'byte', 'text', 'unsigned', 'byte', 'text', 'unsigned'] },
   lateActivityStart: { opcode: 100, fields: ['time', 'unsigned', 'byte', 'text', 'rounded'] },
   traceId: { opcode: 101, fields: ['unsigned', 'text'] },
-  activityDetail: { opcode: 102, fields: ['unsigned', 'text'] },
-  observation: { opcode: 68, fields: ['time', 'byte', 'unsigned', 'unsigned', 'unsigned', 'text'] },
+  activityStatus: { opcode: 104, fields: ['unsigned', 'unsigned'] },
+  observation: { opcode: 69, fields: ['time', 'unsigned', 'unsigned', 'values'] },
   shared: { opcode: 70, fields: ['unsigned', 'text'] },
   sharedInMessage: { opcode: 71, fields: ['ids'] },
   workerDataSent: { opcode: 72, fields: ['unsigned', 'ids'] },
@@ -103,7 +107,7 @@ const customRecords = {
   receive: { opcode: 54, fields: ['time', 'unsigned', 'unsigned', 'ids'] },
   write: { opcode: 55, fields: ['time', 'unsigned', 'unsigned', 'unsigned'] },
   read: { opcode: 56, fields: ['time', 'unsigned', 'unsigned', 'unsigned'] },
-  http: { opcode: 57, fields: ['time', 'unsigned', 'byte', 'unsigned', 'text'] },
+  http: { opcode: 59, fields: ['time', 'unsigned', 'byte', 'unsigned', 'text', 'unsigned', 'byte'] },
   mark: { opcode: 60, fields: ['time', 'byte', 'text'] },
   notify: { opcode: 74, fields: ['time', 'unsigned', 'unsigned', 'unsigned', 'unsigned'] },
   sleep: { opcode: 75, fields: ['time', 'unsigned', 'unsigned'] },

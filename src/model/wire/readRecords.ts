@@ -2,9 +2,13 @@
 
 import { assertUnreachable } from '../assertUnreachable.ts';
 import { TraceFormatError } from '../errors.ts';
+import type { StoredValue } from '../facts/fields.ts';
+import type { Site } from '../facts/sites.ts';
+import { decodeSiteFacts } from '../facts/sites.ts';
+import { RetiredRecords } from '../olderLayouts/retiredRecords.ts';
 import { ByteReader } from './byteReader.ts';
 import { type FieldType, type FieldValues, op, type PlainRecordName, plainRecords } from './opcodes.ts';
-import { type Records, type Site, unknownAwaited } from './records.ts';
+import { type Records, unknownAwaited } from './records.ts';
 
 const plainByOpcode = new Map(
   Object.entries(plainRecords).map(([name, { opcode, fields }]) => [opcode, { name: name as PlainRecordName, fields }]),
@@ -18,6 +22,7 @@ export class RecordReader {
   #task = 1;
   #promises = 0;
   #asyncId = 0;
+  readonly #retired = new RetiredRecords();
 
   /**
    * Calls the matching method of `into` for each record that starts in the range [from, until) of `payload`. To read a frame in several
@@ -161,7 +166,15 @@ export class RecordReader {
       case op.read:
         return into.read(this.#readTime(input), input.unsigned(), input.unsigned(), input.unsigned());
       case op.http:
-        return into.http(this.#readTime(input), input.unsigned(), input.byte(), input.unsigned(), input.text());
+        return into.http(
+          this.#readTime(input),
+          input.unsigned(),
+          input.byte(),
+          input.unsigned(),
+          input.text(),
+          input.unsigned(),
+          input.byte(),
+        );
       case op.mark:
         return into.mark(this.#readTime(input), input.byte(), input.text());
       case op.asyncAborts:
@@ -194,6 +207,7 @@ export class RecordReader {
   #readPlainRecord(opcode: number, input: ByteReader, into: Records): void {
     const record = plainByOpcode.get(opcode);
     if (record === undefined) {
+      if (this.#retired.read(opcode, input, () => this.#readTime(input), into)) return;
       throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `byte ${input.at - 1} of a frame: expected a record, found opcode ${opcode}`);
     }
     const values = record.fields.map((type) => this.#readField(type, input));
@@ -215,6 +229,8 @@ export class RecordReader {
         return input.text();
       case 'ids':
         return readIds(input);
+      case 'values':
+        return readValues(input);
       case 'sites':
         return readSites(input);
       default:
@@ -243,9 +259,20 @@ export class RecordReader {
 function readSites(input: ByteReader): Site[] {
   const sites: Site[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) {
-    sites.push({ kind: input.byte(), name: input.text(), line: input.unsigned(), column: input.unsigned() });
+    const site = { kind: input.byte(), name: input.text(), line: input.unsigned(), column: input.unsigned() };
+    const values = readValues(input);
+    sites.push(values.length === 0 ? site : { ...site, ...decodeSiteFacts(values) });
   }
   return sites;
+}
+
+function readValues(input: ByteReader): StoredValue[] {
+  const values: StoredValue[] = [];
+  for (let rest = input.unsigned(); rest > 0; rest--) {
+    const doubled = input.unsigned();
+    values.push(doubled % 2 === 1 ? input.text() : doubled / 2);
+  }
+  return values;
 }
 
 function readIds(input: ByteReader): number[] {

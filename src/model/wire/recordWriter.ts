@@ -1,9 +1,12 @@
 // Encodes all records: an opcode, followed by the fields.
 
 import { assertUnreachable } from '../assertUnreachable.ts';
+import type { StoredValue } from '../facts/fields.ts';
+import type { Site } from '../facts/sites.ts';
+import { siteFields } from '../facts/sites.ts';
 import { CustomRecordWriter } from './customRecordWriter.ts';
 import { type FieldType, type PlainRecordName, plainRecords, type RecordLayout } from './opcodes.ts';
-import type { Records, Site } from './records.ts';
+import type { Records } from './records.ts';
 
 /** Maximum size of a record without its texts. Each text adds up to three bytes per UTF-16 code unit. */
 export const maxFixedRecordBytes = 64;
@@ -52,6 +55,8 @@ export class RecordWriter extends CustomRecordWriter {
         return this.output.text(value as string);
       case 'ids':
         return this.ids(value as readonly number[]);
+      case 'values':
+        return this.#writeValues(value as readonly StoredValue[]);
       case 'sites':
         return this.#writeSites(value as readonly Site[]);
       default:
@@ -68,6 +73,18 @@ export class RecordWriter extends CustomRecordWriter {
       output.text(name);
       output.unsigned(line);
       output.unsigned(column);
+      this.#writeValues(siteFields.encode(sites[index]!));
+    }
+  }
+
+  /** A number is doubled. A 1 announces a text. */
+  #writeValues(values: readonly StoredValue[]): void {
+    const { output } = this;
+    output.unsigned(values.length);
+    for (let index = 0; index < values.length; index++) {
+      const value = values[index]!;
+      output.unsigned(typeof value === 'string' ? 1 : value > 0 ? 2 * Math.round(value) : 0);
+      if (typeof value === 'string') output.text(value);
     }
   }
 }

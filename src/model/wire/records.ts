@@ -5,23 +5,12 @@
 // 0 means "none". Task ids are used only for coroutines, that is for invocations of instrumented async functions and generators, and for
 // the root task, whose id is 1. Reactions and callbacks are identified by their promise or async id.
 
+import type { StoredValue } from '../facts/fields.ts';
+import type { Site } from '../facts/sites.ts';
 import type { Nanoseconds } from '../units.ts';
 
 /** Value of `awaited` in {@link Records.suspend} at level `watch`, if what a coroutine awaits has no records. */
 export const unknownAwaited = -2;
-
-export interface Site {
-  /** Code in {@link siteKinds}. */
-  readonly kind: number;
-  /** Name of the function, or of the function that contains the site. For a call, the callee as written in the source; empty for an error. */
-  readonly name: string;
-  /** Starts at 1. */
-  readonly line: number;
-  /** Starts at 1, in UTF-16 code units. */
-  readonly column: number;
-  /** At an `await` of a call: the last name of the callee. For the tracer; it is not recorded. */
-  readonly callee?: string;
-}
 
 /** The state of a thread's stream of records on which the encoding of later records depends. */
 export interface StreamState {
@@ -154,10 +143,11 @@ export interface Records {
   read(time: Nanoseconds, endpoint: number, start: number, bytes: number): void;
   /**
    * An HTTP message starts at `offset` of the stream. `name`: for a request, method and path without the query (`GET /path`); for a
-   * response, the status (`200`). `mark`: code in {@link httpMarks}, which also determines the direction of the stream. For a received
+   * response, see `responses.ts`, like `status` and the code of its `sequel`; a request has 0 for both.
+   * `mark`: code in {@link httpMarks}, which also determines the direction of the stream. For a received
    * message, `offset` is that of the first read that may contain its start.
    */
-  http(time: Nanoseconds, endpoint: number, mark: number, offset: number, name: string): void;
+  http(time: Nanoseconds, endpoint: number, mark: number, offset: number, name: string, status: number, sequel: number): void;
 
   // Shared memory. A shared buffer is a SharedArrayBuffer, as seen by one thread.
   /**
@@ -203,17 +193,26 @@ export interface Records {
   activityStart(time: Nanoseconds, id: number, kind: number, name: string): void;
   /**
    * Repeats the kind and the name, because the start may be in a gap. The name may have changed. `site`: of its error; 0 if unknown.
-   * `outcome`: code in {@link activityOutcomes}. `detail`: more about the outcome, such as the error.
+   * `outcome`: code in {@link activityOutcomes}. `detail`: more about the outcome, such as the error. `status`: of a response, or 0.
    */
-  activityEnd(time: Nanoseconds, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void;
+  activityEnd(
+    time: Nanoseconds,
+    id: number,
+    kind: number,
+    name: string,
+    site: number,
+    outcome: number,
+    detail: string,
+    status: number,
+  ): void;
   /** As {@link activityStart}, for an activity that started `startedAgo` nanoseconds before `time`. */
   lateActivityStart(time: Nanoseconds, id: number, kind: number, name: string, startedAgo: number): void;
-  /** What is known about an open activity so far: the status of a response that has begun. */
-  activityDetail(id: number, detail: string): void;
+  /** The response to an open request has begun. */
+  activityStatus(id: number, status: number): void;
   /** The activity `id`, whose end follows, is part of this distributed trace. */
   traceId(id: number, traceId: string): void;
-  /** A fact for the rules. `kind`: code in `observationKinds`, which documents the other fields. */
-  observation(time: Nanoseconds, kind: number, site: number, object: number, value: number, name: string): void;
+  /** A fact for the rules. `kind`: code in `observationKinds`. `values`: its fields, see `facts/fields.ts`. */
+  observation(time: Nanoseconds, kind: number, site: number, values: readonly StoredValue[]): void;
   /** A debugger has stopped the thread. Records before {@link pauseEnd} come from code that it evaluates. */
   pauseStart(time: Nanoseconds): void;
   pauseEnd(time: Nanoseconds): void;

@@ -1,13 +1,13 @@
 // Creates the lanes of a trace: machine ▸ process ▸ thread ▸ task group, in the order of the timeline.
 
-import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import type { LaneList } from './laneList.ts';
 import type { KnownProcess, KnownThread } from '../processes/processes.ts';
-import type { TraceTexts } from './traceTexts.ts';
 import type { UntracedProcess } from '../processes/untracedProcesses.ts';
+import type { LaneList } from './laneList.ts';
+import type { TraceTexts } from './traceTexts.ts';
 
 /** What keeps its indexes from one snapshot of a trace to the next. */
 export interface SharedLists {

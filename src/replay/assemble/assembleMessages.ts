@@ -2,16 +2,16 @@
 
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
-import type { RunMetadata } from './assembleMetadata.ts';
-import { keepIndexes } from './keepIndexes.ts';
 import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
-import { pairMessages } from './pairMessages.ts';
 import type { TypedArray } from '../rows/growColumn.ts';
 import { MessageRows } from '../rows/messageRows.ts';
 import type { RunRows } from '../rows/runRows.ts';
+import type { RunMetadata } from './assembleMetadata.ts';
+import { keepIndexes } from './keepIndexes.ts';
+import { pairMessages } from './pairMessages.ts';
 import type { TraceTexts } from './traceTexts.ts';
 
-type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'reason' | 'peer' | 'serverPort'>;
+type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort'>;
 
 /** In order of time, except that the messages of the `previous` snapshot keep their indexes. O(messages log messages). */
 export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRows, previous: MessageTable | undefined): MessageTable {
@@ -34,6 +34,7 @@ export function assembleMessages(metadata: RunMetadata, { events, texts }: RunRo
     receive: inOrder(receive, order),
     bytes: inOrder(rows.bytes, order),
     name: inOrder(name, order),
+    status: inOrder(rows.status, order),
     reason: inOrder(rows.reason, order),
     peer: inOrder(rows.peer, order),
     serverPort: inOrder(rows.serverPort, order),
@@ -46,6 +47,7 @@ function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts
     rows.transport[row] = codeOf(transports, message.transport);
     rows.bytes[row] = message.bytes ?? -1;
     rows.name[row] = texts.intern(message.name);
+    rows.status[row] = message.status ?? 0;
     rows.reason[row] = codeOf(unmatchedReasons, message.reason);
     rows.peer[row] = texts.intern(message.peer);
     rows.serverPort[row] = message.serverPort;

@@ -1,24 +1,22 @@
 // Assembles the metadata of a trace, which its tables refer to: threads, lanes, strings and the header.
 
-import { endsEarly } from '../../model/trace/excerpt.ts';
 import { isDetached, type RunManifest } from '../../model/contract/launch.ts';
+import { endsEarly } from '../../model/trace/excerpt.ts';
 import type { Thread, TraceHeader } from '../../model/trace/trace.ts';
+import { SampledThreads } from '../counters/sampledThreads.ts';
+import { joinThreads, type ThreadJoins } from '../processes/joinThreads.ts';
+import { describeProcesses, groupProcesses, type KnownProcess, type KnownThread } from '../processes/processes.ts';
+import { threadEnds } from '../processes/threadEnds.ts';
+import { findUntraced } from '../processes/untracedProcesses.ts';
+import { countEvents } from '../rows/eventRows.ts';
+import { tooManyRows } from '../rows/rowBudget.ts';
+import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
+import { combineLevels } from '../thread/levels.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
+import type { ThreadReplay } from '../thread/threadReplay.ts';
 import type { SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
-import { withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
-import { finalStall } from '../stalls/finalStall.ts';
 import { countLosses, describeGaps } from './gaps.ts';
-import { joinThreads, type ThreadJoins } from '../processes/joinThreads.ts';
-import { combineLevels } from '../thread/levels.ts';
-import { describeProcesses } from './processDescriptions.ts';
-import { groupProcesses, type KnownProcess, type KnownThread } from '../processes/processes.ts';
-import type { ReplayedSpan } from '../thread/replayedSpan.ts';
-import { tooManyRows } from '../rows/rowBudget.ts';
-import { countEvents } from '../rows/eventRows.ts';
-import { SampledThreads } from '../counters/sampledThreads.ts';
-import { threadEnds } from '../processes/threadEnds.ts';
-import type { ThreadReplay } from '../thread/threadReplay.ts';
-import { findUntraced } from '../processes/untracedProcesses.ts';
 
 /** The replay of one thread, and the state of its segment. */
 export interface ThreadInput {
@@ -163,6 +161,7 @@ function describeThreads(
     exitCode: replay.ended?.exitCode ?? null,
     isFinished: replay.isFinished && !isDetached(manifest.ended),
     lost: replay.ended?.lost ?? 0,
+    level: replay.levels.level,
     complete: parts[thread].complete,
     gaps: replay.gaps.list,
     unrecordedWork: replay.utilization.unrecorded.slice(),

@@ -1,26 +1,20 @@
 // Lists the promises that tasks still waited for at the end of a run, and what each of them depends on.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
-import { aggregateModes, codeOf } from '../../model/vocabulary.ts';
-import type { ThreadPart } from './assembleMetadata.ts';
+import { aggregateModes } from '../../model/vocabulary.ts';
 import { taskCode } from '../codes.ts';
 import { PendingPromiseRows } from '../rows/pendingPromiseRows.ts';
 import type { RowTables } from '../rows/viewTables.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
-
-const jobReturned = codeOf(observationKinds, 'jobReturned');
-const leaseRequested = codeOf(observationKinds, 'leaseRequested');
+import type { ThreadPart } from './assembleMetadata.ts';
 
 /** `waiting`: the tasks that await a promise. O(observations + promises). */
 export function assemblePendingPromises(parts: readonly ThreadPart[], tables: RowTables, waiting: readonly number[]): PendingPromiseTable {
   const { tasks, observations } = tables;
   const waitingByThread = Map.groupBy(waiting, (task) => tasks.thread[task]);
   const ofLocks = parts.map((): number[] => []);
-  for (let row = 0; row < observations.count; row++) {
-    const kind = observations.kind[row];
-    if (kind === jobReturned || kind === leaseRequested) ofLocks[tasks.thread[observations.task[row]]].push(observations.value[row]);
-  }
+  for (const each of observations)
+    if (each.kind === 'jobReturned' || each.kind === 'leaseRequested') ofLocks[tasks.thread[each.task]].push(each.promise);
   const rows = new PendingPromiseRows();
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {

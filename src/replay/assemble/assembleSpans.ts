@@ -2,10 +2,10 @@
 
 import { Times } from '../../model/trace/times.ts';
 import type { SpanTable } from '../../model/trace/trace.ts';
+import type { TypedArray } from '../rows/growColumn.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';
-import type { ReplayedSpan } from '../thread/replayedSpan.ts';
-import type { TypedArray } from '../rows/growColumn.ts';
 
 /** By thread, then start, except that the spans of an earlier snapshot keep their indexes. O(spans log spans). */
 export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
@@ -30,6 +30,7 @@ export function assembleSpans(parts: readonly ThreadPart[]): SpanTable {
     lane: fill(new Int32Array(count), ({ activity }) => activity?.lane ?? -1),
     outcome: fill(new Uint8Array(count), ({ activity }) => activity?.outcome ?? 0),
     detail: fill(new Uint32Array(count), ({ activity }) => activity?.detail ?? 0),
+    status: fill(new Uint16Array(count), ({ activity }) => activity?.status ?? 0),
     source: fill(new Uint32Array(count), ({ activity }) => activity?.source ?? 0),
     traceId: fill(new Uint32Array(count), ({ activity }) => activity?.traceId ?? 0),
   };

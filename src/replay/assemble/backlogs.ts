@@ -1,10 +1,10 @@
 // Counts the pending promises of a thread over time, by the site that created them.
 
 import { type Backlog, isReturnedCall } from '../../model/trace/promiseFacts.ts';
-import type { ThreadPart } from './assembleMetadata.ts';
 import { taskCode } from '../codes.ts';
 import { maxObservers, ofAggregate, type PromiseRows } from '../rows/promiseRows.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
+import type { ThreadPart } from './assembleMetadata.ts';
 
 const minPending = 200;
 const parts = 8;
@@ -15,9 +15,7 @@ const maxChain = 8;
 /** O(promises). */
 export function findBacklogs({ replay: { state: thread, ignoredCalls }, endNs: threadEndNs }: ThreadPart): Backlog[] {
   // The promises of libraries have no site, unless they are ignored.
-  const dropped = ignoredCalls.filter(
-    ({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.kind),
-  );
+  const dropped = ignoredCalls.filter(({ source, alternatives }) => alternatives === 0 && !isReturnedCall(thread.texts.sites[source]?.use));
   const ignoredAt = new Map(dropped.map(({ promise, source }) => [promise, source]));
   const { promises } = thread;
   const bySource = new Map<number, number[]>();

@@ -2,10 +2,10 @@
 
 import type { ExpiredThreads, RunManifest } from '../../model/contract/launch.ts';
 import type { KnownThread } from '../processes/processes.ts';
+import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { type GapSummary, gapDescriptions } from '../thread/threadGaps.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
-import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 
 /** Maximum number of notes from the tracer to include. Further notes are only counted. */
 const maxNotes = 20;

@@ -1,9 +1,9 @@
 // Matches the messages and wake-ups between the threads of a run.
 
-import type { RunMetadata } from './assembleMetadata.ts';
 import { visitMessages } from '../matching/matchMessages.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from '../matching/messageOperations.ts';
 import { type WakeMessage, type WakingThread, wakeMessages } from '../synchronization/wakeMessages.ts';
+import type { RunMetadata } from './assembleMetadata.ts';
 
 interface PairedMessages {
   /** By thread. */

@@ -1,7 +1,8 @@
 // The strings and sources of a trace, which combine those of all threads.
 
+import type { Site } from '../../model/facts/sites.ts';
+import { siteFields } from '../../model/facts/sites.ts';
 import type { SourceTable } from '../../model/trace/trace.ts';
-import type { Site } from '../../model/wire/records.ts';
 import { asyncFunctionSite, asyncGeneratorSite } from '../codes.ts';
 
 export class TraceTexts {
@@ -36,7 +37,7 @@ export class TraceTexts {
 
   /** Returns the source of the first site; the others follow. Threads that loaded the same version of a file share its sources. */
   addFile(path: string, sites: readonly Site[]): number {
-    const key = JSON.stringify([path, sites.map(({ kind, name, line, column }) => [kind, name, line, column])]);
+    const key = JSON.stringify([path, sites]);
     const known = this.#files.get(key);
     if (known !== undefined) return known;
     const firstSource = this.sites.length;
@@ -49,6 +50,8 @@ export class TraceTexts {
       this.functionOf.push(lastFunction.get(site.name) ?? 0);
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));
+      // An export lists all strings, so that it shows everything that a trace reveals.
+      for (const value of siteFields.encode(site)) if (typeof value === 'string') this.intern(value);
     }
     this.#linkVersions(file, sites);
     return firstSource;
@@ -76,6 +79,7 @@ export class TraceTexts {
       column: Uint32Array.from(sites, (site) => site?.column ?? 0),
       kind: Uint8Array.from(sites, (site) => site?.kind ?? 0),
       name: Uint32Array.from(this.#nameOf),
+      facts: sites.map((site) => site ?? {}),
     };
     return this.#table;
   }

@@ -6,16 +6,16 @@
 //                 ▸ for each JavaScript thread: CPU, event loop, loop delay, heap
 //                 ▸ runtime threads ▸ one lane for each other OS thread
 
+import { threadPoolSizeOf } from '../../model/stored/machine.ts';
 import { type CounterSeries, type CounterTable, counterScale, noCounters, poolLaneName } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import { threadPoolSizeOf } from '../../model/stored/machine.ts';
 import { Times } from '../../model/trace/times.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import { type CounterKind, codeOf, counterKinds } from '../../model/vocabulary.ts';
 import type { RunMetadata } from '../assemble/assembleMetadata.ts';
+import type { LaneList } from '../assemble/laneList.ts';
 import { type Activity, delaySeries, poolSeries } from './derivedCounters.ts';
 import { fullDetailOf, splitSeries } from './fullDetail.ts';
-import type { LaneList } from '../assemble/laneList.ts';
 import { type AssignedSeries, assignCounters, type ProcessCounters, type ThreadCounters } from './processCounters.ts';
 
 export interface AssembledCounters {

@@ -1,10 +1,10 @@
 // Counters that are computed from tasks instead of being sampled: use of the libuv thread pool and event-loop delay.
 
-import { isPoolWork } from '../../model/trace/poolWork.ts';
-import { slicesOf } from '../../model/trace/taskHistory.ts';
-import { type CounterKind, codeOf, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
-import type { AssignedSeries } from './processCounters.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
+import { resourceOf, slicesOf } from '../../model/trace/taskHistory.ts';
+import { type CounterKind, taskCodesOf } from '../../model/vocabulary.ts';
 import type { RowTables } from '../rows/viewTables.ts';
+import type { AssignedSeries } from './processCounters.ts';
 
 /** The tasks of a run, as needed for these counters. `thread` is the index of a thread. */
 export interface Activity {
@@ -20,23 +20,17 @@ const maxSteps = 50_000;
 /** Minimum length of a sample of the event-loop delay. */
 const delayStepNs = 10e6;
 
-const io = codeOf(taskKinds, 'io');
 /** Kinds of tasks that the event loop calls back, as codes in `taskKinds`. */
 export const callbackKinds: ReadonlySet<number> = taskCodesOf('callback');
 
-/** Whether a task is a request to the libuv thread pool. */
-export function isRequest(kind: number, name: string): boolean {
-  return kind === io && isPoolWork(name);
-}
-
 /** Reads the activity from the tables of a trace. */
-export function activityOf(tables: RowTables, strings: readonly string[], durationNs: number): Activity {
+export function activityOf(tables: RowTables, durationNs: number): Activity {
   const { tasks, slices, waits } = tables;
   return {
     durationNs,
     eachRequest(visit) {
       for (let task = 0; task < tasks.count; task++) {
-        if (!isRequest(tasks.kind[task], strings[tasks.name[task]])) continue;
+        if (!isPoolWork(resourceOf(tables, task))) continue;
         const first = slicesOf(tables, task)[0];
         const end = first === undefined ? tasks.settledNs.at(task) : slices.startNs.at(first);
         visit(tasks.thread[task], tasks.createdNs.at(task), end);

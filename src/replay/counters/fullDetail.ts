@@ -3,8 +3,8 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
-import type { AssignedSeries } from './processCounters.ts';
 import type { KnownThread } from '../processes/processes.ts';
+import type { AssignedSeries } from './processCounters.ts';
 
 /** Readers take time for each series, and a trace is untrusted. */
 const maxRanges = 200;

@@ -4,8 +4,8 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { isRate } from '../../model/trace/counters.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { KnownProcess } from '../processes/processes.ts';
-import type { SampledSeries } from './sampledSeries.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
+import type { SampledSeries } from './sampledSeries.ts';
 
 /** A series with a known end. */
 export interface AssignedSeries {

@@ -1,7 +1,7 @@
 // Replays the counter records of one segment.
 
-import { isRate } from '../../model/trace/counters.ts';
 import { TraceFormatError } from '../../model/errors.ts';
+import { isRate } from '../../model/trace/counters.ts';
 import { type CounterKind, counterKinds } from '../../model/vocabulary.ts';
 
 export interface SampledSeries {

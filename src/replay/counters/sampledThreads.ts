@@ -2,8 +2,8 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { KnownThread } from '../processes/processes.ts';
-import type { SampledSeries } from './sampledSeries.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
+import type { SampledSeries } from './sampledSeries.ts';
 
 export interface SampledThread {
   readonly running: SampledSeries;

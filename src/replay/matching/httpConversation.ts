@@ -1,12 +1,13 @@
 // Assigns transports and names to the messages of a connection: which writes start an HTTP message, and where HTTP ends after an upgrade.
 
 import type { HttpMark, Transport } from '../../model/vocabulary.ts';
+import type { Sequel } from '../../model/wire/responses.ts';
 import type { MessageFacts } from './messageList.ts';
 import type { HttpName } from './messageOperations.ts';
 import type { StreamSide } from './streamSides.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
-type MessageName = Pick<MessageFacts, 'transport' | 'name'>;
+type MessageName = Pick<MessageFacts, 'transport' | 'name' | 'status'>;
 
 /** The transports and names of the messages in one direction of a stream. */
 export interface MessageNames {
@@ -24,14 +25,14 @@ const unnamedMessages: MessageNames = {
 export class Conversation {
   readonly #sides: readonly [StreamSide, StreamSide | null];
   readonly #isHttp: boolean;
-  /** The protocol after the last HTTP message; null if there was no upgrade. */
-  readonly #after: 'websocket' | 'bytes' | null;
+  /** The protocol after the last HTTP message. */
+  readonly #after: Sequel;
 
   /** `far`: null if the peer's records are unknown. */
   constructor(near: StreamSide, far: StreamSide | null) {
     this.#sides = [near, far];
     this.#isHttp = !isHttp2(near) && (hasNames(near) || hasNames(far));
-    this.#after = this.#isHttp ? afterHttp([...namesOf(near, responses), ...namesOf(far, responses)]) : null;
+    this.#after = this.#isHttp ? ([...namesOf(near, responses), ...namesOf(far, responses)].find(endsHttp)?.sequel ?? 'http') : 'http';
   }
 
   /** Returns the names of the messages that `side` wrote. Pass null for a peer whose records are unknown. */
@@ -41,31 +42,31 @@ export class Conversation {
     const sent = namesOf(side, ['requestSent', 'responseSent']);
     const received = namesOf(side === near ? far : near, ['requestReceived', 'responseReceived']);
     // A program that doesn't use `node:http` has no names for what it sends. Use the names from the receiver instead.
-    const names = sent.length > 0 ? [...sent, ...received.filter(({ name }) => endsHttp(name))] : received;
+    const names = sent.length > 0 ? [...sent, ...received.filter(endsHttp)] : received;
     return new NamedMessages(names.sort(byOffset), this.#after);
   }
 }
 
 class NamedMessages implements MessageNames {
   readonly #names: readonly HttpName[];
-  readonly #after: 'websocket' | 'bytes' | null;
+  readonly #after: Sequel;
   /** Offset of the last HTTP message. */
   readonly #last: number;
   #next = 0;
 
-  constructor(names: readonly HttpName[], after: 'websocket' | 'bytes' | null) {
+  constructor(names: readonly HttpName[], after: Sequel) {
     this.#names = names;
     this.#after = after;
     this.#last = names.at(-1)?.offset ?? Number.POSITIVE_INFINITY;
   }
 
   within(endpoint: ThreadEndpoint, start: number, end: number): MessageName {
-    if (this.#after !== null && start > this.#last) {
+    if (this.#after !== 'http' && start > this.#last) {
       return this.#after === 'bytes' ? unnamed(endpoint) : { transport: this.#after, name: '' };
     }
     while (this.#next < this.#names.length && this.#names[this.#next].offset < start) this.#next++;
     const next = this.#names[this.#next];
-    return { transport: 'http', name: next !== undefined && next.offset < end ? next.name : '' };
+    return next !== undefined && next.offset < end ? { transport: 'http', name: next.name, status: next.status } : this.rest();
   }
 
   rest(): MessageName {
@@ -99,12 +100,6 @@ function namesOf(side: StreamSide | null, marks: readonly HttpMark[]): HttpName[
 }
 
 /** Whether a response switches protocols (status 101) or opens a tunnel (CONNECT). */
-export function endsHttp(name: string): boolean {
-  return name.startsWith('101 ') || /^2\d\d for CONNECT /.test(name);
-}
-
-function afterHttp(names: readonly HttpName[]): 'websocket' | 'bytes' | null {
-  const last = names.find(({ name }) => endsHttp(name));
-  if (last === undefined) return null;
-  return last.name.startsWith('101 websocket ') ? 'websocket' : 'bytes';
+export function endsHttp({ sequel }: HttpName): boolean {
+  return sequel !== 'http';
 }

@@ -46,5 +46,8 @@ function headersOf(endpoint: ThreadEndpoint, direction: 'Sent' | 'Received'): re
   const names = endpoint.of.endpoints[endpoint.index].http.filter(({ mark }) => marks.includes(mark));
   const rows = (direction === 'Sent' ? endpoint.out : endpoint.in).filter((row) => endpoint.of.operations.kind[row] === kind);
   const peer = describePeer(endpoint);
-  return Array.from(rows, (row, index) => ({ row, facts: { transport: 'http2', bytes: null, name: names[index]?.name ?? '', peer } }));
+  return Array.from(rows, (row, index) => ({
+    row,
+    facts: { transport: 'http2', bytes: null, name: names[index]?.name ?? '', status: names[index]?.status, peer },
+  }));
 }

@@ -9,6 +9,7 @@ export interface MessageFacts {
   readonly transport: Transport;
   readonly bytes: number | null;
   readonly name: string;
+  readonly status?: number | undefined;
   readonly peer: string;
 }
 
@@ -48,7 +49,7 @@ export class MessageCreator implements ConnectionSink {
     sendRow: number,
     receiver: ThreadEndpoint,
     receiveRow: number,
-    { transport, bytes, name, peer }: MessageFacts,
+    { transport, bytes, name, status, peer }: MessageFacts,
   ): void {
     this.#add({
       transport,
@@ -58,20 +59,38 @@ export class MessageCreator implements ConnectionSink {
       receiveRow,
       bytes,
       name,
+      status,
       reason: 'none',
       peer,
       serverPort: 0,
     });
   }
 
-  sent(sender: ThreadEndpoint, sendRow: number, reason: UnmatchedReason, { transport, bytes, name, peer }: MessageFacts): void {
+  sent(sender: ThreadEndpoint, sendRow: number, reason: UnmatchedReason, { transport, bytes, name, status, peer }: MessageFacts): void {
     const serverPort = this.#serverPorts.of(sender);
-    this.#add({ transport, sendThread: sender.thread, sendRow, receiveThread: -1, receiveRow: -1, bytes, name, reason, peer, serverPort });
+    this.#add({
+      transport,
+      sendThread: sender.thread,
+      sendRow,
+      receiveThread: -1,
+      receiveRow: -1,
+      bytes,
+      name,
+      status,
+      reason,
+      peer,
+      serverPort,
+    });
   }
 
-  received(receiver: ThreadEndpoint, receiveRow: number, reason: UnmatchedReason, { transport, bytes, name, peer }: MessageFacts): void {
+  received(
+    receiver: ThreadEndpoint,
+    receiveRow: number,
+    reason: UnmatchedReason,
+    { transport, bytes, name, status, peer }: MessageFacts,
+  ): void {
     const [receiveThread, serverPort] = [receiver.thread, this.#serverPorts.of(receiver)];
-    this.#add({ transport, sendThread: -1, sendRow: -1, receiveThread, receiveRow, bytes, name, reason, peer, serverPort });
+    this.#add({ transport, sendThread: -1, sendRow: -1, receiveThread, receiveRow, bytes, name, status, reason, peer, serverPort });
   }
 }
 

@@ -1,6 +1,7 @@
 // The sends and receives of one thread and its endpoints: the input of message matching, and its result.
 
 import type { HttpMark, Transport, UnmatchedReason } from '../../model/vocabulary.ts';
+import type { ResponseFacts } from '../../model/wire/responses.ts';
 
 /** One end of a channel, as seen by one thread. The id of an endpoint is its index + 1. */
 export interface MessageEndpoint {
@@ -34,10 +35,9 @@ export interface MatchedAccept {
   readonly accept: number;
 }
 
-export interface HttpName {
+export interface HttpName extends ResponseFacts {
   readonly mark: HttpMark;
   readonly offset: number;
-  readonly name: string;
 }
 
 export const messageOperationKinds = ['send', 'receive', 'write', 'read'] as const;
@@ -91,6 +91,8 @@ export interface MatchedMessage {
   readonly bytes: number | null;
   /** For example `GET /path`, `200 for GET /path` or the name of a broadcast channel; may be empty. */
   readonly name: string;
+  /** Of an HTTP response. */
+  readonly status?: number | undefined;
   /** Why a side is unknown; `none` if the message is matched. */
   readonly reason: UnmatchedReason;
   /** Address or description of the peer; empty if unknown. */

@@ -118,10 +118,10 @@ export class MessageOperationsBuilder {
     if (known !== undefined) known.closedNs ??= timeNs;
   }
 
-  http(endpoint: number, mark: number, offset: number, name: string): void {
+  http(endpoint: number, mark: number, facts: Omit<HttpName, 'mark'>): void {
     const transportName: HttpMark | undefined = httpMarks[mark];
     const known = this.#endpoints[this.#find(endpoint)];
-    if (transportName !== undefined && known !== undefined) this.addHttp(known.http, { mark: transportName, offset, name });
+    if (transportName !== undefined && known !== undefined) this.addHttp(known.http, { mark: transportName, ...facts });
   }
 
   /** `to`: the names of the same endpoint so far. */

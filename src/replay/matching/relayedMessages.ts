@@ -3,8 +3,8 @@
 //   worker A ──send──▶ receive, main thread, send ──▶ receive, worker B       The main thread relays a message as soon as it
 //                       row n            row n + 1                            receives it, so the two rows are adjacent.
 
-import { decodePeerThread, noListener } from '../../model/wire/nodePorts.ts';
 import type { UnmatchedReason } from '../../model/vocabulary.ts';
+import { decodePeerThread, noListener } from '../../model/wire/nodePorts.ts';
 import type { MessageFacts, MessageSink } from './messageList.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

@@ -1,7 +1,7 @@
 // Selects the messages that carry a worker's stdin, stdout and stderr from all messages on Node's internal port.
 
-import { decodeStdio } from '../../model/wire/nodePorts.ts';
 import type { UnmatchedReason } from '../../model/vocabulary.ts';
+import { decodeStdio } from '../../model/wire/nodePorts.ts';
 import type { MessageFacts, MessageSink } from './messageList.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 

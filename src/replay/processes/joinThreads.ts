@@ -1,9 +1,9 @@
 // Links threads to the threads that created them (spawn → start) and that saw them end (exit → join).
 
+import type { ChildExit, Spawn } from '../thread/threadReplay.ts';
 import type { KnownProcess, KnownThread } from './processes.ts';
 import { ShellChildren } from './shellChildren.ts';
 import { processKey, ThreadFinder, threadKey } from './threadFinder.ts';
-import type { ChildExit, Spawn } from '../thread/threadReplay.ts';
 
 interface ThreadEdge {
   readonly fromThread: number;

@@ -1,6 +1,7 @@
 // Groups threads by process.
 
 import type { ThreadHeader } from '../../model/contract/launch.ts';
+import { type ProcessDescription, threadPoolSizeOf } from '../../model/stored/machine.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
 
 /** A thread whose segment has a header. */
@@ -38,4 +39,13 @@ export function groupProcesses(threads: readonly KnownThread[]): readonly KnownP
     lastByPid.set(pid, own);
   }
   return processes;
+}
+
+/** Describes the runtime of each traced process, from the headers of its threads. */
+export function describeProcesses(processes: readonly KnownProcess[]): readonly ProcessDescription[] {
+  return processes.map(({ pid, threads }) => {
+    const { nodeVersion, v8Version, uvVersion, threadPoolSize, heapLimitBytes } = threads[0].header;
+    const heap = heapLimitBytes === undefined ? {} : { heapLimitBytes };
+    return { pid, node: nodeVersion, v8: v8Version ?? '', uv: uvVersion ?? '', threadPoolSize: threadPoolSizeOf(threadPoolSize), ...heap };
+  });
 }

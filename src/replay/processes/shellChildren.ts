@@ -1,8 +1,8 @@
 // Finds the processes that were started through one that has no records, such as the shell of an npm script.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { KnownThread } from './processes.ts';
 import type { Spawn } from '../thread/threadReplay.ts';
+import type { KnownThread } from './processes.ts';
 
 interface Shell {
   readonly thread: number;

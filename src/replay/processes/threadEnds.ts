@@ -1,9 +1,9 @@
 // Determines when threads ended that did not record it, because they were killed or terminated.
 
 import type { RunManifest } from '../../model/contract/launch.ts';
+import type { SampledThreads } from '../counters/sampledThreads.ts';
 import type { ThreadJoins } from './joinThreads.ts';
 import type { KnownProcess } from './processes.ts';
-import type { SampledThreads } from '../counters/sampledThreads.ts';
 
 /** Maximum interval of the sampler. A process that was sampled shortly before the end of the run ended with it. */
 const maxSampleNs = 1e9;

@@ -17,7 +17,6 @@ export function compactTrace(trace: Trace): Trace {
     slices: compactTable(slices),
     waits: compactTable(waits),
     events: { ...compactTable(events), ranges },
-    observations: compactTable(trace.observations),
   };
 }
 

@@ -1,5 +1,6 @@
 // The columns of the task table that follow from each task's group, and are known only when the groups have their lanes.
 
+import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';
@@ -9,6 +10,7 @@ export class GroupColumns extends GrowableColumns {
   thread: Uint16Array = empty.uint16;
   lane: Uint32Array = empty.uint32;
   name: Uint32Array = empty.uint32;
+  resource: Uint8Array = empty.uint8;
   source: Uint32Array = empty.uint32;
   /** See `TaskTable.revision`. */
   revision = 0;
@@ -18,10 +20,11 @@ export class GroupColumns extends GrowableColumns {
     if (tasks.firstRegrouped < this.length) this.revision++;
     this.reserve(tasks.group.length);
     for (let task = haveThreadsMoved ? 0 : Math.min(this.length, tasks.firstRegrouped); task < tasks.length; task++) {
-      const { lane, name, site } = groups[tasks.group[task]];
+      const { lane, name, resource, site } = groups[tasks.group[task]];
       this.thread[task] = lanes[lane].thread;
       this.lane[task] = lane;
       this.name[task] = name;
+      this.resource[task] = resource === 'none' ? 0 : resourceKinds.indexOf(resource);
       this.source[task] = site;
     }
     this.length = tasks.length;
@@ -32,6 +35,7 @@ export class GroupColumns extends GrowableColumns {
     this.thread = growColumn(this.thread, new Uint16Array(capacity));
     this.lane = growColumn(this.lane, new Uint32Array(capacity));
     this.name = growColumn(this.name, new Uint32Array(capacity));
+    this.resource = growColumn(this.resource, new Uint8Array(capacity));
     this.source = growColumn(this.source, new Uint32Array(capacity));
   }
 }

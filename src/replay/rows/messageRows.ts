@@ -9,6 +9,7 @@ export class MessageRows extends GrowableColumns {
   receive: Int32Array = empty.int32;
   bytes: Float64Array = empty.float64;
   name: Uint32Array = empty.uint32;
+  status: Uint16Array = empty.uint16;
   reason: Uint8Array = empty.uint8;
   peer: Uint32Array = empty.uint32;
   serverPort: Uint32Array = empty.uint32;
@@ -26,6 +27,7 @@ export class MessageRows extends GrowableColumns {
     this.receive = growColumn(this.receive, new Int32Array(capacity));
     this.bytes = growColumn(this.bytes, new Float64Array(capacity));
     this.name = growColumn(this.name, new Uint32Array(capacity));
+    this.status = growColumn(this.status, new Uint16Array(capacity));
     this.reason = growColumn(this.reason, new Uint8Array(capacity));
     this.peer = growColumn(this.peer, new Uint32Array(capacity));
     this.serverPort = growColumn(this.serverPort, new Uint32Array(capacity));

@@ -1,7 +1,7 @@
 // The pending promises of a run while they are collected.
 
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
 import { GrowableColumns } from './growableColumns.ts';
 import { empty, growColumn } from './growColumn.ts';

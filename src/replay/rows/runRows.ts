@@ -1,10 +1,10 @@
 // The tables that replay fills. All threads of a trace share them; totals use tables that forget what they no longer need.
 
-import type { RowBudget } from './rowBudget.ts';
-import type { ReplayedGroup } from '../thread/taskGroups.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import { TraceTexts } from '../assemble/traceTexts.ts';
+import type { ReplayedGroup } from '../thread/taskGroups.ts';
 import { EventRows } from './eventRows.ts';
-import { ObservationRows } from './observationRows.ts';
+import type { RowBudget } from './rowBudget.ts';
 import { SliceRows } from './sliceRows.ts';
 import { TaskRows } from './taskRows.ts';
 import { WaitRows } from './waitRows.ts';
@@ -18,7 +18,7 @@ export interface RunRows {
   readonly slices: SliceRows;
   readonly waits: WaitRows;
   /** Totals don't need them. */
-  readonly observations?: ObservationRows;
+  readonly observations?: Observation[];
 }
 
 export function createRows(budget: RowBudget): Required<RunRows> {
@@ -30,6 +30,6 @@ export function createRows(budget: RowBudget): Required<RunRows> {
     tasks: new TaskRows(),
     slices: new SliceRows(),
     waits: new WaitRows(),
-    observations: new ObservationRows(),
+    observations: [],
   };
 }

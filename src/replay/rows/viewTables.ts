@@ -9,19 +9,19 @@ import type { RunRows } from './runRows.ts';
 
 export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events' | 'observations'>;
 
-/** O(1). */
+/** O(observations). */
 export function viewTables({ tasks, slices, waits, events, observations }: Required<RunRows>, groupColumns: GroupColumns): RowTables {
   return {
     tasks: {
       ...viewColumns(tasks, 'kind', 'parent', 'createdNs', 'settledNs', 'outcome', 'createEvent', 'settleEvent', 'lastSlice', 'lastWait'),
       ...viewColumns(tasks, 'id', 'isObserved'),
-      ...viewColumns(groupColumns, 'thread', 'lane', 'name', 'source'),
+      ...viewColumns(groupColumns, 'thread', 'lane', 'name', 'resource', 'source'),
       revision: groupColumns.revision,
     },
     slices: viewColumns(slices, 'task', 'previous', 'startNs', 'endNs', 'depth'),
     waits: viewColumns(waits, 'task', 'previous', 'startNs', 'readyNs', 'endNs', 'reason', 'source', 'wokenBy', 'awaited'),
     events: { ...viewColumns(events, 'timeNs', 'kind', 'task', 'name', 'source', 'cause', 'detail'), ranges: events.ranges },
-    observations: viewColumns(observations, 'timeNs', 'kind', 'task', 'source', 'object', 'value', 'name'),
+    observations: observations.slice(),
   };
 }
 

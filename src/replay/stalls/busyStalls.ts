@@ -1,11 +1,14 @@
 // Checks stalls against the CPU time that the launcher sampled for their thread.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import { counterScale } from '../../model/trace/counters.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { SampledSeries } from '../counters/sampledSeries.ts';
 import type { SampledThread } from '../counters/sampledThreads.ts';
+import type { KnownThread } from '../processes/processes.ts';
+import type { ReplayedSpan } from '../thread/replayedSpan.ts';
+import { createSpan } from '../thread/replayedSpan.ts';
 
 const stallKind = codeOf(spanKinds, 'stall');
 /** Minimum time that the thread must have been busy if something else had to wait. */
@@ -62,4 +65,20 @@ function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: numbe
 /** Binary search. Returns −1 if all times are later. */
 function lastAtOrBefore(times: readonly number[], time: number): number {
   return countBefore(times.length, (position) => times[position] <= time) - 1;
+}
+
+/** How the stall is shown. */
+interface FinalStall {
+  /** At level `full`: the slices that are open last until the end. */
+  readonly isStillRunning: boolean;
+  /** At level `watch`, where these may have no records. */
+  readonly spans: readonly ReplayedSpan[];
+}
+
+/** The stall in which a thread ended or was saved. It has no records, so the thread would look idle. */
+export function finalStall({ header, replay }: KnownThread, stall: EndlessStall | undefined, endNs: number): FinalStall {
+  const isOwn =
+    stall !== undefined && header.threadId === 0 && replay.ended === null && stall.startNs >= header.startNs && stall.startNs < endNs;
+  if (!isOwn || !replay.levels.isWatching) return { isStillRunning: isOwn, spans: [] };
+  return { isStillRunning: false, spans: [createSpan(codeOf(spanKinds, 'stall'), stall.startNs, endNs, 0, -1)] };
 }

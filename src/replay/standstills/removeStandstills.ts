@@ -1,7 +1,8 @@
 // Converts all times of a trace from the clock of the program to a time that does not advance in a standstill.
 
+import type { Observation } from '../../model/facts/observations.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { PromiseFacts } from '../../model/trace/promiseFacts.ts';
 import { type Standstill, traceTime } from '../../model/trace/standstills.ts';
 import { Times } from '../../model/trace/times.ts';
@@ -31,7 +32,7 @@ export function removeStandstills(trace: Trace, standstills: readonly Standstill
     events: convertTable(trace.events, convert),
     spans: convertTable(trace.spans, convert),
     pendingPromises: convertTable(trace.pendingPromises, convert),
-    observations: convertAccesses(convertTable(trace.observations, convert), convert),
+    observations: trace.observations.map((each) => convertObservation(each, convert)),
     promises: convertPromises(trace.promises, convert, trace.header.durationNs),
     counters: { ...convertTable(counters, convert), series: counters.series.map((each) => ({ ...each, endNs: convert(each.endNs) })) },
   };
@@ -54,16 +55,10 @@ function convertHeader(header: TraceHeader, convert: Convert): TraceHeader {
   };
 }
 
-/** These observations have the time of an earlier access in two other columns. */
-function convertAccesses(observations: Trace['observations'], convert: Convert): Trace['observations'] {
-  const [object, value] = [observations.object, observations.value].map((column) => Uint32Array.from(column));
-  for (let row = 0; row < observations.count; row++) {
-    const kind = observationKinds[observations.kind[row]];
-    if (kind !== 'firstAccess' && kind !== 'otherWrite') continue;
-    const timeNs = convert(object[row] * 2 ** 32 + value[row]);
-    [object[row], value[row]] = [Math.floor(timeNs / 2 ** 32), timeNs % 2 ** 32];
-  }
-  return { ...observations, object, value };
+function convertObservation(observation: Observation, convert: Convert): Observation {
+  const { names, types } = observationTypes[observation.kind].fields;
+  const times = ['timeNs', ...names.filter((_, at) => types[at] === 'time')];
+  return { ...observation, ...Object.fromEntries(times.map((name) => [name, convert(Reflect.get(observation, name))])) };
 }
 
 /** The start of the longest lifetime in a backlog is unknown, so it loses every standstill that it can contain. */

@@ -29,7 +29,7 @@ export class Activities {
     const known = this.#open.get(id);
     if (known !== undefined) return this.#reopen(known);
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
-    const activity = { lane: -1, outcome: unfinished, detail: 0, source: 0, traceId: 0 };
+    const activity = { lane: -1, outcome: unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
     if (spanKinds[kind] === 'test') this.testCount++;
@@ -44,9 +44,9 @@ export class Activities {
     this.#sinceGap.push(span);
   }
 
-  setDetail(id: number, detail: number): void {
+  setStatus(id: number, result: Pick<ReplayedActivity, 'detail' | 'status'>): void {
     const span = this.#open.get(id);
-    if (span !== undefined) span.activity.detail = detail;
+    if (span !== undefined) Object.assign(span.activity, result);
   }
 
   setTraceId(id: number, traceId: number): void {
@@ -54,7 +54,13 @@ export class Activities {
   }
 
   /** An activity whose start is in a gap starts at the end of that gap. */
-  end(timeNs: number, id: number, kind: number, name: number, result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'source'>): void {
+  end(
+    timeNs: number,
+    id: number,
+    kind: number,
+    name: number,
+    result: Pick<ReplayedActivity, 'outcome' | 'detail' | 'status' | 'source'>,
+  ): void {
     this.start(Math.min(this.#gapEndNs, timeNs), id, kind, name);
     const span = this.#open.get(id);
     if (span === undefined) return;
@@ -63,6 +69,7 @@ export class Activities {
     span.name = name;
     span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
     span.activity.detail = result.detail;
+    span.activity.status = result.status;
     span.activity.source = result.source;
     if (this.#traced.id === id) span.activity.traceId = this.#traced.traceId;
   }

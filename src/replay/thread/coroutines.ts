@@ -2,9 +2,9 @@
 
 import { unknownAwaited } from '../../model/wire/records.ts';
 import { asyncGeneratorSite, forAwaitSite, outcomeCode, reasonCode, taskCode, yieldSite } from '../codes.ts';
-import { IdToRow } from './idToRow.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
+import { IdToRow } from './idToRow.ts';
 import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 

@@ -1,10 +1,10 @@
 // Replays the changes of a thread's recording level as spans: `watch` where it has less detail, and `look` for each closer look.
 
-import { TraceFormatError } from '../../model/errors.ts';
 import { type LevelOption, lookReasons, type TraceLevel, throttledCallNs, throttledName } from '../../model/contract/levels.ts';
+import { TraceFormatError } from '../../model/errors.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
-import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
+import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
 
 const watchKind = codeOf(spanKinds, 'watch');
 const lookKind = codeOf(spanKinds, 'look');

@@ -25,6 +25,7 @@ export interface ReplayedActivity {
   lane: number;
   outcome: number;
   detail: number;
+  status: number;
   source: number;
   traceId: number;
 }

@@ -2,12 +2,12 @@
 
 import { outcomeCode, reasonCode, taskCode } from '../codes.ts';
 import type { Opening } from '../matching/messageOperations.ts';
-import type { Resource } from './resourceState.ts';
-import { type ResourceType, resourceType } from './resourceTypes.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
-import type { Settling } from './settling.ts';
 import type { Stalls } from '../stalls/stalls.ts';
+import type { Resource } from './resourceState.ts';
+import { type ResourceType, resourceType } from './resourceTypes.ts';
+import type { Settling } from './settling.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** Stores resources that were not used for long, in less memory. */
@@ -98,7 +98,7 @@ export class Resources {
     if (isAccepted) this.#accepted = resource;
     if (type.life === 'handle') return;
     const kind = this.#kindOf(type, site);
-    const task = thread.create(kind, thread.groups.groupOf(kind, type.name, site), parent);
+    const task = thread.create(kind, thread.groups.groupOf(kind, type.name, site, type.resource), parent);
     resource.task = task;
     const wait = thread.openWait(task, time, reasonCode.start, site);
     if (type.life === 'queued') thread.readyBy(wait, thread.tasks.createEvent[task]);
@@ -117,8 +117,7 @@ export class Resources {
 
   /** Distinguishes intervals from timeouts by the call that created them, because Node.js uses the type `Timeout` for both. */
   #kindOf(type: ResourceType, site: number): number {
-    const callee = this.#thread.texts.sites[site]?.name ?? '';
-    return type.kind === 'timer' && callee.endsWith('setInterval') ? taskCode.interval : taskCode[type.kind];
+    return type.kind === 'timer' && this.#thread.texts.sites[site]?.builtin === 'setInterval' ? taskCode.interval : taskCode[type.kind];
   }
 
   before(time: number, asyncId: number): void {
@@ -176,7 +175,7 @@ export class Resources {
   #createHandleTask(resource: Resource): void {
     const thread = this.#thread;
     const kind = taskCode[resource.type.kind];
-    const group = thread.groups.groupOf(kind, resource.type.name, resource.site);
+    const group = thread.groups.groupOf(kind, resource.type.name, resource.site, resource.type.resource);
     resource.task = thread.createLate(kind, group, resource.parent, resource.createdNs);
     thread.openWait(resource.task, resource.createdNs, reasonCode.start, resource.site);
   }

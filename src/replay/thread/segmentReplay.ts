@@ -3,9 +3,9 @@
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
-import { replayUntilDamage } from './replayUntilDamage.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { createRows } from '../rows/runRows.ts';
+import { replayUntilDamage } from './replayUntilDamage.ts';
 import { ThreadReplay } from './threadReplay.ts';
 
 export class SegmentReplay implements ThreadInput {

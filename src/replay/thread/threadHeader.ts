@@ -1,8 +1,9 @@
 // Parses the header of a segment. Traces are untrusted input.
 
-import { parseCleanJson } from '../../model/texts/cleanText.ts';
-import { TraceFormatError } from '../../model/errors.ts';
 import type { ThreadHeader } from '../../model/contract/launch.ts';
+import { TraceFormatError } from '../../model/errors.ts';
+import type { SamplerDescription, SamplerEnd } from '../../model/stored/machine.ts';
+import { parseCleanJson } from '../../model/texts/cleanText.ts';
 
 /** Uses 0 or an empty text for missing fields. @throws TraceFormatError TRACE_DAMAGED if `json` is not a JSON object */
 export function parseThreadHeader(json: string): ThreadHeader {
@@ -45,4 +46,33 @@ function parseObject(json: string): Readonly<Record<string, unknown>> {
     throw new TraceFormatError('TRACE_DAMAGED', 'expected a thread header, found JSON that is not an object');
   }
   return value as Readonly<Record<string, unknown>>;
+}
+
+/**
+ * Parses the JSON records of the launcher's sampler. Traces are untrusted input.
+ * Uses 0 for values that are missing or not numbers. Never throws.
+ */
+export function parseSamplerHeader(json: string): SamplerDescription {
+  const number = numbersOf(json);
+  return { everyMs: number('everyMs'), end: null };
+}
+
+/** Like {@link parseSamplerHeader}. */
+export function parseSamplerEnd(json: string): SamplerEnd {
+  const number = numbersOf(json);
+  return { passes: number('passes'), costNs: number('costNs'), unsampledThreads: number('unsampledThreads') };
+}
+
+function numbersOf(json: string): (name: string) => number {
+  let fields: Readonly<Record<string, unknown>> = {};
+  try {
+    const value: unknown = JSON.parse(json);
+    if (typeof value === 'object' && value !== null) fields = value as Readonly<Record<string, unknown>>;
+  } catch {
+    // The samples are usable without the header.
+  }
+  return (name) => {
+    const value = fields[name];
+    return typeof value === 'number' && Number.isFinite(value) ? value : 0;
+  };
 }

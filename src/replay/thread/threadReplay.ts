@@ -1,41 +1,42 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import { counterScale } from '../../model/trace/counters.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
+import type { Ids, StoredValue } from '../../model/facts/fields.ts';
+import type { Site } from '../../model/facts/sites.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
+import { counterScale } from '../../model/trace/counters.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../../model/vocabulary.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
-import { type Checkpoint, type Records, type Site, unknownAwaited } from '../../model/wire/records.ts';
+import { type Checkpoint, type Records, unknownAwaited } from '../../model/wire/records.ts';
+import { sequels } from '../../model/wire/responses.ts';
+import { eventCode, outcomeCode, taskCode } from '../codes.ts';
+import { SegmentCounters } from '../counters/sampledSeries.ts';
+import { broadcastName } from '../matching/matchBroadcasts.ts';
+import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
+import type { GrowingRange } from '../rows/eventRows.ts';
+import { costOfRows, type RowBudget } from '../rows/rowBudget.ts';
+import type { RowReplacer } from '../rows/rowReplacer.ts';
+import type { RunRows } from '../rows/runRows.ts';
+import { Stalls } from '../stalls/stalls.ts';
+import { SharedMemory } from '../synchronization/sharedMemory.ts';
+import type { ThreadSharing } from '../synchronization/threadSharing.ts';
 import { Aborts } from './aborts.ts';
 import { Activities } from './activities.ts';
-import { eventCode, outcomeCode, taskCode } from '../codes.ts';
 import { Coroutines } from './coroutines.ts';
 import { IdToRow } from './idToRow.ts';
 import { Levels, throttledNote } from './levels.ts';
 import { LoopUtilization } from './loopUtilization.ts';
-import { broadcastName } from '../matching/matchBroadcasts.ts';
-import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
+import { decodeObservation } from './observations.ts';
 import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
-import type { ReplayedSpan } from './replayedSpan.ts';
+import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 import { type ResourceStore, Resources } from './resources.ts';
-import { costOfRows, type RowBudget } from '../rows/rowBudget.ts';
-import type { GrowingRange } from '../rows/eventRows.ts';
-import type { RowReplacer } from '../rows/rowReplacer.ts';
-import type { RunRows } from '../rows/runRows.ts';
-import { SegmentCounters } from '../counters/sampledSeries.ts';
-import { parseSamplerEnd, parseSamplerHeader } from './samplerHeader.ts';
 import { Settling } from './settling.ts';
-import { Stalls } from '../stalls/stalls.ts';
-import { isJobWithPromise, resolveJob } from '../synchronization/jobs.ts';
-import { SharedMemory } from '../synchronization/sharedMemory.ts';
-import type { ThreadSharing } from '../synchronization/threadSharing.ts';
 import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
-import { parseThreadHeader } from './threadHeader.ts';
+import { parseSamplerEnd, parseSamplerHeader, parseThreadHeader } from './threadHeader.ts';
 import { ThreadTasks } from './threadTasks.ts';
 import { ThreadTexts } from './threadTexts.ts';
 
@@ -120,6 +121,7 @@ export class ThreadReplay implements Records {
   readonly eventRanges: GrowingRange[] = [];
   readonly #ids: ThreadTexts;
   readonly #observations: RunRows['observations'];
+  readonly #observedIds: Ids = { site: (id) => this.#ids.sourceOf(id), promise: (id) => this.#promiseIds.rowOf(id) };
 
   constructor({ level, excerpt }: RunManifest, rows: RunRows, messages: MessageOperationsBuilder = new MessageOperationsBuilder()) {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
@@ -180,7 +182,7 @@ export class ThreadReplay implements Records {
     return costOfRows({
       points: events.length + promises.length,
       intervals: tasks.length + slices.added + waits.added,
-      entries: texts.strings.length + this.messages.length + this.sharing.notifies.length,
+      entries: (this.#observations?.length ?? 0) + texts.strings.length + this.messages.length + this.sharing.notifies.length,
       objects: definitions + spans + this.ignoredCalls.length + this.childExits.length,
       subjects: groups.own.length + this.spawns.length + this.#alarms + this.activities.testCount,
       threads: this.header === null ? 0 : 1,
@@ -485,9 +487,9 @@ export class ThreadReplay implements Records {
     this.messages.add('read', time, event, endpoint, start, bytes);
   }
 
-  http(time: number, endpoint: number, mark: number, offset: number, name: string): void {
+  http(time: number, endpoint: number, mark: number, offset: number, name: string, status: number, sequel: number): void {
     this.state.nowNs = time;
-    this.messages.http(endpoint, mark, offset, name);
+    this.messages.http(endpoint, mark, { offset, name, status, sequel: sequels[sequel] ?? 'bytes' });
   }
 
   shared(bytes: number, key: string): void {
@@ -561,41 +563,37 @@ export class ThreadReplay implements Records {
     this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, this.state.texts.intern(name));
   }
 
-  activityDetail(id: number, detail: string): void {
-    this.activities.setDetail(id, this.state.texts.intern(detail));
+  activityStatus(id: number, status: number): void {
+    this.activities.setStatus(id, this.#resultOf('', status));
   }
 
   traceId(id: number, traceId: string): void {
     this.activities.setTraceId(id, this.state.texts.intern(traceId));
   }
 
-  activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
+  activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string, status: number): void {
     const { texts } = this.state;
     this.state.nowNs = time;
-    this.activities.end(time, id, kind, texts.intern(name), { outcome, detail: texts.intern(detail), source: this.#ids.sourceOf(site) });
+    this.activities.end(time, id, kind, texts.intern(name), {
+      outcome,
+      source: this.#ids.sourceOf(site),
+      ...this.#resultOf(detail, status),
+    });
   }
 
-  observation(time: number, kind: number, site: number, object: number, value: number, name: string): void {
-    const { stack, root, texts } = this.state;
+  #resultOf(detail: string, status: number): Pick<ReplayedActivity, 'detail' | 'status'> {
+    return { status, detail: this.state.texts.intern(status === 0 ? detail : `HTTP ${status}`) };
+  }
+
+  observation(time: number, kind: number, site: number, values: readonly StoredValue[]): void {
     this.state.nowNs = time;
-    const task = stack.task < 0 ? root : stack.task;
-    const known = kind < observationKinds.length ? kind : 0;
-    if (observationKinds[known] === 'ignoredPromise' && this.#observations !== undefined)
-      this.ignoredCalls.push({
-        source: this.#ids.sourceOf(site),
-        caller: task,
-        returnedNs: time,
-        promise: this.state.promises.length - 1 - value,
-        alternatives: object,
-      });
-    if (task < 0) return;
-    if (isJobWithPromise(kind)) this.#observeJob(kind, task, site, object, this.#promiseIds.rowOf(value));
-    else this.#observations?.add(time, known, task, this.#ids.sourceOf(site), object, value, texts.intern(name));
-  }
-
-  #observeJob(kind: number, task: number, site: number, lock: number, promise: number): void {
-    const job = resolveJob(this.state, { kind, task, promise });
-    this.#observations?.add(this.state.nowNs, job.kind, job.task, this.#ids.sourceOf(site), lock, job.promise, 0);
+    if (this.#observations === undefined) return;
+    const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
+    if (observation === null) return;
+    this.#observations.push(observation);
+    if (observation.kind !== 'ignoredPromise') return;
+    const { source, task: caller, newer, alternatives } = observation;
+    this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
   }
 
   pauseStart(time: number): void {

@@ -2,6 +2,7 @@
 // All transitions between these states are here, hence its length.
 
 import { TraceFormatError } from '../../model/errors.ts';
+import type { TraceTexts } from '../assemble/traceTexts.ts';
 import { eventCode, outcomeCode, reasonCode, taskCode } from '../codes.ts';
 import type { EventRows } from '../rows/eventRows.ts';
 import { maxObservers, ofAggregate, PromiseRows } from '../rows/promiseRows.ts';
@@ -13,7 +14,6 @@ import type { WaitRows } from '../rows/waitRows.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
 import { TaskGroups } from './taskGroups.ts';
 import { type StackFrame, TaskStack } from './taskStack.ts';
-import type { TraceTexts } from '../assemble/traceTexts.ts';
 
 /**
  * A sleep adds a wait for each task on the stack. These limits keep a small trace from filling the memory. A program exceeds them only if it

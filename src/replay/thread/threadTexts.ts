@@ -1,7 +1,7 @@
 // Converts the ids of strings and sites in the records of one thread to the strings and sources of the trace.
 
 import { TraceFormatError } from '../../model/errors.ts';
-import type { Site } from '../../model/wire/records.ts';
+import type { Site } from '../../model/facts/sites.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 
 export class ThreadTexts {

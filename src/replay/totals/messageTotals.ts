@@ -3,8 +3,8 @@
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { RunMetadata } from '../assemble/assembleMetadata.ts';
-import type { MatchedMessage } from '../matching/messageOperations.ts';
 import { pairMessages } from '../assemble/pairMessages.ts';
+import type { MatchedMessage } from '../matching/messageOperations.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';
 

@@ -4,12 +4,12 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { reasonCode, taskCode } from '../codes.ts';
-import type { Resource } from '../thread/resourceState.ts';
-import type { ResourceStore } from '../thread/resources.ts';
-import { resourceType } from '../thread/resourceTypes.ts';
 import { GrowableColumns } from '../rows/growableColumns.ts';
 import { empty, growColumn } from '../rows/growColumn.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
+import type { Resource } from '../thread/resourceState.ts';
+import type { ResourceStore } from '../thread/resources.ts';
+import { resourceType } from '../thread/resourceTypes.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { RemovedTasks } from './removedTasks.ts';
 import type { SummedWaits } from './summedWaits.ts';

@@ -1,6 +1,7 @@
 // The sums of the tasks that were removed from the table of a thread.
 
-import { isRequest } from '../counters/derivedCounters.ts';
+import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { TaskSums } from './taskSums.ts';
 
 interface GroupSums {
@@ -23,15 +24,15 @@ export class RemovedTasks {
     return this.#groups[group];
   }
 
-  /** `name`: that of the task's group. */
-  add(tasks: TaskSums, task: number, name: string): void {
+  /** `resource`: that of the task's group. */
+  add(tasks: TaskSums, task: number, resource: ResourceKind): void {
     const sums = this.sumsOf(tasks.group[task]);
     this.count++;
     sums.tasks++;
     sums.runningNs += tasks.runningNs[task];
     sums.waitingNs += tasks.waitingNs[task];
     sums.readyNs += tasks.readyNs[task];
-    if (isRequest(tasks.kind[task], name)) this.requests.push(tasks.createdNs[task], tasks.endOfRequest(task));
+    if (isPoolWork(resource)) this.requests.push(tasks.createdNs[task], tasks.endOfRequest(task));
   }
 
   /** A removed task has a row again. It had no slices and no finished waits. */

@@ -3,12 +3,12 @@
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
-import { assembleCounters } from '../counters/assembleCounters.ts';
 import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
 import { LaneList } from '../assemble/laneList.ts';
+import { TraceTexts } from '../assemble/traceTexts.ts';
+import { assembleCounters } from '../counters/assembleCounters.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
 import { RowBudget } from '../rows/rowBudget.ts';
-import { TraceTexts } from '../assemble/traceTexts.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';

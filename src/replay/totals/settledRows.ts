@@ -44,9 +44,8 @@ export class SettledRows {
 
   #addRemoved(kept: Uint8Array): void {
     const { replay, tasks, removed } = this.#thread;
-    const { groups, texts } = replay.state;
-    const names = groups.list.map(({ name }) => texts.strings[name]);
-    for (let task = 0; task < tasks.length; task++) if (kept[task] === 0) removed.add(tasks, task, names[tasks.group[task]]);
+    const groups = replay.state.groups.list;
+    for (let task = 0; task < tasks.length; task++) if (kept[task] === 0) removed.add(tasks, task, groups[tasks.group[task]].resource);
   }
 }
 

@@ -4,8 +4,8 @@ import type { StallTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { ThreadPart } from '../assemble/assembleMetadata.ts';
 import { assembleSpans } from '../assemble/assembleSpans.ts';
-import { blameStalls } from '../stalls/blameStalls.ts';
 import { viewColumns } from '../rows/viewTables.ts';
+import { blameStalls } from '../stalls/blameStalls.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 
 const stallKind = codeOf(spanKinds, 'stall');

@@ -1,6 +1,7 @@
 // Provides the activity for derived counters from threads that were replayed for their totals.
 
-import { type Activity, isRequest } from '../counters/derivedCounters.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
+import type { Activity } from '../counters/derivedCounters.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 
 export function activityOf(threads: readonly ThreadTotals[], durationNs: number): Activity {
@@ -8,10 +9,9 @@ export function activityOf(threads: readonly ThreadTotals[], durationNs: number)
     durationNs,
     eachRequest(visit) {
       for (const [thread, { replay, tasks, removed }] of threads.entries()) {
-        const { groups, texts } = replay.state;
-        const names = groups.list.map(({ name }) => texts.strings[name]);
+        const groups = replay.state.groups.list;
         for (let task = 0; task < tasks.length; task++) {
-          if (!isRequest(tasks.kind[task], names[tasks.group[task]])) continue;
+          if (!isPoolWork(groups[tasks.group[task]].resource)) continue;
           visit(thread, tasks.createdNs[task], tasks.endOfRequest(task));
         }
         for (let at = 0; at < removed.requests.length; at += 2) visit(thread, removed.requests[at], removed.requests[at + 1]);

@@ -1,8 +1,8 @@
 // Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
 
-import { crc32 } from '../../model/stored/crc32.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import { isBackground, type Step, type ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { crc32 } from '../../model/stored/crc32.ts';
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
 import type { Decision, Order } from './decision.ts';

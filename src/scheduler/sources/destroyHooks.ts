@@ -4,7 +4,7 @@ import { createHook } from 'node:async_hooks';
 import { stepTraits } from '../../model/schedule/stepKinds.ts';
 import type { Internals } from '../internals.ts';
 import type { Arrival } from '../operations.ts';
-import { wrapMethod } from '../proxyMethod.ts';
+import { proxyMethod } from '../proxyMethod.ts';
 
 type Hook = Record<symbol, ((asyncId: number) => void) | undefined>;
 
@@ -15,7 +15,7 @@ export class DestroyHooks {
 
   constructor({ hooks: { symbols } }: Internals) {
     const wrapped = new WeakSet<Hook>();
-    wrapMethod(Object.getPrototypeOf(createHook({})), 'enable', (enable, self) => {
+    proxyMethod(Object.getPrototypeOf(createHook({})), 'enable', (enable, self) => {
       const hook = self as Hook;
       const destroy = hook[symbols.destroy_symbol];
       if (destroy !== undefined && !wrapped.has(hook)) {

@@ -1,7 +1,7 @@
 // Reports the times of files that this thread has changed in virtual time. Otherwise a new lock file or cache entry would look stale.
 
 import type { Internals, Methods } from '../internals.ts';
-import { type Original, wrapMethod } from '../proxyMethod.ts';
+import { type Original, proxyMethod } from '../proxyMethod.ts';
 
 type Stats = Float64Array | BigInt64Array;
 
@@ -39,7 +39,7 @@ export class FileTimes {
     const files = binding('fs');
     [this.#stat, this.#fstat] = [(files.stat as Original).bind(files), (files.fstat as Original).bind(files)];
     const watch = (owner: object, name: string, fileAt?: number): void =>
-      wrapMethod(owner, name, (call, self, args) => {
+      proxyMethod(owner, name, (call, self, args) => {
         const file = fileAt === undefined ? undefined : args[fileAt];
         if (file !== this.#lastWrite?.file) this.#examineLastWrite();
         // `open` has flags, and none are set for reading.
@@ -52,7 +52,7 @@ export class FileTimes {
     for (const name of others) watch(files, name);
     watch(prototypeOf('FileHandle'), 'close');
     watch(prototypeOf('WriteFileJob'), 'run', 0);
-    for (const name of ['stat', 'lstat', 'fstat']) wrapMethod(files, name, (stat, self, args) => this.#callStat(stat, self, args));
+    for (const name of ['stat', 'lstat', 'fstat']) proxyMethod(files, name, (stat, self, args) => this.#callStat(stat, self, args));
   }
 
   #examineLastWrite(): void {
@@ -74,7 +74,7 @@ export class FileTimes {
     this.#examineLastWrite();
     const request = args[2] as { oncomplete?: Original } | undefined;
     if (request?.oncomplete !== undefined) {
-      wrapMethod(request, 'oncomplete', (complete, _request, [error, stats]) => complete.call(request, error, this.#translate(stats)));
+      proxyMethod(request, 'oncomplete', (complete, _request, [error, stats]) => complete.call(request, error, this.#translate(stats)));
     }
     const result = Reflect.apply(stat, self, args);
     return result instanceof Promise ? Reflect.apply(then, result, [(stats: unknown) => this.#translate(stats)]) : this.#translate(result);

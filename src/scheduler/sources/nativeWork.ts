@@ -1,7 +1,7 @@
 // Notices native code that works or reads the clock without a callback that the scheduler could see.
 
+import { proxyMethod } from '../proxyMethod.ts';
 import type { WallClock } from '../wallClock.ts';
-import { wrapMethod } from '../proxyMethod.ts';
 
 /** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
 export function watchNativeWork(wallClock: WallClock): () => void {
@@ -9,7 +9,7 @@ export function watchNativeWork(wallClock: WallClock): () => void {
     [process, 'dlopen'],
     [Atomics, 'waitAsync'],
   ] as const) {
-    wrapMethod(owner, name, (call, self, args) => {
+    proxyMethod(owner, name, (call, self, args) => {
       wallClock.share();
       return Reflect.apply(call, self, args);
     });

@@ -3,8 +3,8 @@
 import { getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worker_threads';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
+import { type Original, proxyMethod } from '../proxyMethod.ts';
 import { realMs } from '../virtualTime.ts';
-import { type Original, wrapMethod } from '../proxyMethod.ts';
 import type { Resources } from './resources.ts';
 
 /** What a scheduled thread passes to the processes and workers that it starts. */
@@ -28,7 +28,7 @@ export function informChildren({ binding }: Internals, resources: Resources, des
     // The constructor copies the environment data afterwards.
     if (type === 'WORKER') setEnvironmentData(parentVariable, JSON.stringify(describe(operation.id)));
   });
-  wrapMethod((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) => {
+  proxyMethod((binding('process_wrap').Process as Methods).prototype as object, 'spawn', (spawn, handle, args) => {
     // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
     const pairs = typeof args[0] === 'object' ? (args[0] as Methods).envPairs : args[3];
     if (Array.isArray(pairs)) pairs.push(`${parentVariable}=${JSON.stringify(describe(resources.get(handle)?.operation.id ?? ''))}`);
@@ -45,6 +45,6 @@ export function countSynchronousWaits({ binding }: Internals, { time, steps }: L
     steps.logReturn();
     return result;
   };
-  wrapMethod(binding('spawn_sync'), 'spawn', measure);
-  wrapMethod(Atomics, 'wait', measure);
+  proxyMethod(binding('spawn_sync'), 'spawn', measure);
+  proxyMethod(Atomics, 'wait', measure);
 }

@@ -5,8 +5,8 @@ import files from 'node:fs';
 import { Server } from 'node:net';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
+import { proxyMethod } from '../proxyMethod.ts';
 import type { Site, Sites } from '../sites.ts';
-import { wrapMethod } from '../proxyMethod.ts';
 import { findResourceType, needsRealTime, type ResourceType } from './resourceTypes.ts';
 
 export interface Resource {
@@ -65,7 +65,7 @@ export class Resources {
     };
     createHook(hook).enable();
     for (const [owner, name] of deferringCalls) {
-      wrapMethod(owner, name, (call, self, args) => {
+      proxyMethod(owner, name, (call, self, args) => {
         this.#deferring = this.#sites.current(name, this.#parts.steps.running?.site);
         try {
           return Reflect.apply(call, self, args);

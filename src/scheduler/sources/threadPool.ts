@@ -7,7 +7,7 @@ import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
-import { findOwner, wrapMethod } from '../proxyMethod.ts';
+import { findOwner, proxyMethod } from '../proxyMethod.ts';
 import type { Resource, Resources } from './resources.ts';
 
 // Captured at startup, because the program may replace them.
@@ -40,7 +40,7 @@ export class ThreadPool {
       for (const name of methods) {
         const needsDescriptor = owner === files && takesDescriptor.test(name);
         const effect = owner === files ? name : `${name} of a folder`;
-        wrapMethod(owner, name, (call, self, args) => {
+        proxyMethod(owner, name, (call, self, args) => {
           const start = (): unknown => Reflect.apply(call, self, args);
           // Native code checks descriptors, and its error must reach the caller.
           if (needsDescriptor && !isDescriptor(args[0])) return start();
@@ -48,12 +48,12 @@ export class ThreadPool {
         });
       }
     }
-    wrapMethod(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
+    proxyMethod(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
     for (const name of ['getaddrinfo', 'getnameinfo']) {
-      wrapMethod(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
+      proxyMethod(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
     }
     for (const name of ['compile', 'instantiate']) {
-      wrapMethod(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
+      proxyMethod(Reflect.get(globalThis, 'WebAssembly') ?? {}, name, (compile, self, args) =>
         this.#holdResult(this.#parts.steps.startOperation('WebAssembly'), 'WebAssembly', Reflect.apply(compile, self, args)),
       );
     }
@@ -130,7 +130,7 @@ export class ThreadPool {
     const owner = traits.source === 'pool' ? findOwner(resource, name) : null;
     if (owner === null || this.#wrapped.has(owner)) return;
     this.#wrapped.add(owner);
-    wrapMethod(owner, name, (run, job, args) => {
+    proxyMethod(owner, name, (run, job, args) => {
       const start = (): unknown => Reflect.apply(run, job, args);
       const known = this.#resources.get(job);
       return known?.type === 'FSREQCALLBACK'

@@ -1,7 +1,7 @@
 // Splits the edits of a file by async function, in the form that V8's live edit needs.
 
-import type { Edit, Instrumentation } from '../../model/source/edits.ts';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import type { Edit, Instrumentation } from '../../model/source/edits.ts';
 
 export interface FunctionEdits {
   readonly name: string;

@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
 import { detachFileName, type LaunchContract } from '../../model/contract/launch.ts';
-import type { RecordedResources } from '../tasks/asyncResources.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import type { RecordedResources } from '../tasks/asyncResources.ts';
 import { editLoadedFunctions } from './liveEdit.ts';
 
 // Captured at startup, because the program may replace it.

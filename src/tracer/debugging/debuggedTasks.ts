@@ -2,8 +2,8 @@
 
 import { util } from '../patching/nodeUtil.ts';
 import type { Probes } from '../probes/probes.ts';
-import type { PromiseHooks } from '../tasks/promiseHooks.ts';
 import type { Recorder } from '../recorder.ts';
+import type { PromiseHooks } from '../tasks/promiseHooks.ts';
 
 interface Task {
   readonly site: number;

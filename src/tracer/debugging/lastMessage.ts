@@ -3,6 +3,7 @@
 import type { DebugQueries } from '../../model/contract/debugging.ts';
 import { httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import type { Records } from '../../model/wire/records.ts';
+import { sequels } from '../../model/wire/responses.ts';
 import { subscribeToHeaders } from '../messages/httpNames.ts';
 
 /** Observes the writer, so that runs without a debugger pay nothing for it. */
@@ -23,8 +24,8 @@ export function watchMessages(writer: Records): DebugQueries['hasReceived'] {
   observe('endpoint', (transport) => transportOf.push(transports[transport]));
   observe('receive', receive);
   observe('read', receive);
-  observe('http', (_time, endpoint, mark, _offset, httpName) => {
-    if (httpName.startsWith('101 websocket ')) transportOf[endpoint] = 'websocket';
+  observe('http', (_time, endpoint, mark, _offset, httpName, _status, sequel) => {
+    if (sequels[sequel] === 'websocket') transportOf[endpoint] = 'websocket';
     // The names of node:http are recorded too late, when the program has already handled the message.
     const isNew =
       last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');

@@ -2,9 +2,9 @@
 
 import type { Debugger } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
 
 export class Pauses {
   readonly #recorder: Recorder;

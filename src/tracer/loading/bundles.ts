@@ -1,7 +1,7 @@
 // The output of bundlers in dev servers: which parts are not user code, and where modules are passed to `eval`.
 
-import type { Edit } from '../../model/source/edits.ts';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import type { Edit } from '../../model/source/edits.ts';
 
 const libraryPath =
   /[\\/](?:node_modules|\.next[\\/]dev|\.nuxt|\.svelte-kit[\\/]generated)[\\/]|^webpack-internal:|^turbopack:\/+\[(?!project)/;

@@ -3,8 +3,8 @@
 import type { Stats } from 'node:fs';
 import { isWritableOnlyBy } from '../../model/contract/fileModes.ts';
 import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { openUntrusted } from '../recording/openUntrusted.ts';
 import { closeSync, renameSync, unlinkSync } from '../patching/originalFs.ts';
+import { openUntrusted } from '../recording/openUntrusted.ts';
 
 /** @throws Error if the file belongs to another user or can be written by others; the Node.js system error if it can't be read */
 export function readCacheFile<T>(file: string, read: (descriptor: number, status: Stats) => T): T {

@@ -1,9 +1,9 @@
 // Patches `Function.prototype.toString`: instrumented functions print their original source, and patches the function that they replace.
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { type Edit, textOf } from '../../model/source/edits.ts';
 import { replaceFunction } from '../patching/patchMethod.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
-import { undoEdits } from './undoEdits.ts';
 
 const probePrefix = `${runtimeGlobal}.`;
 const probeSite = /__tc\$\.(?:\w\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
@@ -56,4 +56,29 @@ function matchesExceptTypes(text: string, code: string, start: number): boolean 
     if (text[i] !== code[start + i] && text[i] !== ' ' && text[i] !== ';') return false;
   }
   return true;
+}
+
+/**
+ * Restores the original text of a part of the instrumented source.
+ * @param text - the text at offset `start` of the instrumented source; its types may have been replaced by spaces
+ * @returns `text` without the edits; stripped types are not restored
+ */
+export function undoEdits(text: string, start: number, source: string, edits: readonly Edit[], firstSite: number): string {
+  const end = start + text.length;
+  let original = '';
+  let done = start;
+  let shift = 0;
+  for (let index = 0; index < edits.length; index++) {
+    const edit = edits[index]!;
+    const from = edit.at + shift;
+    if (from >= end) break;
+    const added = textOf(edit, firstSite).length;
+    shift += added - edit.remove;
+    const to = Math.min(from + added, end);
+    if (to <= start) continue;
+    if (from >= done) original += text.slice(done - start, from - start) + source.slice(edit.at, edit.at + edit.remove);
+    done = Math.max(done, to);
+  }
+  // Types after the body of an arrow function leave trailing spaces, which don't belong to the function.
+  return (original + text.slice(done - start)).trimEnd();
 }

@@ -1,22 +1,22 @@
 // Instruments one source file: gets its edits, records its sites, and keeps the original source for stacks and function texts.
 
 import { dirname } from 'node:path';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+import type { Site } from '../../model/facts/sites.ts';
 import { columnEditsOf } from '../../model/source/columnEdits.ts';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/source/edits.ts';
-import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { needsTransform } from '../../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
-import type { Site } from '../../model/wire/records.ts';
 import { shiftSourceMap } from '../debugging/shiftSourceMap.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { SourceFormat, Transform } from './editCache.ts';
-import { recordIgnoredRules } from './ignoredRules.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { matchSites } from './matchSites.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { readSource } from './sourceFiles.ts';
-import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
+import { parseSourceMap, readRegularFile, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { NoteUninstrumented } from './uninstrumented.ts';
 
 export interface InstrumentRequest {
@@ -187,4 +187,23 @@ export function acceptHandover(
   const { source, sites, edits } = JSON.parse(handover) as { readonly source: string } & Instrumentation;
   const firstSite = defineSourceFile(workerEvalName, sites);
   files.add(workerEvalName, workerEvalName, { source, edits, firstSite, sites: sites.length, typescript: false });
+}
+
+const maxSourceBytes = 2e6;
+
+/**
+ * Records the comments of a source file that silence rules.
+ * `source`: undefined if the file was compiled. It is then read again, because compilers remove comments.
+ */
+function recordIgnoredRules(path: string, source: string | undefined, define: (path: string, sites: readonly Site[]) => void): void {
+  const sites = findIgnoreComments(source ?? readOriginal(path));
+  if (sites.length > 0) define(path, sites);
+}
+
+function readOriginal(path: string): string {
+  try {
+    return readRegularFile(path, maxSourceBytes);
+  } catch {
+    return '';
+  }
 }

@@ -1,6 +1,6 @@
 // Finds the source positions of the sites in a loader's output that has no source map, by their order among those of the original file.
 
-import type { Site } from '../../model/wire/records.ts';
+import type { Site } from '../../model/facts/sites.ts';
 import type { SourceMapLookup } from './sourceMap.ts';
 
 export interface SiteMatch extends SourceMapLookup {

@@ -1,7 +1,7 @@
 // Groups the sites of a compiled file by original source file, according to its source map.
 
+import type { Site } from '../../model/facts/sites.ts';
 import type { Edit, Instrumentation } from '../../model/source/edits.ts';
-import type { Site } from '../../model/wire/records.ts';
 import type { SourceMapLookup } from './sourceMap.ts';
 
 interface SourceSites {

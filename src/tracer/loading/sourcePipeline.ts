@@ -1,8 +1,8 @@
 // The steps from a source to the code that runs, with their bundles and caches. None of them is recorded, and none throws into the program.
 
 import { join } from 'node:path';
+import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
-import type { Site } from '../../model/wire/records.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { cacheTransform, type Transform } from './editCache.ts';
 import {

@@ -2,8 +2,8 @@
 
 import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
 import { type Observer, observeCalls } from '../patching/observedCalls.ts';
-import type { OutputStream } from './outputLines.ts';
 import type { RegisterPatch } from '../patching/patchMethod.ts';
+import type { OutputStream } from './outputLines.ts';
 
 /** Receives each chunk that was written, or that an asynchronous call is about to write. */
 type OnWrite = (name: OutputStream, chunk: unknown, encoding?: unknown) => void;

@@ -1,13 +1,13 @@
 // Records uncaught exceptions, unhandled rejections and signals as marks, and the thread's exit if they cause it.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf, type MarkKind, markKinds, siteKinds } from '../../model/vocabulary.ts';
-import { describeError, nameError } from './describeError.ts';
-import { endRecording, prepareForFatalException } from '../process/exit.ts';
+import { siteKinds } from '../../model/facts/sites.ts';
+import { codeOf, type MarkKind, markKinds } from '../../model/vocabulary.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import { endRecording, prepareForFatalException } from '../process/exit.ts';
 import { installProcessEmit, type ProcessEvents } from '../process/processEmit.ts';
 import type { Recorder } from '../recorder.ts';
+import { describeError, nameError } from './describeError.ts';
 
 export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 'onIdle' | 'onUnhandledRejection'> {
   /** Called before the last record of a thread that has run out of work. */
@@ -18,7 +18,6 @@ export interface FailureHandlers extends Pick<ProcessEvents, 'needsIdleEvent' | 
   placesOf(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[];
 }
 
-const errorFrame: number = codeOf(observationKinds, 'errorFrame');
 const maxFrames = 5;
 
 /**
@@ -42,7 +41,7 @@ export function installFailureMarks(
     recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
     recorder.triggers.onError(text);
     recorder.lookCloser('error');
-    if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe(errorFrame, stack[depth]!, 0, depth);
+    if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe('errorFrame', stack[depth]!, { depth });
   };
   patchMethod(process, '_fatalException', registerPatch, (_self, args, proceed) => {
     guarded(() => recordFailure(args[1] === true ? 'unhandledRejection' : 'uncaughtException', args[0]));

@@ -2,10 +2,10 @@
 
 import { textLimit } from '../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import { observeDescriptors } from './descriptorWrites.ts';
-import { OutputLines, type OutputStream } from './outputLines.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import { observeDescriptors } from './descriptorWrites.ts';
+import { OutputLines, type OutputStream } from './outputLines.ts';
 import { observeStandardStreams } from './standardStreams.ts';
 
 /**

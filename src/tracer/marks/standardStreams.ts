@@ -1,8 +1,8 @@
 // Observes writes to process.stdout and process.stderr, unless these are files.
 
-import type { OutputStream } from './outputLines.ts';
 import { guarded, type Method, mimicOriginal, type RegisterPatch, withPropertiesOf } from '../patching/patchMethod.ts';
 import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
+import type { OutputStream } from './outputLines.ts';
 
 type Report = (self: unknown, chunk: unknown, encoding: unknown) => void;
 

@@ -3,6 +3,8 @@
 import { channel } from 'node:diagnostics_channel';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { codeOf, type HttpMark, httpMarks } from '../../model/vocabulary.ts';
+import type { ResponseFacts } from '../../model/wire/responses.ts';
+import { responseTo, sequels } from '../../model/wire/responses.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { ownerOf } from './socketIdentity.ts';
 import type { Stream, StreamListener, Streams } from './streams.ts';
@@ -52,7 +54,7 @@ export class HttpNames implements StreamListener {
       const request = `${message.req?.method} ${withoutSecrets(urlOf(message.req))}`;
       // Pipelined requests arrive together, and only the offset of the first one is known.
       if (stream.read > stream.responseStart) this.#name(stream, timeNs, 'requestReceived', stream.responseStart, request);
-      this.#name(stream, timeNs, 'responseSent', start, responseName(message.statusCode, request));
+      this.#name(stream, timeNs, 'responseSent', start, responseTo(request, message.statusCode));
     } else {
       this.#name(stream, timeNs, 'requestSent', start, `${message.method} ${withoutSecrets(message.path)}`);
     }
@@ -67,11 +69,11 @@ export class HttpNames implements StreamListener {
     stream.isResponseNamed = true;
     const request = `${message?.method} ${withoutSecrets(message?.path)}`;
     const protocol = status === 101 ? upgradeOf(message?.res?.rawHeaders) : '';
-    this.#name(stream, timeNs, 'responseReceived', stream.responseStart, responseName(status, request, protocol));
+    this.#name(stream, timeNs, 'responseReceived', stream.responseStart, responseTo(request, status, protocol));
   }
 
-  #name(stream: Stream, timeNs: number, mark: HttpMark, offset: number, name: string): void {
-    this.#recorder.begin(name.length).http(timeNs, stream.endpoint, codeOf(httpMarks, mark), offset, name);
+  #name(stream: Stream, timeNs: number, mark: HttpMark, offset: number, message: ResponseFacts | string): void {
+    recordHttp(this.#recorder, timeNs, stream.endpoint, mark, offset, message);
   }
 
   /** undici, which implements `fetch`, reports its messages and their sockets on diagnostics channels. */
@@ -97,7 +99,7 @@ export class HttpNames implements StreamListener {
       if (upgradeRequest === undefined) return;
       webSocketRequests.delete(addressOf(host, port));
       const { stream, request } = upgradeRequest;
-      this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, responseName(101, request, 'websocket'));
+      this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, responseTo(request, 101, 'websocket'));
     });
     subscribe('undici:request:headers', ({ request, response }) => {
       const stream = sockets.get(request as object);
@@ -105,8 +107,8 @@ export class HttpNames implements StreamListener {
       const { statusCode, headers } = response as { readonly statusCode: number; readonly headers?: readonly unknown[] };
       const { method, path } = request as { readonly method: string; readonly path: string };
       const protocol = statusCode === 101 ? upgradeOf(headers) : '';
-      const name = responseName(statusCode, `${method} ${withoutSecrets(path)}`, protocol);
-      this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, name);
+      const message = responseTo(`${method} ${withoutSecrets(path)}`, statusCode, protocol);
+      this.#name(stream, this.#recorder.now(), 'responseReceived', stream.responseStart, message);
     });
   }
 }
@@ -119,7 +121,7 @@ export function subscribeToHeaders(listener: (name: string) => void): void {
   });
   subscribe('http.client.response.finish', ({ request }) => {
     const { method, path, res } = request as OutgoingMessage;
-    listener(responseName(res?.statusCode ?? 0, `${method} ${withoutSecrets(path)}`));
+    listener(responseTo(`${method} ${withoutSecrets(path)}`, res?.statusCode ?? 0).name);
   });
 }
 
@@ -127,9 +129,18 @@ function addressOf(host: string | undefined, port: number | undefined): string {
   return `${host}:${port}`;
 }
 
-/** `200 for GET /item/17`; `101 websocket for GET /chat` if the connection switches to another protocol. */
-export function responseName(status: number, request: string, protocol = ''): string {
-  return `${status}${protocol && ` ${protocol}`} for ${request}`;
+/** `message`: a response, or the name of a request. */
+export function recordHttp(
+  recorder: MessageRecorder,
+  timeNs: number,
+  endpoint: number,
+  mark: HttpMark,
+  offset: number,
+  message: ResponseFacts | string,
+): void {
+  const code = codeOf(httpMarks, mark);
+  if (typeof message === 'string') return recorder.begin(message.length).http(timeNs, endpoint, code, offset, message, 0, 0);
+  recorder.begin(message.name.length).http(timeNs, endpoint, code, offset, message.name, message.status, codeOf(sequels, message.sequel));
 }
 
 /** `headers`: names and values alternate. */

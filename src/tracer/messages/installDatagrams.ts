@@ -1,7 +1,7 @@
 // Records the UDP datagrams that this thread sends and receives, with their size and the peer's address.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 import { type Address, formatAddress } from './socketIdentity.ts';
 

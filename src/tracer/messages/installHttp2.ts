@@ -1,9 +1,11 @@
 // Records HTTP/2 streams: requests and responses from Node's diagnostics channels, bodies from the bytes of the stream's handle.
 
-import { codeOf, type HttpMark, httpMarks } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
+import type { HttpMark } from '../../model/vocabulary.ts';
+import type { ResponseFacts } from '../../model/wire/responses.ts';
+import { responseTo } from '../../model/wire/responses.ts';
 import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
-import { responseName, subscribe, withoutSecrets } from './httpNames.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
+import { recordHttp, subscribe, withoutSecrets } from './httpNames.ts';
 import type { FollowedStreams } from './installStreams.ts';
 import type { MessageRecorder } from './messageRecorder.ts';
 import { tcpIdentity } from './socketIdentity.ts';
@@ -93,17 +95,17 @@ class Http2Names {
 
   #response(stream: Http2Stream, headers: unknown, mark: HttpMark): void {
     const status = dataProperty(headers, ':status');
-    this.#recordMessage(stream, mark, responseName(Number(status), this.#requests.get(stream) ?? ''));
+    this.#recordMessage(stream, mark, responseTo(this.#requests.get(stream) ?? '', Number(status)));
   }
 
-  #recordMessage(stream: Http2Stream, mark: HttpMark, name: string): void {
+  #recordMessage(stream: Http2Stream, mark: HttpMark, message: ResponseFacts | string): void {
     const followedStream = this.#followedStream(stream);
     if (followedStream === undefined) return;
     const time = this.#recorder.now();
     const { endpoint } = followedStream;
     if (mark.endsWith('Sent')) this.#recorder.begin().send(time, endpoint, 0, noPorts);
     else this.#recorder.begin().receive(time, endpoint, 0, noPorts);
-    this.#recorder.begin(name.length).http(time, endpoint, codeOf(httpMarks, mark), 0, name);
+    recordHttp(this.#recorder, time, endpoint, mark, 0, message);
   }
 
   #followedStream(stream: Http2Stream): Stream | undefined {

@@ -1,8 +1,8 @@
 // Identifies the connections between a process and its children: stdio pipes at the parent, and IPC channels on both sides.
 
 import type * as childProcess from 'node:child_process';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { getSymbolProperty, guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { FollowedStreams } from './installStreams.ts';
 import { childPipeIdentity } from './pipeIdentity.ts';
 import type { StreamHandle, Streams } from './streams.ts';

@@ -1,8 +1,8 @@
 // Patches the MessagePort API to record new channels, sent and received messages, and ports that are transferred within the thread.
 
 import type * as workerThreads from 'node:worker_threads';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder, type SharedMemoryTracker } from './messageRecorder.ts';
 import { patchClass } from './patchClass.ts';
 import { isOpen, observePorts } from './portEvents.ts';

@@ -1,7 +1,7 @@
 // Patches Node's stream handles to record the writes, connections and closing of sockets and pipes.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { guarded, type RegisterPatch, replaceFunction, wrapMethod } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { HttpNames } from './httpNames.ts';
 import { isNodeInternal } from './ipcMessages.ts';
 import type { Listeners } from './listeners.ts';

@@ -1,12 +1,11 @@
 // Records which synchronous function of the user a port, socket or server is about to call: see transform/listeners.ts.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
+import { factProbes } from '../../model/source/factProbes.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
-import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
 import type { Recorder } from '../recorder.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
+import { ReturnsItsArgument } from '../tasks/promiseStamp.ts';
 import { ownerOf } from './socketIdentity.ts';
 
 /** The fields used of Node's `EventEmitter` and `Readable`. */
@@ -21,7 +20,6 @@ interface ListenerList {
   readonly next?: { readonly listener: unknown };
 }
 
-const listenerPassed = codeOf(observationKinds, 'listenerPassed');
 const { isAsyncFunction, isProxy } = util.types;
 // Captured at startup, because the program may replace them.
 const { getOwnPropertyDescriptor, getOwnPropertySymbols } = Object;
@@ -55,7 +53,7 @@ export class Listeners {
   /** Extends a probe by the kind `listenerPassed`. */
   extendProbe(other: LockProbe): LockProbe {
     return (site, kind, operands) => {
-      if (kind !== listenerPassed) return other(site, kind, operands);
+      if (factProbes[kind] !== 'listenerPassed') return other(site, kind, operands);
       if (this.#recorder.journal === undefined) guarded(() => this.#stamp(operands[0], site));
       return operands;
     };

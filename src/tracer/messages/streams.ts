@@ -1,8 +1,8 @@
 // Records the bytes that sockets and pipes of this thread write and read, by offset in the stream.
 
 import type { Transport } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { guarded } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { defineEndpoint, type MessageRecorder } from './messageRecorder.ts';
 
 /** Node's internal handle of a socket or pipe. */

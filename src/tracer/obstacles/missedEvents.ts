@@ -1,13 +1,9 @@
 // Records that code begins to wait for an event that its emitter has already emitted.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import type { Recorder } from '../recorder.ts';
 import { streamState } from './obstacleStates.ts';
 
-export const unheardEvent: number = codeOf(observationKinds, 'unheardEvent');
-export const lateListener: number = codeOf(observationKinds, 'lateListener');
 const webSocketOpen = 1;
 const maxRecords = 10_000;
 // Captured at startup, because the program may replace them.
@@ -39,8 +35,7 @@ export class MissedEvents {
     const emitSite = sites?.[event] ?? 0;
     if ((emitSite === 0 && !hasPassed(emitter, event)) || this.#count++ >= maxRecords) return;
     if (sites !== undefined) sites[event] = 0;
-    this.#recorder.observe(unheardEvent, emitSite, 0);
-    this.#recorder.observe(lateListener, site, 0);
+    this.#recorder.observe('lateListener', site, { emitSource: emitSite });
   }
 }
 

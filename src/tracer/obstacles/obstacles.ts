@@ -2,12 +2,11 @@
 //
 // The states are read shortly after each turn of the event loop, so those that pass quickly cost no record.
 
-import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
+import type { ObstacleKind } from '../../model/facts/observations.ts';
 import type { Recorder } from '../recorder.ts';
 
 /** `none`: there may be an obstacle later. `abandoned`: its victim gave up. */
-export type ObstacleState = ObservationKind | 'none' | 'done' | 'abandoned';
+export type ObstacleState = ObstacleKind | 'none' | 'done' | 'abandoned';
 type ReadState = (subject: object) => ObstacleState;
 /** A function, if it is expensive to find. */
 type Site = number | (() => number);
@@ -23,7 +22,6 @@ interface Watch {
   hasProgressed: boolean;
 }
 
-const obstacleCleared: number = codeOf(observationKinds, 'obstacleCleared');
 /** Further subjects are ignored until others are done. */
 const maxWatches = 100;
 /** A weak reference makes its subject survive minor garbage collections. So after a burst, only one per interval is watched. */
@@ -88,23 +86,13 @@ export class Obstacles {
   #update(watch: Watch): void {
     const state = readState(watch);
     if (state === watch.state && !watch.hasProgressed) return;
-    if (watch.state !== 'none') this.#record(obstacleCleared, 0, watch, state === 'abandoned' ? 1 : 0);
+    if (watch.state !== 'none')
+      this.#recorder.observe('obstacleCleared', 0, { obstacle: watch.id, isAbandoned: state === 'abandoned' }, true);
     watch.state = state;
     watch.hasProgressed = false;
     if (state === 'none' || hasEnded(state)) return;
     if (typeof watch.site !== 'number') watch.site = watch.site();
-    const ageUs = (this.#recorder.clock.time - watch.seenNs) / 1000;
-    this.#record(
-      codeOf(observationKinds, state),
-      watch.site,
-      watch,
-      state === 'unansweredRequest' && ageUs < 2 ** 31 ? (ageUs >>> 0) + 1 : 0,
-    );
-  }
-
-  /** With the time of the last record: the program has not run since. */
-  #record(kind: number, site: number, { id }: Watch, value: number): void {
-    this.#recorder.begin().observation(this.#recorder.clock.time, kind, site, id, value, '');
+    this.#recorder.observe(state, watch.site, { obstacle: watch.id, receivedNs: watch.seenNs }, true);
   }
 }
 

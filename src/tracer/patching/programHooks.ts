@@ -1,9 +1,9 @@
 // Hides events from the program's own async hooks that occur only because of the tracer.
 
+import type { Recorder } from '../recorder.ts';
 import type { RecordedResources } from '../tasks/asyncResources.ts';
 import { util } from './nodeUtil.ts';
 import { guarded } from './patchMethod.ts';
-import type { Recorder } from '../recorder.ts';
 
 // Captured at startup, because the program or the tracer may replace it.
 const { getCallSites } = util;

@@ -1,11 +1,11 @@
 // The probes of the full level: record when each coroutine runs, where it waits, and for which promise.
 
 import { ranSinceReading } from '../clock.ts';
-import { createIgnoredProbes } from './ignoredPromises.ts';
-import { createSharedProbes, type Probes, rootTask } from './probes.ts';
-import type { Promises } from '../tasks/promises.ts';
 import type { Recorder } from '../recorder.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
+import type { Promises } from '../tasks/promises.ts';
+import { createIgnoredProbes } from './ignoredPromises.ts';
+import { createSharedProbes, type Probes, rootTask } from './probes.ts';
 
 /** @param topLevelSuspended - called with each site where top-level code suspends */
 export function createFullProbes(recorder: Recorder, promises: Promises, topLevelSuspended: (site: number) => void = () => {}): Probes {

@@ -1,13 +1,10 @@
 // Records the promises that are returned to code which drops them, or uses them as plain values.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import { util } from '../patching/nodeUtil.ts';
-import type { Probes } from './probes.ts';
-import type { Promises } from '../tasks/promises.ts';
 import type { Recorder } from '../recorder.ts';
+import type { Promises } from '../tasks/promises.ts';
+import type { Probes } from './probes.ts';
 
-const ignoredPromise: number = codeOf(observationKinds, 'ignoredPromise');
 const { getOwnPropertyNames, getPrototypeOf } = Object;
 const { isProxy } = util.types;
 /** Bounds the cost in a hot loop. Sites whose ids differ by a multiple of `counters` share the limit. */
@@ -24,7 +21,7 @@ export function createIgnoredProbes(recorder: Recorder, promises: Promises): Pic
       if (typeof value !== 'object' || checks[site % counters] === maxChecksPerSite) return value;
       checks[site % counters]!++;
       const id = promises.idOf(value);
-      if (id !== 0 && isPlain(value)) recorder.observe(ignoredPromise, site, 0, recorder.promises - id);
+      if (id !== 0 && isPlain(value)) recorder.observe('ignoredPromise', site, { newer: recorder.promises - id, alternatives: 0 });
       return value;
     },
     I(site) {
@@ -35,7 +32,7 @@ export function createIgnoredProbes(recorder: Recorder, promises: Promises): Pic
       const newer = recorder.promises - promisesBefore[site % startCounters]! - 1;
       if (newer < 0 || checks[site % counters] === maxChecksPerSite) return value;
       checks[site % counters]!++;
-      recorder.observe(ignoredPromise, site, newer, newer);
+      recorder.observe('ignoredPromise', site, { newer, alternatives: newer });
       return value;
     },
   };

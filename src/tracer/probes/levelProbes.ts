@@ -1,8 +1,8 @@
 // The probes that the program calls: they choose the current level, and catch stack overflows.
 
-import type { Probes } from './probes.ts';
-import type { Recorder } from '../recorder.ts';
 import { failedCalls } from '../patching/stackOverflow.ts';
+import type { Recorder } from '../recorder.ts';
+import type { Probes } from './probes.ts';
 
 /** The probes that differ at level `watch`. They need not return the value that they take. */
 export type WatchProbes = Pick<Probes, 'e' | 'b' | 'k'> & {

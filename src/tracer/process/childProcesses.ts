@@ -7,10 +7,10 @@ import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { bindingWithoutWarning, processHandles } from '../patching/bindingWithoutWarning.ts';
-import { readNodeOptions } from './envFileOptions.ts';
-import { isReadable } from './isReadable.ts';
 import { getSymbolProperty, guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import { readNodeOptions } from './envFileOptions.ts';
+import { isReadable } from './isReadable.ts';
 
 const maxCommandLength = 1000;
 

@@ -2,8 +2,8 @@
 
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
-import { hasFinished, isExiting } from './processEmit.ts';
 import type { Recorder } from '../recorder.ts';
+import { hasFinished, isExiting } from './processEmit.ts';
 
 /** Exit code of Node.js if an `exit` listener throws. */
 const exitListenerThrewCode = 7;

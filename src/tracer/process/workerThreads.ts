@@ -5,12 +5,12 @@ import { setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
 import { type LaunchContract, launchVariable } from '../../model/contract/launch.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { maskText, maskUrls } from '../../model/texts/secrets.ts';
-import { isReadable } from './isReadable.ts';
 import { requestedStdio } from '../messages/workerStdio.ts';
 import { getSymbolProperty, guarded, type RegisterPatch } from '../patching/patchMethod.ts';
+import { createReplacementClass } from '../patching/replacementClass.ts';
 import type { Recorder } from '../recorder.ts';
 import { createWorkerSegment } from '../recording/workerSegment.ts';
-import { createReplacementClass } from '../patching/replacementClass.ts';
+import { isReadable } from './isReadable.ts';
 import type { WorkerLaunch } from './takeLaunch.ts';
 
 /** Instruments the source of an `eval` worker; `handover` describes the result to that worker. @returns undefined if it fails */

@@ -1,6 +1,7 @@
 // A record writer that keeps all definitions and what is open (endpoints, activities), so that it can resume after a gap or in a new file.
 
-import type { Checkpoint, Site } from '../../model/wire/records.ts';
+import type { Site } from '../../model/facts/sites.ts';
+import type { Checkpoint } from '../../model/wire/records.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
 import { requireStack } from '../patching/stackOverflow.ts';
 
@@ -17,7 +18,7 @@ interface OpenActivity {
   readonly kind: number;
   readonly name: string;
   readonly startNs: number;
-  detail: string;
+  status: number;
 }
 
 /** A checkpoint repeats this many open activities, the oldest. */
@@ -112,34 +113,43 @@ export class ResumableWriter extends RecordWriter {
 
   #repeatActivities(time: number, makeRoom: MakeRoom): void {
     let rest = maxRepeatedActivities;
-    this.#openActivities.forEach(({ kind, name, startNs, detail }, id) => {
+    this.#openActivities.forEach(({ kind, name, startNs, status }, id) => {
       if (rest-- <= 0) return;
       makeRoom(name.length * 3);
       super.lateActivityStart(time, id, kind, name, time - startNs);
-      makeRoom(detail.length * 3);
-      if (detail !== '') super.activityDetail(id, detail);
+      makeRoom(0);
+      if (status !== 0) super.activityStatus(id, status);
     });
   }
 
   override activityStart(time: number, id: number, kind: number, name: string): void {
     super.activityStart(time, id, kind, name);
-    this.#openActivities.set(id, { kind, name, startNs: time, detail: '' });
+    this.#openActivities.set(id, { kind, name, startNs: time, status: 0 });
   }
 
   override lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
     super.lateActivityStart(time, id, kind, name, startedAgo);
-    this.#openActivities.set(id, { kind, name, startNs: time - startedAgo, detail: '' });
+    this.#openActivities.set(id, { kind, name, startNs: time - startedAgo, status: 0 });
   }
 
-  override activityDetail(id: number, detail: string): void {
-    super.activityDetail(id, detail);
+  override activityStatus(id: number, status: number): void {
+    super.activityStatus(id, status);
     const activity = this.#openActivities.get(id);
-    if (activity !== undefined) activity.detail = detail;
+    if (activity !== undefined) activity.status = status;
   }
 
-  override activityEnd(time: number, id: number, kind: number, name: string, site: number, outcome: number, detail: string): void {
+  override activityEnd(
+    time: number,
+    id: number,
+    kind: number,
+    name: string,
+    site: number,
+    outcome: number,
+    detail: string,
+    status: number,
+  ): void {
     this.#openActivities.delete(id);
-    super.activityEnd(time, id, kind, name, site, outcome, detail);
+    super.activityEnd(time, id, kind, name, site, outcome, detail, status);
   }
 
   override watchStart(time: number): void {

@@ -1,11 +1,13 @@
 // A thread's segment file: keeps it open, appends frames, and reserves space after them, so that a loss can be reported on a full disk.
 
 import { ftruncateSync, writeSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
+import { manifestFileName } from '../../model/contract/launch.ts';
 import { segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
-import { fstatUnobserved } from '../patching/fstatUnobserved.ts';
-import { isRunFolder } from './isRunFolder.ts';
+import { fstatUnobserved, preserveStatValues } from '../patching/fstatUnobserved.ts';
+import { closeSync, readFileSync } from '../patching/originalFs.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
+import { openUntrusted } from './openUntrusted.ts';
 
 // Captured at startup, because the program may replace the functions of node:fs.
 const file = { stat: fstatUnobserved, truncate: ftruncateSync, write: writeSync };
@@ -132,5 +134,23 @@ export class SegmentFile {
       // Readers ignore the zeros at the end.
     }
     this.#descriptor = -1;
+  }
+}
+
+/**
+ * Finds out whether a folder still belongs to a run: a daemon can outlive its run, and a later run with the same `--out` has the same path.
+ * Returns false if there is no manifest: a later run creates its folder before the manifest. Never throws.
+ */
+export function isRunFolder(folder: string, runId: string): boolean {
+  try {
+    const descriptor = openUntrusted(join(folder, manifestFileName));
+    try {
+      return preserveStatValues(() => readFileSync(descriptor, 'utf8')).includes(`"runId":${JSON.stringify(runId)}`);
+    } finally {
+      closeSync(descriptor);
+    }
+  } catch (error) {
+    // After `process.setuid`, the manifest still belongs to root. Whether the folder can be used shows when a file is created.
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
   }
 }

@@ -1,10 +1,6 @@
 // Counts the requests that have no activity, so that the totals of a trace are true.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import type { Recorder } from '../recorder.ts';
-
-const omittedRequests: number = codeOf(observationKinds, 'omittedRequests');
 
 export class OmittedRequests {
   readonly #recorder: Recorder;
@@ -23,7 +19,7 @@ export class OmittedRequests {
   /** Records the requests since the last call, at the clock's last reading. */
   record(): void {
     if (this.#count === 0) return;
-    this.#recorder.begin().observation(this.#recorder.clock.time, omittedRequests, 0, this.#count, this.#failed, '');
+    this.#recorder.observe('omittedRequests', 0, { count: this.#count, failed: this.#failed }, true);
     this.#count = this.#failed = 0;
   }
 }

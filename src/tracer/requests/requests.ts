@@ -1,5 +1,6 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
+import { statusOf } from '../../model/wire/responses.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
@@ -87,8 +88,7 @@ export class Requests {
     if (dataProperty(response, '_header')) {
       // A stream of events or a download.
       if (open.activity === undefined) return;
-      const detail = `HTTP ${response.statusCode}`;
-      recorder.begin(detail.length).activityDetail(open.activity.id, detail);
+      recorder.begin().activityStatus(open.activity.id, statusOf(response.statusCode));
       open.isExplained = true;
     } else if (recorder.triggers.isOverdueRequest(ageNs)) {
       open.activity ??= this.#startLate(open);
@@ -150,5 +150,5 @@ export class Requests {
 function resultOf({ request, response: { statusCode } }: Exchange, name: string, isSent: boolean): ActivityResult {
   const traceId = traceIdOf(request);
   if (!isSent) return { name, outcome: 'unfinished', traceId };
-  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', detail: `HTTP ${statusCode}`, traceId };
+  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', status: statusOf(statusCode), traceId };
 }

@@ -1,8 +1,6 @@
 // Remembers the last write of each probed place, and records an access only if it conflicts with that write.
 
 import { type AccessKind, accessKinds } from '../../model/kinds/accessKinds.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import type { Recorder } from '../recorder.ts';
 import { evaluate, nameValue, type Operand } from './operands.ts';
 import { RecentValues } from './recentValues.ts';
@@ -19,11 +17,6 @@ interface Access {
   readonly value: string;
 }
 
-const codes = {
-  first: codeOf(observationKinds, 'firstAccess'),
-  other: codeOf(observationKinds, 'otherWrite'),
-  second: codeOf(observationKinds, 'secondAccess'),
-};
 const firstPlaceOperand = 4;
 const maxRecordsPerSecond = 20;
 
@@ -68,13 +61,14 @@ export class Conflicts {
     const other = last !== undefined && isConflict[kind](last, access) ? last : undefined;
     // A store can be a file, whose other writers only the reader of the trace knows.
     if (other === undefined ? kind !== 'storeUpdate' || !this.#storeUpdates.take(site) : !this.#conflicts.take(site)) return;
-    this.#observeEarlier(codes.first, report[1], access.sinceNs);
-    if (other !== undefined) this.#observeEarlier(codes.other, other.site, other.timeNs);
-    this.#recorder.observe(codes.second, site, 0, report[0]);
-  }
-
-  #observeEarlier(code: number, site: number, timeNs: number): void {
-    this.#recorder.observe(code, site, (timeNs / 2 ** 32) >>> 0, timeNs >>> 0);
+    const earlier = {
+      access: kind,
+      firstSource: report[1],
+      firstNs: access.sinceNs,
+      otherSource: other?.site ?? 0,
+      otherNs: other?.timeNs ?? 0,
+    };
+    this.#recorder.observe('secondAccess', site, earlier);
   }
 }
 

@@ -1,10 +1,9 @@
 // Records work that runs with another store of an `AsyncLocalStorage` than the code that handed it over.
 
 import { contextSteps } from '../../model/kinds/accessKinds.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf } from '../../model/vocabulary.ts';
-import { currentAsyncId, storeOf } from '../tasks/asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
+import { currentAsyncId, storeOf } from '../tasks/asyncResources.ts';
 import { evaluate, isObject, nameValue, type Operand, peek } from './operands.ts';
 import { RecentValues } from './recentValues.ts';
 import { SiteBudgets } from './siteBudgets.ts';
@@ -17,8 +16,6 @@ interface Caller {
   readonly timeNs: number;
 }
 
-const missing = codeOf(observationKinds, 'missingContext');
-const foreign = codeOf(observationKinds, 'foreignContext');
 const maxRecordsPerSecond = 20;
 const maxJobs = 16;
 const callStep = codeOf(contextSteps, 'call');
@@ -93,6 +90,7 @@ export class Contexts {
   }
 
   #compare(site: number, step: number, expected: unknown, store: string): void {
-    if (expected && expected !== store && this.#records.take(site)) this.#recorder.observe(store === '' ? missing : foreign, site, 0, step);
+    if (expected && expected !== store && this.#records.take(site))
+      this.#recorder.observe(store === '' ? 'missingContext' : 'foreignContext', site, { step: contextSteps[step]! });
   }
 }

@@ -1,7 +1,5 @@
 // Records which code closes a TCP connection first, and the clients that fail because of it.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { getSymbolProperty } from '../patching/patchMethod.ts';
@@ -17,9 +15,6 @@ interface ReadableState {
   readonly errored: unknown;
 }
 
-const connectionClosed: number = codeOf(observationKinds, 'connectionClosed');
-const connectionFailed: number = codeOf(observationKinds, 'connectionFailed');
-
 export function recordConnectionEnds(recorder: Recorder, stacks: UserStacks, origins: HandleOrigins): OnConnectionEnd {
   const capture = stacks.createCapture();
   return (handle, key) => {
@@ -30,9 +25,14 @@ export function recordConnectionEnds(recorder: Recorder, stacks: UserStacks, ori
     const code = failureOf(socket, state);
     // Only this direction, because it is normal for a server that clients go away.
     if (dataProperty(socket, 'server')) {
-      if (code === undefined && !state.ended) recorder.observe(connectionClosed, stacks.siteOf(capture()?.[0]), local * 2 ** 16 + remote);
+      if (code === undefined && !state.ended)
+        recorder.observe('connectionClosed', stacks.siteOf(capture()?.[0]), { serverPort: local, clientPort: remote });
     } else if (code !== undefined) {
-      recorder.observe(connectionFailed, stacks.siteOf(origins.get(handle)?.[0]), remote * 2 ** 16 + local, 0, code);
+      recorder.observe('connectionFailed', stacks.siteOf(origins.get(handle)?.[0]), {
+        serverPort: remote,
+        clientPort: local,
+        errorCode: code,
+      });
     }
   };
 }

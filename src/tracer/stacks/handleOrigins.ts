@@ -1,9 +1,9 @@
 // Finds the user code that creates each handle and timer.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { subscribe } from '../messages/httpNames.ts';
 import { dataProperty } from '../messages/transferList.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { isReferenced, kindsOfHandles, type Timer } from './handleState.ts';
 import type { OpenHandles } from './openHandles.ts';
 import type { UserStacks } from './userStacks.ts';

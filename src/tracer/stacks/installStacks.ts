@@ -1,14 +1,14 @@
 // Installs the records that take their source location from the stack: stalls, handles, closed connections and second answers.
 
 import type { LaunchContract } from '../../model/contract/launch.ts';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { stateOfChild } from '../obstacles/obstacleStates.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { watchResponses } from '../obstacles/watchResponses.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { type OnConnectionEnd, recordConnectionEnds } from './connectionEnds.ts';
 import { followHandles } from './handleOrigins.ts';
 import { OpenHandles } from './openHandles.ts';

@@ -2,9 +2,7 @@
 //
 // A signal can end the process at any time, so changes are recorded shortly after each turn of the event loop.
 
-import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
+import type { HandleKind } from '../../model/kinds/handleKinds.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import type { Recorder } from '../recorder.ts';
 import { type Handle, remotePortOf, stateOf } from './handleState.ts';
@@ -21,9 +19,6 @@ interface Group {
   isOpen: boolean;
 }
 
-const handleCreated: number = codeOf(observationKinds, 'handleCreated');
-const handlesOpen: number = codeOf(observationKinds, 'handlesOpen');
-const handlesReleased: number = codeOf(observationKinds, 'handlesReleased');
 /** Further handles are ignored until others have been closed. */
 const maxGroups = 200;
 const maxMembers = 16;
@@ -50,7 +45,7 @@ export class OpenHandles {
       // Without frames, nothing shows that two handles have the same origin.
       const isUnknown = typeof origin !== 'number' && origin.length === 0 && kind !== 'connection';
       this.#groups.set(isUnknown ? -group.id : key, group);
-      if (isUnknown) this.#record(handleCreated, 0, group, kind);
+      if (isUnknown) this.#recorder.observe('handleCreated', 0, { group: group.id, handle: kind }, true);
     }
     if (group.members.length < maxMembers) group.members[group.members.length] = new Weak(handle);
   }
@@ -60,7 +55,7 @@ export class OpenHandles {
     this.#groups.forEach((group, key) => {
       const open = pruneAndFindOpen(group);
       if (open !== undefined && !group.isOpen) this.#recordOpen(group, open);
-      if (open === undefined && group.isOpen) this.#record(handlesReleased, 0, group, group.kind);
+      if (open === undefined && group.isOpen) this.#recorder.observe('handlesReleased', 0, { group: group.id, handle: group.kind }, true);
       group.isOpen = open !== undefined;
       if (group.members.length === 0) this.#groups.delete(key);
     });
@@ -69,14 +64,10 @@ export class OpenHandles {
   #recordOpen(group: Group, handle: Handle): void {
     const { origin } = group;
     const kind = group.kind === 'socket' && handle.fd === 0 ? 'stdin' : group.kind;
-    const port = kind === 'socket' ? remotePortOf(handle) : '';
-    this.#record(handlesOpen, typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), group, kind, port);
-    if (typeof origin !== 'number' && origin.length > 1) this.#record(handlesOpen, this.#stacks.siteOf(origin[1]), group, kind);
-  }
-
-  /** With the time of the last record: the program has not run since. */
-  #record(observation: number, site: number, { id }: Group, kind: HandleKind, port = ''): void {
-    this.#recorder.begin(port.length).observation(this.#recorder.clock.time, observation, site, id, codeOf(handleKinds, kind), port);
+    const record = (site: number, remotePort: string, isCaller: boolean): void =>
+      this.#recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller }, true);
+    record(typeof origin === 'number' ? origin : this.#stacks.siteOf(origin[0]), kind === 'socket' ? remotePortOf(handle) : '', false);
+    if (typeof origin !== 'number' && origin.length > 1) record(this.#stacks.siteOf(origin[1]), '', true);
   }
 }
 

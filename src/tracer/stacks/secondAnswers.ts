@@ -1,16 +1,12 @@
 // Records the code that writes to an HTTP response that has ended, and the code that ended it.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
-import { codeOf } from '../../model/vocabulary.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import { dataProperty } from '../messages/transferList.ts';
 import { guarded, type RegisterPatch, wrapMethod } from '../patching/patchMethod.ts';
-import type { Recorder } from '../recorder.ts';
 import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
+import type { Recorder } from '../recorder.ts';
 import type { CaptureStack, UserStacks } from './userStacks.ts';
 
-const firstAnswer: number = codeOf(observationKinds, 'firstAnswer');
-const secondAnswer: number = codeOf(observationKinds, 'secondAnswer');
 /** The wrapper, {@link withRaisedStackTraceLimit} and the function that it calls. */
 const tracerFrames = 3;
 /** How often the budget for stacks is renewed because a first answer had none. */
@@ -93,8 +89,8 @@ class Answers {
     const second = this.#captureSecond() ?? [];
     if (second.length === 0) return;
     const depth = shareHelper(first, second) ? 1 : 0;
-    this.#recorder.observe(firstAnswer, this.#stacks.siteOf(first[depth]), 0);
-    this.#recorder.observe(secondAnswer, this.#stacks.siteOf(second[depth]), 0);
+    const firstSource = this.#stacks.siteOf(first[depth]);
+    this.#recorder.observe('secondAnswer', this.#stacks.siteOf(second[depth]), { firstSource });
   }
 }
 

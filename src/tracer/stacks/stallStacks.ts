@@ -2,18 +2,16 @@
 
 import { dirname, join, sep } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import { busiestStack, parseSamples, samplesFileSuffix } from '../../model/contract/stackSamples.ts';
-import { codeOf } from '../../model/vocabulary.ts';
+import type { StallListener } from '../eventLoop/stallDetector.ts';
+import type { ErrorPlace } from '../loading/errorPlaces.ts';
+import { readFileSync } from '../patching/originalFs.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { Watchdog } from '../recording/mapping.ts';
-import type { StallListener } from '../eventLoop/stallDetector.ts';
-import { correctLateSample, type SampledPlace } from './lateSample.ts';
 import type { UserStacks } from './userStacks.ts';
 
-const stallFrame: number = codeOf(observationKinds, 'stallFrame');
 /** The addon calls V8, whose binary interface can change with each major version of Node.js. */
 const testedNodes: readonly number[] = [22, 24, 26];
 /** The watchdog falls asleep only after more idle time than this. */
@@ -39,7 +37,7 @@ export function sampleStalls(
       watchdog.wakeWatchdog();
     },
     onStall(startNs, endNs) {
-      const record = (site: number, callee: string): void => recorder.observe(stallFrame, site, (startNs / 1e6) >>> 0, 0, callee);
+      const record = (site: number, callee: string): void => recorder.observe('stallFrame', site, { stallNs: startNs, callee });
       guarded(() => {
         const places = recorder.withoutRecording(() => findBusiest(watchdog.takeSamples(), startNs, endNs, stacks));
         places.forEach((place) => void record(stacks.sites.siteOf(place), place.callee));
@@ -61,4 +59,31 @@ function findBusiest(text: string, startNs: number, endNs: number, stacks: UserS
     ({ frames, fromNs, toNs }) => frames === busiest && toNs - fromNs > Math.max(minLateNs, (endNs - startNs) / 2),
   );
   return isLate ? correctLateSample(places) : places;
+}
+
+interface SampledPlace extends ErrorPlace {
+  readonly callee: string;
+}
+
+const nativeCalls: readonly string[] = ['JSON.parse(', 'JSON.stringify(', 'structuredClone(', 'Sync('];
+const maxLinesBack = 4;
+
+/**
+ * Corrects a sample that V8 delayed until after a long native call, so that it shows the next call of a JavaScript function.
+ * `stack`: innermost first. @throws the Node.js system error if the source can't be read
+ */
+function correctLateSample(stack: readonly SampledPlace[]): readonly SampledPlace[] {
+  // A function that calls nothing has only just been entered.
+  const callers = stack[0]?.callee === '' && stack.length > 1 ? stack.slice(1) : stack;
+  const top = callers[0];
+  if (top === undefined || top.callee.endsWith('Sync')) return callers;
+  const lines = readFileSync(top.file, 'utf8').split('\n', top.line);
+  for (let line = lines.length; line >= Math.max(1, top.line - maxLinesBack); line--) {
+    const text = lines[line - 1]!;
+    // The preceding lines belong to another function.
+    if (text.startsWith('}')) break;
+    if (nativeCalls.some((call) => text.includes(call)))
+      return callers.with(0, { ...top, line, column: text.length - text.trimStart().length + 1 });
+  }
+  return callers;
 }

@@ -1,8 +1,8 @@
 // Finds the user code that is on the stack, at a limited cost.
 
-import { ErrorSites } from '../marks/failureMarks.ts';
 import type { ErrorPlaces } from '../loading/errorPlaces.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
+import { ErrorSites } from '../marks/failureMarks.ts';
 import type { Recorder } from '../recorder.ts';
 
 /** Returns the innermost frame in user code and its caller; undefined if the budget is used up. */

@@ -1,10 +1,10 @@
 // Records calls of `AbortController.abort` with the listeners that they run, and the timers of `AbortSignal.timeout`.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
-import type { Recorder } from '../recorder.ts';
 import { withRaisedStackTraceLimit } from '../patching/stackTraceLimit.ts';
+import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 
 // Captured at startup, because the program may replace it, and the tracer does.
 const { getCallSites } = util;

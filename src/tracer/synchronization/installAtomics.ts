@@ -3,7 +3,6 @@
 // Loads, stores and exchanges are not recorded. The engine compiles them to single instructions, and patching them would
 // make the program's locks slower by an order of magnitude.
 
-import { observationKinds } from '../../model/kinds/observationKinds.ts';
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
@@ -12,7 +11,6 @@ import type { SharedBuffers } from './sharedBuffers.ts';
 import { findSharedLocation, type SharedLocation } from './sharedLocation.ts';
 
 const { types } = util;
-const timedSleep = codeOf(observationKinds, 'timedSleep');
 /** A shorter sleep can't be mistaken for a deadlock. */
 const longTimeoutMs = 1000;
 
@@ -41,7 +39,7 @@ function installWait({ recorder, buffers, registerPatch }: AtomicsDependencies):
     const location = findSharedLocation(args[0], args[1], buffers);
     if (location === undefined || !willSleep(location, args[2], args[3])) return false;
     const timeoutMs = (args[3] as number | undefined) ?? maxTimeoutMs;
-    if (timeoutMs >= longTimeoutMs && timeoutMs < maxTimeoutMs) recorder.observe(timedSleep, 0, 0);
+    if (timeoutMs >= longTimeoutMs && timeoutMs < maxTimeoutMs) recorder.observe('timedSleep', 0, {});
     recorder.beginCreation().sleep(recorder.now(), location.buffer, location.offset);
     return true;
   };

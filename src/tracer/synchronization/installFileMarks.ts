@@ -1,11 +1,11 @@
 // Patches Node's internal `fs` binding, which all APIs for files use, to record reads and writes of files.
 
 import { accessSync, constants, existsSync } from 'node:fs';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { bindingWithoutWarning } from '../patching/bindingWithoutWarning.ts';
 import { type Observer, observeCalls } from '../patching/observedCalls.ts';
 import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { FileAccessMarks } from './fileAccessMarks.ts';
 
 // Captured at startup, because the program may replace them.

@@ -3,9 +3,9 @@
 import { resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { guarded, patchMethod, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 
 const watched = codeOf(markKinds, 'fs.watch');
 

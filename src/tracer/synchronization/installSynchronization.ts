@@ -1,10 +1,10 @@
 // Installs the recording of synchronization: shared memory, `Atomics`, aborts, and files that are read, written and watched.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { workerThreads } from '../patching/nodeModules.ts';
 import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
-import type { Promises } from '../tasks/promises.ts';
 import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
+import type { Promises } from '../tasks/promises.ts';
 import { installAborts } from './installAborts.ts';
 import { installAtomics } from './installAtomics.ts';
 import { installFileMarks } from './installFileMarks.ts';

@@ -2,15 +2,15 @@
 
 import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { ranSinceReading } from '../clock.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { util } from '../patching/nodeUtil.ts';
-import { OwnResources } from './ownResources.ts';
 import { getSymbolProperty, guarded } from '../patching/patchMethod.ts';
+import { failedCalls } from '../patching/stackOverflow.ts';
+import type { Recorder } from '../recorder.ts';
+import { OwnResources } from './ownResources.ts';
 import { PendingTicks } from './pendingTicks.ts';
 import { withoutPromiseTracking } from './promiseHooks.ts';
-import type { Recorder } from '../recorder.ts';
 import { type ResourceInit, ResourceTypeTable } from './resourceTypeTable.ts';
-import { failedCalls } from '../patching/stackOverflow.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { createTickWaiter, keepTickShape } from './tickShape.ts';
 
 const { types } = util;

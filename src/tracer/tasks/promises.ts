@@ -1,12 +1,12 @@
 // Records promises: their creation, their settling, and the reactions that are slices of their own.
 
 import { ranSinceReading } from '../clock.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import { util } from '../patching/nodeUtil.ts';
+import { failedCalls } from '../patching/stackOverflow.ts';
+import type { Recorder } from '../recorder.ts';
 import type { PromiseHooks } from './promiseHooks.ts';
 import { PromiseStamp } from './promiseStamp.ts';
-import type { Recorder } from '../recorder.ts';
-import { failedCalls } from '../patching/stackOverflow.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
 
 const { types } = util;
 

@@ -1,8 +1,8 @@
 // Records the tests of all supported runners, without a reporter or any other change to the user's project.
 
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import type { Recorder } from '../recorder.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { watchJest } from './jest.ts';
 import { watchMocha } from './mocha.ts';
 import { watchNodeTest } from './nodeTest.ts';

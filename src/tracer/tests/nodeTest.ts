@@ -3,8 +3,8 @@
 // Its diagnostics channels are no alternative: Node 22 lacks them, they don't report the final outcome, and a subscriber adds stack frames.
 
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
-import type { AsyncResources } from '../tasks/asyncResources.ts';
 import type { RegisterPatch } from '../patching/patchMethod.ts';
+import type { AsyncResources } from '../tasks/asyncResources.ts';
 import { observeMethod } from './observe.ts';
 import type { TestRecorder } from './testRecorder.ts';
 

@@ -2,9 +2,9 @@
 
 import { maskUrls } from '../../model/texts/secrets.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
-import { ErrorSites } from '../marks/failureMarks.ts';
 import { isInPackage } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
+import { ErrorSites } from '../marks/failureMarks.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';

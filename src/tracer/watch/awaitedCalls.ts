@@ -1,7 +1,8 @@
 // Decides by names whether the operand of an `await` is a call of a certain async function.
 
-import { codeOf, siteKinds } from '../../model/vocabulary.ts';
-import type { Site } from '../../model/wire/records.ts';
+import type { Site } from '../../model/facts/sites.ts';
+import { lastName, siteKinds } from '../../model/facts/sites.ts';
+import { codeOf } from '../../model/vocabulary.ts';
 
 const asyncFunction: number = codeOf(siteKinds, 'async function');
 
@@ -11,9 +12,9 @@ export class AwaitedCalls {
 
   /** `first`: id of the file's first site. */
   add(first: number, sites: readonly Site[]): void {
-    sites.forEach(({ kind, name, callee }, index) => {
-      if (kind === asyncFunction) this.#names.set(first + index, name.slice(name.lastIndexOf('.') + 1));
-      else if (callee !== undefined) this.#names.set(first + index, callee);
+    sites.forEach(({ kind, name, awaitedName }, index) => {
+      if (kind === asyncFunction) this.#names.set(first + index, lastName(name));
+      else if (awaitedName !== undefined) this.#names.set(first + index, awaitedName);
     });
   }
 

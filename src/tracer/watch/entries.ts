@@ -1,7 +1,7 @@
 // The probes that have run at level `watch` since the last record, and which of them become records.
 
-import type { Recorder } from '../recorder.ts';
 import { failedCalls } from '../patching/stackOverflow.ts';
+import type { Recorder } from '../recorder.ts';
 import { type EntryWriter, entryKinds } from './entryWriter.ts';
 
 export const maxEntries = 4096;

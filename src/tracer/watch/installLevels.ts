@@ -1,23 +1,20 @@
 // Connects the parts of a thread that can change its level.
 
 import type { LevelOption } from '../../model/contract/levels.ts';
-import { codeOf, siteKinds } from '../../model/vocabulary.ts';
-import type { Site } from '../../model/wire/records.ts';
-import type { RecordedResources } from '../tasks/asyncResources.ts';
+import type { Site } from '../../model/facts/sites.ts';
+import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { WatchProbes } from '../probes/levelProbes.ts';
-import { installPromiseHooks } from '../tasks/promiseHooks.ts';
-import type { Promises } from '../tasks/promises.ts';
 import type { Recorder } from '../recorder.ts';
 import type { TurnCounter } from '../recording/mapping.ts';
-import type { StallDetector } from '../eventLoop/stallDetector.ts';
+import type { RecordedResources } from '../tasks/asyncResources.ts';
+import { installPromiseHooks } from '../tasks/promiseHooks.ts';
+import type { Promises } from '../tasks/promises.ts';
 import { AwaitedCalls } from './awaitedCalls.ts';
 import { Journal } from './journal.ts';
 import { LevelPolicy } from './levelPolicy.ts';
 import { LevelSwitch } from './levelSwitch.ts';
 import { Turns } from './turns.ts';
 import { createWatchProbes } from './watchProbes.ts';
-
-const call: number = codeOf(siteKinds, 'call');
 
 interface Dependencies {
   readonly option: Exclude<LevelOption, 'full'>;
@@ -53,8 +50,8 @@ export function installLevels(dependencies: Dependencies): Levels {
     startRequest: () => levels.startRequest(),
     addSites(first, sites) {
       awaitedCalls.add(first, sites);
-      sites.forEach(({ kind, name }, index) => {
-        if (kind === call && name.startsWith('Atomics.')) atomicsSites.add(first + index);
+      sites.forEach(({ builtin }, index) => {
+        if (builtin === 'Atomics') atomicsSites.add(first + index);
       });
     },
     createProbes: (topLevelSuspended) => createWatchProbes({ recorder, journal, atomicsSites, topLevelSuspended }),

@@ -1,8 +1,8 @@
 // Collects the probes at level `watch`. Decides when the clock is read, and when the tasks that are in progress are recorded.
 
 import { throttledCallNs } from '../../model/contract/levels.ts';
-import { currentAsyncId } from '../tasks/asyncResources.ts';
 import type { Recorder } from '../recorder.ts';
+import { currentAsyncId } from '../tasks/asyncResources.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
 import { Entries, kindOf, maxDroppedNs, maxEntries } from './entries.ts';
 import { EntryWriter, entryKinds } from './entryWriter.ts';

@@ -1,10 +1,10 @@
 // The turns of the event loop at level `watch`, and the stalls among them. The addon counts turns; without it, an async hook does.
 
-import { createCallbackHook } from '../tasks/asyncResources.ts';
+import { type StallDetector, stallNs } from '../eventLoop/stallDetector.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { TurnCounter } from '../recording/mapping.ts';
-import { type StallDetector, stallNs } from '../eventLoop/stallDetector.ts';
+import { createCallbackHook } from '../tasks/asyncResources.ts';
 
 export class Turns {
   /** Its only element changes whenever the event loop may have waited. */

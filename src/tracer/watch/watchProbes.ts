@@ -1,7 +1,7 @@
 // The probes of level `watch`, which add to the journal.
 
-import type { WatchProbes } from '../probes/levelProbes.ts';
 import { util } from '../patching/nodeUtil.ts';
+import type { WatchProbes } from '../probes/levelProbes.ts';
 import { rootTask } from '../probes/probes.ts';
 import type { Recorder } from '../recorder.ts';
 import { siteShift } from './entries.ts';

@@ -1,6 +1,6 @@
 // Collects how the code of one function uses the results of its calls, and selects the suspect ones.
 
-import type { SiteKind } from '../../model/vocabulary.ts';
+import type { SiteUse } from '../../model/facts/sites.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import { mappedCall } from './callbacks.ts';
@@ -12,7 +12,7 @@ export interface Body {
   isSuspect: boolean;
   /** Whether it may await the items of an array. */
   awaitsItems: boolean;
-  readonly calls: Map<CallNode, SiteKind>;
+  readonly calls: Map<CallNode, SiteUse>;
   /** By variable: the call that initializes it. */
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
@@ -72,7 +72,7 @@ export function noteDestructuring(call: CallNode, parent: Node, { calls, otherNa
 export function suspectCalls(
   { isSuspect, awaitsItems, calls, variables, values, awaited, otherNames }: Body,
   asyncNames: ReadonlySet<string>,
-): [Node, SiteKind][] {
+): [Node, SiteUse][] {
   for (const [name, call] of variables) if (values.has(name) && !awaited.has(name)) calls.set(call, 'used as value');
   for (const [call, kind] of calls) {
     const item = kind === 'used as value' && !awaitsItems ? mappedCall(call) : undefined;

@@ -1,6 +1,6 @@
 // Finds the calls where `await` is missing if they return a promise: their result is dropped, or used as a plain value.
 
-import type { SiteKind } from '../../model/vocabulary.ts';
+import type { SiteUse } from '../../model/facts/sites.ts';
 import { calleeName, nameOf } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node } from '../syntax.ts';
 import { type Body, type Context, isHarmless, noteDestructuring, noteUse, suspectCalls } from './bodies.ts';
@@ -9,11 +9,11 @@ import { canBeQuoted, type ResultUse, useOfChild } from './resultUse.ts';
 import { missingReturn, returnedFromTry } from './returnedCalls.ts';
 
 /** O(program). */
-export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Node, SiteKind> {
+export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Node, SiteUse> {
   const bodies: Body[] = [];
   const asyncNames = new Set<string>();
   /** More specific than the kinds in `bodies`. */
-  const special = new Map<CallNode, SiteKind>();
+  const special = new Map<CallNode, SiteUse>();
   const enter = (isSuspect: boolean, isAsync: boolean): Context => {
     bodies.push({
       isSuspect,
@@ -51,7 +51,7 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
   return new Map([...bodies.flatMap((body) => suspectCalls(body, asyncNames)), ...special]);
 }
 
-function specialCalls(node: Node, use: ResultUse, { isAsync, isQuoted }: Context): readonly [CallNode, SiteKind][] {
+function specialCalls(node: Node, use: ResultUse, { isAsync, isQuoted }: Context): readonly [CallNode, SiteUse][] {
   if (is(node, 'TryStatement') && isAsync) return returnedFromTry(node).filter(([call]) => !isHarmless(call));
   if (!is(node, 'CallExpression')) return [];
   if (!isQuoted && namedCallback(node, use === 'dropped') !== null) return [[node, 'named callback']];

@@ -1,14 +1,13 @@
 // Finds awaits that need nothing from those before them: in the iterations of a loop, and in consecutive statements.
 
-import type { SiteKind } from '../../model/vocabulary.ts';
+import type { AwaitStep } from '../../model/facts/sites.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
 import { findQueryWrappers, possibleQueryName, type QueryFile, queryName, readsBody } from './queries.ts';
 
 export interface AwaitRole {
-  readonly kind: SiteKind;
-  /** Of the called function. */
-  readonly name: string;
+  readonly step: AwaitStep;
+  readonly callee?: string;
 }
 
 type Roles = Map<Node, AwaitRole>;
@@ -18,7 +17,7 @@ type Await = NodeOf<'AwaitExpression'>;
 const observers = /\b(?:Date\.now|performance\.now|hrtime|console\.time|assert|expect)\b/;
 /** Bounds the time for generated code. */
 const maxAwaitsPerStatement = 100;
-const rest: AwaitRole = { kind: 'rest of step', name: '' };
+const rest: AwaitRole = { step: 'rest of step' };
 
 /** O(code that contains an await × its depth). */
 export function findIndependentAwaits(program: Node, source: string): ReadonlyMap<Node, AwaitRole> {
@@ -43,8 +42,9 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
   const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : possibleQueryName(awaits[0], file);
   if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
   if (outerLoop !== null && countAwaits(outerLoop) === awaits.length) return;
-  if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null)) markStep(awaits, { kind: 'loop step', name }, roles);
-  else if (awaits.length === 1) markStep(awaits, { kind: 'possible loop step', name }, roles);
+  if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null))
+    markStep(awaits, { step: 'loop step', callee: name }, roles);
+  else if (awaits.length === 1) markStep(awaits, { step: 'possible loop step', callee: name }, roles);
 }
 
 const awaitCounts = new WeakMap<Node, number>();
@@ -82,7 +82,7 @@ function markStatements(statements: readonly Node[], file: QueryFile, roles: Rol
       if (name === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
       if (calls.size === 0) results.clear();
       if (name === null) continue;
-      markStep([node], { kind: calls.size === 0 ? 'first step' : 'next step', name }, roles);
+      markStep([node], { step: calls.size === 0 ? 'first step' : 'next step', callee: name }, roles);
       calls.add(textOf(node, source));
       for (const result of effects!.declared.union(effects!.changed)) results.add(result);
     }

@@ -1,6 +1,6 @@
 // Finds the calls whose promise leaves a `try` block too early, or is missing from the result of a callback.
 
-import type { SiteKind } from '../../model/vocabulary.ts';
+import type { SiteUse } from '../../model/facts/sites.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { effectsOf } from './effects.ts';
@@ -11,7 +11,7 @@ const unlocking = /^release$|unlock|(?:lock|mutex|semaphore)\.|releaseLock/i;
 const inUse = /(?:^|\.)[#_]?(?:is)?(?:busy|loading|saving|syncing|locked|open|connected|in(?:Flight|Progress|Transaction|Use))$/i;
 
 /** The calls that its block returns, except from nested `try` statements. */
-export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>): readonly [CallNode, SiteKind][] {
+export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>): readonly [CallNode, SiteUse][] {
   const cleanups = finalizer
     ? ownNodes(finalizer)
         .filter((node) => is(node, 'CallExpression'))
@@ -23,7 +23,7 @@ export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatem
   const resets = finalizer ? ownNodes(finalizer).some(endsUse) : false;
   // After an await, the work that the flag stands for may be done.
   const flaggedUntil = resets ? effectsOf(block).awaits.reduce((first, { start }) => Math.min(first, start), block.end) : 0;
-  return ownNodes(block).flatMap((node): [CallNode, SiteKind][] => {
+  return ownNodes(block).flatMap((node): [CallNode, SiteUse][] => {
     const call = is(node, 'ReturnStatement') ? node.argument : null;
     if (!is(call, 'CallExpression')) return [];
     const { read, awaits } = effectsOf(call);

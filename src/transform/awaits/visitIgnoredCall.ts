@@ -11,19 +11,18 @@ import { effectsOf } from './effects.ts';
 
 /** `save(order);` → `j(site,save(order));`, and `list.forEach(save)` → `J(I(site),list.forEach(save))` */
 export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, walk: Walk): void {
-  const kind = walk.ignoredCalls.get(node);
-  if (kind === undefined || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
-  if (kind === 'destructured') {
-    if (scope.isAsyncFunction) {
-      walk.edits.site(kind, calleeName(node.callee), node);
-      walk.edits.site('caller', scope.name, node);
-    }
+  const use = walk.ignoredCalls.get(node);
+  if (use === undefined || walk.isLibrary(node)) return visitCall(node, parent, scope, walk);
+  const name = calleeName(node.callee);
+  if (use === 'destructured') {
+    if (scope.isAsyncFunction) walk.edits.site('result', name, node, { use, caller: scope.name });
     return visitCall(node, parent, scope, walk);
   }
-  if (kind === 'named callback') {
-    const site = walk.edits.site(kind, `${calleeName(node.callee)}(${namedCallback(node, true)})`, node);
+  if (use === 'named callback') {
+    const callback = namedCallback(node, true)!;
+    const site = walk.edits.site('result', `${name}(${callback})`, node, { use, passedTo: name, callback });
     walk.edits.insert(node.start, walk.probes.open('J', walk.probes.statement('I', '\0')), site);
-  } else walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site(kind, calleeName(node.callee), node));
+  } else walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site('result', name, node, { use }));
   visitCall(node, parent, scope, walk);
   walk.edits.insert(node.end, ')');
 }
@@ -37,7 +36,7 @@ export function visitDeclarator(node: NodeOf<'VariableDeclarator'>, _parent: Nod
   // An error is missing from most results.
   if (names.every((name) => /^err/.test(name))) return walk.visitChildren(node, scope);
   const { edits, probes } = walk;
-  const site = edits.site('used as value', calleeName(init.callee), init);
+  const site = edits.site('result', calleeName(init.callee), init, { use: 'used as value' });
   edits.insert(node.start, `{}=${probes.statement('I', '\0')},`, site);
   walk.visitChildren(node, scope);
   edits.insert(

@@ -1,15 +1,16 @@
 // Inserts the probes that record the uses of locks, and obstacles.
 
-import { type ObservationKind, observationKinds } from '../../model/kinds/observationKinds.ts';
+import type { FactProbe } from '../../model/source/factProbes.ts';
+import { factProbes } from '../../model/source/factProbes.ts';
 import { withoutStop } from '../../model/source/probeSyntax.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import type { Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
 
-const atStart: ReadonlySet<ObservationKind> = new Set(['jobStarted', 'unfinishedWrite', 'unansweredRequest', 'obstacleCleared']);
+const atStart: ReadonlySet<FactProbe> = new Set(['jobStarted', 'unfinishedWrite', 'unansweredRequest', 'responseKept']);
 
 /** The probe is inserted when the walk reaches `node`, around those that were planned before. */
-export function planProbe(node: Node, kind: ObservationKind, site: number, path: string, walk: Walk): void {
+export function planProbe(node: Node, kind: FactProbe, site: number, path: string, walk: Walk): void {
   walk.lockProbes.set(node, [...(walk.lockProbes.get(node) ?? []), { kind, site, path }]);
 }
 
@@ -24,7 +25,7 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
   const probe = planned.at(-1);
   if (probe === undefined) return visit();
   const { kind, site, path } = probe;
-  const call = walk.probes.open('l', '\0', codeOf(observationKinds, kind));
+  const call = walk.probes.open('l', '\0', codeOf(factProbes, kind));
   // V8 would make a plain callee a part of the name of a function that is assigned in its arguments.
   const open = `${node.type === 'AssignmentExpression' ? call.replace(/^[^(]+/, '(0,$&)') : call}[`;
   const close = `,${path}])[0]`;

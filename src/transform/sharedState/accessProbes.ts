@@ -3,8 +3,8 @@
 //             const old = a.total; await save(); a.total = old + 1;
 //   var t=N(site);                                              t&&W(site,[kind,firstSite,t,value,scope,[a],["total"]])
 
-import { accessKinds } from '../../model/kinds/accessKinds.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { accessKinds } from '../../model/kinds/accessKinds.ts';
 import { debugProbe } from '../../model/source/probeSyntax.ts';
 import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';

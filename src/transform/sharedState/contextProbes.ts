@@ -1,8 +1,8 @@
 // Probes that compare the store of an `AsyncLocalStorage` where work is handed over with the store where it runs.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { visitCall } from '../calls.ts';
 import { type CallNode, is, isFunction, type Node } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';

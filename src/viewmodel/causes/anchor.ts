@@ -1,11 +1,11 @@
 // Finds the moment that represents an item in questions about causes and order.
 
 import type { Code } from '../../analysis/causes/findEffects.ts';
-import { arrivalStep, eventStep, momentOfPoint, resumeStep, type Step } from '../../analysis/causes/step.ts';
+import { arrivalStep, type ChainStep, eventStep, momentOfPoint, resumeStep } from '../../analysis/causes/step.ts';
+import { isWatched } from '../../analysis/coverage.ts';
 import { blockOf, type Point, pointOfEvent, pointOfTask, pointOfThread } from '../../analysis/path/blocks.ts';
 import { lastEventOfRequest } from '../../analysis/requests/handlerCalls.ts';
 import { isUnanswered, lastPointOfRequest } from '../../analysis/requests/unanswered.ts';
-import { isWatched } from '../../analysis/watchedTime.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
@@ -17,7 +17,7 @@ import type { Selection } from '../../protocol/selection.ts';
 import { eventOfItem } from './eventOfItem.ts';
 
 export interface Anchor {
-  readonly step: Step;
+  readonly step: ChainStep;
   /** Where the search for causes starts; null if the thread had not run any code. */
   readonly point: Point | null;
   /** The code whose effects are those of the item; null if there is none. */
@@ -75,7 +75,7 @@ function anchorOfWait(trace: Trace, wait: WaitIndex): Anchor {
   const slice = lastSliceBy(trace, task, waits.endNs.at(wait));
   if (slice >= 0 && slices.startNs.at(slice) === waits.endNs.at(wait)) return anchorOfSlice(trace, slice);
   const from = { thread: tasks.thread[task], atNs: waits.startNs.at(wait) };
-  const step: Step = { kind: 'waited', wait, outer: wait, isWhole: true, from, to: from };
+  const step: ChainStep = { kind: 'waited', wait, outer: wait, isWhole: true, from, to: from };
   return { step, point: pointOfTask(trace, task, from.atNs), code: null };
 }
 

@@ -1,14 +1,15 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
-import type { Moment, Step } from '../../analysis/causes/step.ts';
+import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
-import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isAccept } from '../../analysis/path/arrivals.ts';
 import { busyTime, waitBefore } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
+import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import { eventKinds, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { CauseStep } from '../../protocol/causes.ts';
@@ -26,7 +27,7 @@ const functionCodes = taskCodesOf('function');
 
 type Wording = Pick<CauseStep, 'text' | 'source' | 'select'>;
 
-export function describeStep(index: TraceIndex, step: Step): CauseStep {
+export function describeStep(index: TraceIndex, step: ChainStep): CauseStep {
   const { trace } = index;
   const { from, to } = step;
   const wording = wordingOf(index, step);
@@ -45,7 +46,7 @@ export function describeStep(index: TraceIndex, step: Step): CauseStep {
   };
 }
 
-function wordingOf(index: TraceIndex, step: Step): Wording {
+function wordingOf(index: TraceIndex, step: ChainStep): Wording {
   const { slices, waits } = index.trace;
   const taskOf = (slice: SliceIndex): string => taskTitle(index, slices.task[slice]);
   switch (step.kind) {
@@ -83,7 +84,7 @@ function codeName(index: TraceIndex, slice: SliceIndex): string {
   const task = slices.task[slice];
   if (tasks.source[task] !== 0) return taskTitle(index, task);
   const name = displayName(strings[tasks.name[task]]) || taskTitle(index, task);
-  const isResource = taskKinds[tasks.kind[task]] === 'io' && name !== 'callback';
+  const isResource = taskKinds[tasks.kind[task]] === 'io' && resourceKinds[tasks.resource[task]] !== 'unknown';
   return t('{0} in {1}', isResource ? t('{0} callback', name) : name, threadName(index.trace, tasks.thread[task]));
 }
 
@@ -98,7 +99,7 @@ function wordEvent(index: TraceIndex, event: EventIndex): Wording {
   };
 }
 
-function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: Step): Wording {
+function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainStep): Wording {
   const { trace } = index;
   const kind = eventKinds[trace.events.kind[event]];
   const cause = trace.events.cause[event];
@@ -127,7 +128,7 @@ function wordSlice({ trace }: TraceIndex, slice: SliceIndex, text: string): Word
   return { text, source, select: { kind: 'slice', index: slice } };
 }
 
-function waitText(index: TraceIndex, { kind, wait, outer }: Step & { kind: 'waited' | 'ready' }): string {
+function waitText(index: TraceIndex, { kind, wait, outer }: ChainStep & { kind: 'waited' | 'ready' }): string {
   const { waits, tasks, strings } = index.trace;
   const name = taskTitle(index, waits.task[outer]);
   const task = waits.task[wait];

@@ -1,7 +1,7 @@
 // Lists what an item led to, with messages and spawns followed to the other thread.
 
 import { findEffects } from '../../analysis/causes/findEffects.ts';
-import { arrivalStep, resumeStep, type Step } from '../../analysis/causes/step.ts';
+import { arrivalStep, type ChainStep, resumeStep } from '../../analysis/causes/step.ts';
 import { blocksOf } from '../../analysis/path/blocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
@@ -14,14 +14,14 @@ import type { Selection } from '../../protocol/selection.ts';
 import type { Anchor } from './anchor.ts';
 
 /** In the order in which they began. None of them leads back to the item. */
-export function effectsOf(index: TraceIndex, selection: Selection, { step: own, code }: Anchor): readonly Step[] {
+export function effectsOf(index: TraceIndex, selection: Selection, { step: own, code }: Anchor): readonly ChainStep[] {
   const { trace } = index;
   if (own.kind === 'event' && eventKinds[trace.events.kind[own.event]] === 'spawn') {
     const child = trace.threads.findIndex((thread) => trace.events.cause[eventAt(thread, 1)] === own.event);
     return (blocksOf(trace)[child] ?? []).slice(0, 1).map((block) => resumeStep(trace, block));
   }
   if (code === null) return [];
-  const isLater = (step: Step): boolean => {
+  const isLater = (step: ChainStep): boolean => {
     if (step.kind === 'resumed' && own.kind === 'resumed') return step.slice > own.slice;
     // The next block can have the same time as the last event of this one.
     if (step.kind === 'resumed')
@@ -45,12 +45,12 @@ function isLaterBlock({ trace }: TraceIndex, slice: SliceIndex, block: SliceInde
   return trace.slices.depth[slice] === 0 && slice > block;
 }
 
-function isSend({ messages }: TraceIndex, step: Step): boolean {
+function isSend({ messages }: TraceIndex, step: ChainStep): boolean {
   return step.kind === 'event' && messages.sentBy(step.event).length > 0;
 }
 
 /** Replaces a send with its receives, if it has any. */
-function followSend({ trace, messages }: TraceIndex, step: Step): readonly Step[] {
+function followSend({ trace, messages }: TraceIndex, step: ChainStep): readonly ChainStep[] {
   const sent = step.kind === 'event' ? messages.sentBy(step.event) : [];
   const receives = sent.map((message) => trace.messages.receive[message]).filter((receive) => receive >= 0);
   return receives.length === 0 ? [step] : receives.map((receive) => arrivalStep(trace, receive));

@@ -1,6 +1,6 @@
 // The timeline as a tree for screen readers: threads, below each its events in order, and below each event what it led to.
 
-import { eventStep, momentOfEvent, resumeStep, type Step } from '../../analysis/causes/step.ts';
+import { type ChainStep, eventStep, momentOfEvent, resumeStep } from '../../analysis/causes/step.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
@@ -51,7 +51,7 @@ function eventsOf(index: TraceIndex, thread: Thread, skipped: number): OutlinePa
 }
 
 /** Null for the bookkeeping of tasks, except where user code starts to run or to wait. */
-function stepOf(trace: Trace, event: EventIndex): Step | null {
+function stepOf(trace: Trace, event: EventIndex): ChainStep | null {
   const { events, slices, waits } = trace;
   const kind = eventKinds[events.kind[event]];
   const task = events.task[event];
@@ -69,7 +69,7 @@ function stepOf(trace: Trace, event: EventIndex): Step | null {
     : { kind: 'waited', wait, outer: wait, isWhole: true, from: at, to: { ...at, atNs: waits.endNs.at(wait) || at.atNs } };
 }
 
-function itemOf(index: TraceIndex, step: Step): Item {
+function itemOf(index: TraceIndex, step: ChainStep): Item {
   const { text, time, source, select } = describeStep(index, step);
   return { name: [text, time, ...(source === null ? [] : [shortLocation(source)])].join(', '), select };
 }

@@ -3,9 +3,9 @@
 import { type CounterLayer, type CounterTrack, formatCounter, isInHole } from '../../layout/counters/counterTracks.ts';
 import type { Range } from '../../layout/counters/stepPyramid.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { isPoolWork } from '../../model/trace/poolWork.ts';
-import { slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
+import { resourceOf, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
@@ -98,7 +98,7 @@ function requestFacts(index: TraceIndex, lane: LaneIndex, atNs: Nanoseconds): re
   const { lanes } = index.trace;
   const counts = new Map<string, number>();
   for (const [group, { tasks }] of index.groups) {
-    if (lanes[group].pid !== lanes[lane].pid || !isPoolWork(lanes[group].name)) continue;
+    if (lanes[group].pid !== lanes[lane].pid || !isPoolWork(resourceOf(index.trace, tasks[0]))) continue;
     for (const task of tasks) {
       if (index.trace.tasks.createdNs.at(task) > atNs || requestEnd(index, task) <= atNs) continue;
       counts.set(lanes[group].name, (counts.get(lanes[group].name) ?? 0) + 1);

@@ -1,5 +1,6 @@
 // Describes a lane: a machine, a process, a thread, a function or activities.
 
+import { threadHas } from '../../analysis/coverage.ts';
 import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { busyTimeOf } from '../../layout/threads/busyTime.ts';
@@ -76,7 +77,7 @@ function threadFacts(index: TraceIndex, thread: ThreadIndex): Detail['facts'] {
 
 function describeBusyTime(index: TraceIndex, thread: ThreadIndex, lifetimeNs: Nanoseconds): string {
   const [busyNs, recordedNs] = [busyTimeOf(index, thread), recordedTime(index.trace, [thread])];
-  const time = `${index.trace.header.level === 'full' ? '' : '≥ '}${formatDuration(busyNs)}`;
+  const time = `${threadHas(index.trace, thread, 'level full') ? '' : '≥ '}${formatDuration(busyNs)}`;
   const share = formatPercent(recordedNs > 0 ? busyNs / recordedNs : 0);
   return recordedNs < lifetimeNs
     ? t('{0}, {1} of the {2} that were recorded', time, share, formatDuration(recordedNs))

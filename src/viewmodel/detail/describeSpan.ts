@@ -1,11 +1,12 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { detailOfLevel } from '../../analysis/coverage.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { throttledCallNs } from '../../model/contract/levels.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
-import { throttledCallNs, throttledName } from '../../model/contract/levels.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
@@ -62,9 +63,9 @@ function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
   return isLevel(index.trace.spans.kind[span]) ? [{ name: t('recorded'), value: [{ text: describeDetail(index, span) }] }] : [];
 }
 
-function describeDetail({ trace: { spans, strings } }: TraceIndex, level: SpanIndex): string {
-  if (spanKinds[spans.kind[level]] === 'look') return t('all tasks and waits');
-  if (strings[spans.name[level]] !== throttledName) return t('only requests, and waits that outlast a turn of the event loop');
+function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
+  if (spanKinds[trace.spans.kind[level]] === 'look') return t('all tasks and waits');
+  if (detailOfLevel(trace, level) === 'watch') return t('only requests, and waits that outlast a turn of the event loop');
   return t(
     'because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest',
     formatDuration(throttledCallNs),

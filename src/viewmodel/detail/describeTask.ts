@@ -1,7 +1,7 @@
 // Describes a task, a slice or a wait.
 
-import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { waitBefore } from '../../analysis/path/blocks.ts';
+import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';

@@ -1,11 +1,12 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
-import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import { type CauseHop, findWaitCauses } from '../../analysis/causes/waits.ts';
+import { runHas } from '../../analysis/coverage.ts';
+import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
-import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { historyOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type EventKind, eventKinds, outcomes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -93,7 +94,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
 }
 
 function unrecordedEnd({ trace }: TraceIndex): string {
-  return trace.header.level !== 'full' ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
+  return !runHas(trace, 'level full') ? t('the cause is recorded only at the full level') : t('the cause was not recorded');
 }
 
 /** Waits of ticks and microtasks are listed only if they take at least this fraction of the whole wait. */

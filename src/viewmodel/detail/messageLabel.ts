@@ -16,13 +16,12 @@ export function messagePhrase(index: TraceIndex, message: MessageIndex, end: 'se
   return { text: messageText(index, message, end), select: { kind: 'message', index: message } };
 }
 
-/** HTTP responses are named after their status code. */
 function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender' | 'receiver'): string {
   const { messages, strings } = trace;
   if (messages.transport[message] === atomics) return t('the Atomics notification');
   const name = strings[messages.name[message]];
-  if (/^\d{3}(?: for |$)/.test(name)) return t('the response {0}', name);
-  if (/^[A-Z]+ \//.test(name)) return t('the request {0}', name);
+  if (messages.status[message] > 0) return t('the response {0}', name);
+  if (name !== '' && ['http', 'http2'].includes(transports[messages.transport[message]])) return t('the request {0}', name);
   if (name !== '') return t('the message {0}', name);
   const other = end === 'sender' ? messages.receive : messages.send;
   const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : threadName(trace, threadOfEvent(trace, other[message]));

@@ -1,10 +1,10 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
-import { waitLength } from '../../analysis/time/selfTime.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/causes/waits.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';

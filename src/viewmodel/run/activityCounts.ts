@@ -1,7 +1,8 @@
 // Counts the tests and requests of a run.
 
-import { recordedTime } from '../../analysis/time/recordedTime.ts';
+import { runHas, threadHas } from '../../analysis/coverage.ts';
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
+import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -27,11 +28,11 @@ export interface CountedTime {
 
 /** The time that the number of activities refers to. Null if that is the whole run. */
 export function describeCountedTime(trace: Trace, kind: SpanKind): CountedTime | null {
-  const { header, spans, threads } = trace;
+  const { spans } = trace;
   const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spanKinds[spans.kind[span]] === kind);
   const own = [...new Set(activities.map((span) => spans.thread[span]))];
   // Dropped records can also be those of whole threads.
-  const isPartial = header.dropped > 0 || own.some((thread) => threads[thread].gaps.length > 0);
+  const isPartial = !runHas(trace, 'no gaps') || own.some((thread) => !threadHas(trace, thread, 'no gaps'));
   return isPartial ? { time: formatDuration(recordedTime(trace, own)), isExact: own.length === 1 } : null;
 }
 

@@ -1,7 +1,7 @@
 // Says when a busy machine explains much of a run's duration.
 
-import { findSeries, integralOf } from '../../analysis/time/counterTimes.ts';
 import { threadName } from '../../analysis/threadNames.ts';
+import { findSeries, integralOf } from '../../analysis/time/counterTimes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';

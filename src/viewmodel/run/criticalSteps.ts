@@ -7,6 +7,7 @@ import type { Pausable } from '../../analysis/pausable.ts';
 import { blockingFunction } from '../../analysis/stalls/blockingFunction.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { hueOfThread } from '../../layout/hue.ts';
+import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -75,8 +76,8 @@ function actionOfStep(trace: Trace, { what, name, location, thread, row, startNs
   }
 }
 
-function kindOfWait({ tasks, strings }: Trace, task: TaskIndex): ActionKind {
-  return strings[tasks.name[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
+function kindOfWait({ tasks }: Trace, task: TaskIndex): ActionKind {
+  return resourceKinds[tasks.resource[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
 }
 
 function waiterOf({ tasks, waits, strings }: Trace, { what, chain, name, thread }: PathStep): LaneIndex | undefined {

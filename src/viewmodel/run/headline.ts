@@ -1,11 +1,11 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
-import type { Finding } from '../../analysis/findings/finding.ts';
 import { mayHaveAborted } from '../../analysis/failures/fullHeaps.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { isStop } from '../../analysis/handles/stoppedProcesses.ts';
 import { isIdleServer } from '../../analysis/path/endsArbitrarily.ts';
-import { runDuration } from '../../model/trace/excerpt.ts';
 import { isDetached, unsettledExitCode } from '../../model/contract/launch.ts';
+import { runDuration } from '../../model/trace/excerpt.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';

@@ -1,8 +1,8 @@
 // Sorts the messages of a trace by their sender and receiver.
 
 import { sortTimes } from '../../analysis/time/orderByTime.ts';
-import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type Matching, transportTraits } from '../../model/kinds/transports.ts';
+import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { transports, unmatchedReasons } from '../../model/vocabulary.ts';

@@ -1,5 +1,6 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
+import { threadHas } from '../../analysis/coverage.ts';
 import { blocksOf, threadOfSlice } from '../../analysis/path/blocks.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { awaitedCall } from '../../layout/calls/labelWaits.ts';
@@ -54,7 +55,7 @@ function findMain(trace: Trace, first: SliceIndex): TaskIndex {
   const minNs = totalNs * minShareOfMain;
   const lifeOfCall = (task: TaskIndex): number => taskEnd(trace, task) - tasks.createdNs.at(task);
   // Level `watch` may not record what is awaited, but an awaited call ends before its wait.
-  const awaitedUntilNs = trace.header.level !== 'full' ? endOfLongWait(trace, root, minNs) : -1;
+  const awaitedUntilNs = !threadHas(trace, trace.tasks.thread[root], 'level full') ? endOfLongWait(trace, root, minNs) : -1;
   const calls: TaskIndex[] = [];
   for (let task = root + 1; task < tasks.count && calls.length < 2; task++) {
     if (tasks.parent[task] !== root || !isUserFunction(trace, task)) continue;

@@ -1,5 +1,6 @@
 // Resolves the rows of an area to the threads and functions that they show.
 
+import { runHas } from '../../analysis/coverage.ts';
 import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { RowLayout } from '../../layout/rows.ts';
@@ -56,10 +57,10 @@ export function caveatOf(trace: Trace): string | null {
   return [onRequests, caveatOnRecords(trace)].filter(Boolean).join(' ') || null;
 }
 
-function caveatOnRecords({ header }: Trace): string | null {
-  if (header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
-  if (header.dropped + header.lost > 0 || header.hasUnreadRecords) return t('These numbers exclude the gaps in the recording.');
-  return header.level !== 'full'
+function caveatOnRecords(trace: Trace): string | null {
+  if (trace.header.excerpt !== null) return t('These numbers cover only the loaded part of the run.');
+  if (!runHas(trace, 'no gaps')) return t('These numbers exclude the gaps in the recording.');
+  return !runHas(trace, 'level full')
     ? t('These numbers exclude short calls and promise callbacks, which are recorded only at the full level.')
     : null;
 }

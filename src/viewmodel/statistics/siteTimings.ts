@@ -1,7 +1,7 @@
 // How long each async function and each await in the source took.
 
+import { detailOf } from '../../analysis/coverage.ts';
 import { selfTimes, waitLength } from '../../analysis/time/selfTime.ts';
-import { isWatchedBetween } from '../../analysis/watchedTime.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -38,8 +38,7 @@ export function siteTimings(trace: Trace): readonly SiteTiming[] {
 function collectSamples(trace: Trace): ReadonlyMap<SourceIndex, Samples> {
   const { tasks, waits } = trace;
   const bySource = new Map<SourceIndex, Samples>();
-  const isTypical = (task: TaskIndex): boolean =>
-    !isWatchedBetween(trace, tasks.thread[task], tasks.createdNs.at(task), tasks.createdNs.at(task));
+  const isTypical = (task: TaskIndex): boolean => detailOf(trace, tasks.thread[task], tasks.createdNs.at(task)) === 'full';
   const add = (kind: Samples['kind'], source: SourceIndex, endNs: number, waitingNs: number, runningNs?: number): void => {
     const samples = bySource.get(source) ?? { kind, runningNs: [], waitingNs: [], pending: 0 };
     bySource.set(source, samples);

@@ -1,8 +1,8 @@
 // The statistics of a scope: functions, message latencies, event loop delays and transports.
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { MessageIndex } from '../../model/trace/indexes.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
+import type { MessageIndex } from '../../model/trace/indexes.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';

@@ -3,8 +3,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import { reportRun } from '../../../src/cli/summary/runReport.ts';
+import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 /** Eight functions that never settle, and an uncaught error. */

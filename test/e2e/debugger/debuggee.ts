@@ -2,8 +2,8 @@
 
 import { EventEmitter, on, once } from 'node:events';
 import type { Debugger, Runtime } from 'node:inspector';
-import { type ColumnEdits, editedColumn, originalColumn } from '../../../src/model/source/columnEdits.ts';
 import { columnEditsExpression } from '../../../src/model/contract/debugging.ts';
+import { type ColumnEdits, editedColumn, originalColumn } from '../../../src/model/source/columnEdits.ts';
 
 /** As VS Code is configured for a traced program. */
 const skippedFiles = ['^node:', '/dist/\\w+\\.cjs$'];

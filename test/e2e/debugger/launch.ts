@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
-import { programEnvironment } from '../../../src/host/launch/programEnvironment.ts';
+import { programEnvironment } from '../../../src/host/launch/prepareRun.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { type LaunchContract, noLimits } from '../../../src/model/contract/launch.ts';
 import { testManifest } from '../../support/recordStream.ts';

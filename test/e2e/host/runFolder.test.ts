@@ -6,8 +6,8 @@ import { chownSync, linkSync, mkdirSync, readdirSync, readFileSync, symlinkSync,
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pauseRecording } from '../../../src/host/runFolder/pauseAndResume.ts';
-import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
 import { listSegments, makeRunFolder, removeRunFolder, writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
 import { manifestFileName } from '../../../src/model/contract/launch.ts';
 import { makeTemporaryFolder, manifest } from '../../unit/host/recordedFolder.ts';
 

@@ -6,8 +6,8 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { findWriters } from '../../../src/host/system/runProcesses.ts';
 import { isRunning, liveWriters } from '../../../src/host/runFolder/writers.ts';
+import { findWriters } from '../../../src/host/system/runProcesses.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { writeRunFolder } from '../../unit/host/recordedFolder.ts';
 

@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { adoptRun } from '../../../src/host/launch/adoptRun.ts';
 import { type AutoRecording, autoVariable } from '../../../src/host/auto/autoRecording.ts';
 import { listAnnouncements, readAnnouncement } from '../../../src/host/auto/inbox.ts';
+import { adoptRun } from '../../../src/host/launch/adoptRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { withPreload } from '../../../src/model/contract/nodeOptions.ts';
 import { nodes } from '../../support/nodes.ts';

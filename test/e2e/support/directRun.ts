@@ -5,10 +5,9 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { onTestFinished } from 'vitest';
-import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { prepareRun, type RecordingOptions } from '../../../src/host/launch/prepareRun.ts';
-import { programEnvironment } from '../../../src/host/launch/programEnvironment.ts';
+import { prepareRun, programEnvironment, type RecordingOptions } from '../../../src/host/launch/prepareRun.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { makeFolder, root } from './runs.ts';
 

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'esbuild';
-import { applyEdits } from '../../../src/model/source/edits.ts';
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
+import { applyEdits } from '../../../src/model/source/edits.ts';
 import { transform } from '../../../src/transform/transform.ts';
 
 const open = new Set<number>();

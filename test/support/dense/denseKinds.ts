@@ -1,6 +1,7 @@
 // For each record, the traces in which it costs a reader most for its size. One table, hence its length.
 
-import { type ObservationKind, observationKinds } from '../../../src/model/kinds/observationKinds.ts';
+import type { ObservationKind } from '../../../src/model/facts/observations.ts';
+import { observationKinds } from '../../../src/model/facts/observations.ts';
 import { codeOf, markKinds, type SpanKind, spanKinds, type Transport, transports } from '../../../src/model/vocabulary.ts';
 import type { RecordName } from '../../../src/model/wire/opcodes.ts';
 import type { RawRecord } from '../fuzz/recordFormat.ts';
@@ -13,14 +14,12 @@ const after = (start: readonly RawRecord[], kind: DenseKind): DenseKind => ({ ..
 const name = (at: number): string => at.toString(36);
 const span = (kind: SpanKind): number => codeOf(spanKinds, kind);
 const endpoint = (transport: Transport, key: string): RawRecord => ['endpoint', codeOf(transports, transport), key];
-const observe = (kind: ObservationKind, at: number, object = 0): RawRecord => [
+const observe = (kind: ObservationKind, at: number, ...values: readonly number[]): RawRecord => [
   'observation',
   1,
   codeOf(observationKinds, kind),
   at,
-  object,
-  0,
-  '',
+  values,
 ];
 
 const enter: RawRecord = ['enter', 1, site['async function']];
@@ -157,7 +156,7 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
   http: {
     'HTTP messages': after(
       sockets(0),
-      each((at) => ['http', 1, 1, 0, at, '']),
+      each((at) => ['http', 1, 1, 0, at, '', 0, 0]),
     ),
   },
   mark: {
@@ -174,22 +173,22 @@ export const denseKinds: Readonly<Record<RecordName, Readonly<Record<string, Den
     'unfinished requests': same(['activityStart', 1, 1, span('request'), '']),
     'distinct routes': each((at) => ['activityStart', 1, 1, span('request'), name(at)]),
   },
-  activityEnd: { 'failed tests': each((at) => ['activityEnd', 1, 1, span('test'), name(at), 1, 3, '']) },
+  activityEnd: { 'failed tests': each((at) => ['activityEnd', 1, 1, span('test'), name(at), 1, 3, '', 0]) },
   lateActivityStart: { 'late requests': same(['lateActivityStart', 1, 1, span('request'), '', 100]) },
-  activityDetail: { 'details of activities': { repeat: (at) => [['activityDetail', 1, name(at)]] } },
+  activityStatus: { 'statuses of requests': { repeat: (at) => [['activityStatus', 1, at]] } },
   traceId: {
     'trace ids': {
       repeat: (at) => [
         ['traceId', 1, name(at)],
-        ['activityEnd', 1, 1, span('request'), '', 0, 2, ''],
+        ['activityEnd', 1, 1, span('request'), '', 0, 2, '', 200],
       ],
     },
   },
   observation: {
-    'ignored promises': same(['promise'], observe('ignoredPromise', site.dropped)),
+    'ignored promises': same(['promise'], observe('ignoredPromise', site.result)),
     'held locks': { repeat: (at) => [observe('lockRequested', site.lock, at), observe('lockGranted', site.lock, at)] },
-    races: same(observe('firstAccess', site.access), observe('otherWrite', site.access), observe('secondAccess', site.access)),
-    'open handles': each((at) => observe('handlesOpen', site.call, at)),
+    races: same(observe('secondAccess', site.access, 1, site.access, 1, site.access, 2)),
+    'open handles': each((at) => observe('handlesOpen', site.call, at, 1)),
     obstacles: each((at) => observe('unfinishedWrite', site.call, at)),
   },
   shared: { 'shared buffers': same(['shared', 8, '']) },

@@ -1,6 +1,7 @@
 // Creates a valid trace of a given size that repeats a few records.
 
-import { codeOf, siteKinds } from '../../../src/model/vocabulary.ts';
+import { siteKinds } from '../../../src/model/facts/sites.ts';
+import { codeOf } from '../../../src/model/vocabulary.ts';
 import { type RawRecord, RecordBytes } from '../fuzz/recordFormat.ts';
 import { endedManifest, threadRecord, traceBytes } from '../fuzz/traceBytes.ts';
 
@@ -15,7 +16,7 @@ export interface DenseKind {
   readonly threads?: number | 'max';
 }
 
-const definedSites = ['async function', 'await', 'async generator', 'for await', 'yield', 'call', 'dropped', 'lock', 'access'] as const;
+const definedSites = ['async function', 'await', 'async generator', 'for await', 'yield', 'call', 'result', 'lock', 'access'] as const;
 const definedTypes = ['Timeout', 'TickObject', 'TCPWRAP', 'FSREQCALLBACK'] as const;
 
 /** The ids that all threads define. */

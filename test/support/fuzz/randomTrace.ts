@@ -89,9 +89,13 @@ function randomField(random: Random, type: FieldType): (repetition: number) => F
       const ids = Array.from({ length: random(4) }, () => randomNumber(random));
       return (repetition) => ids.map((id) => id(repetition));
     }
+    case 'values': {
+      const values = Array.from({ length: random(6) }, () => (random(4) === 0 ? () => pick(random, texts) : randomNumber(random)));
+      return (repetition) => values.map((value) => value(repetition));
+    }
     case 'sites': {
       const name = pick(random, texts);
-      return (repetition) => [[random(6), name, 1 + (repetition % 50), 1]];
+      return (repetition) => [[random(10), name, 1 + (repetition % 50), 1, [random(15), random(11), random(6), name, name, name, name]]];
     }
   }
 }

@@ -4,12 +4,12 @@ import { ByteReader } from '../../../src/model/wire/byteReader.ts';
 import { type FieldType, op, type RecordName, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { encodeUtf8 } from '../../../src/model/wire/utf8.ts';
 
-export type FieldValue = number | string | readonly number[] | readonly (readonly FieldValue[])[];
+export type FieldValue = number | string | readonly FieldValue[];
 
 /** A record as in docs/format.md, so times and ids are differences. */
 export type RawRecord = readonly [name: RecordName, ...fields: readonly FieldValue[]];
 
-const siteFields: readonly FieldType[] = ['byte', 'text', 'unsigned', 'unsigned'];
+const siteFields: readonly FieldType[] = ['byte', 'text', 'unsigned', 'unsigned', 'values'];
 
 const names: ReadonlyMap<number, RecordName> = new Map(Object.entries(op).map(([name, code]) => [code, name as RecordName]));
 
@@ -54,6 +54,13 @@ export class RecordBytes {
       case 'ids':
         this.#unsigned((value as readonly number[]).length);
         for (const id of value as readonly number[]) this.#unsigned(id);
+        return;
+      case 'values':
+        this.#unsigned(((value ?? []) as readonly FieldValue[]).length);
+        for (const each of (value ?? []) as readonly FieldValue[]) {
+          this.#unsigned(typeof each === 'string' ? 1 : 2 * (each as number));
+          if (typeof each === 'string') this.#field('text', each);
+        }
         return;
       case 'sites':
         this.#unsigned((value as readonly FieldValue[]).length);
@@ -109,6 +116,11 @@ function readField(type: FieldType, input: ByteReader): FieldValue {
       return input.text();
     case 'ids':
       return Array.from({ length: input.unsigned() }, () => input.unsigned());
+    case 'values':
+      return Array.from({ length: input.unsigned() }, () => {
+        const doubled = input.unsigned();
+        return doubled % 2 === 1 ? input.text() : doubled / 2;
+      });
     case 'sites':
       return Array.from({ length: input.unsigned() }, () => readFields(siteFields, input));
   }

@@ -1,8 +1,8 @@
 // Creates `.ctrace` files with valid checksums from any records.
 
+import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { type Chunk, chunkKinds } from '../../../src/model/stored/container.ts';
 import { encodeContainer, endChunk, manifestChunk } from '../../../src/model/stored/encodeContainer.ts';
-import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { testManifest } from '../recordStream.ts';
 import type { RawRecord, RecordBytes } from './recordFormat.ts';
 

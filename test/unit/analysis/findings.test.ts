@@ -1,11 +1,11 @@
 // Findings: which function each one names, how they are grouped, and what is not reported.
 
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/analysis/findings/finding.ts';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
+import type { Finding } from '../../../src/analysis/findings/finding.ts';
 import type { RunManifest } from '../../../src/model/contract/launch.ts';
-import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, markKinds, spanKinds, taskKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { translateText } from '../../../src/text/translate.ts';

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { selfTimes } from '../../../src/analysis/time/selfTime.ts';
 import { type Summary, summarize } from '../../../src/analysis/summary/summary.ts';
+import { selfTimes } from '../../../src/analysis/time/selfTime.ts';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';

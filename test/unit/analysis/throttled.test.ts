@@ -5,7 +5,7 @@ import { collectFindings } from '../../../src/analysis/findings/collectFindings.
 import { endsArbitrarily } from '../../../src/analysis/path/endsArbitrarily.ts';
 import { activityFacts } from '../../../src/layout/activityRows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
+import { observationKinds } from '../../../src/model/facts/observations.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
@@ -53,7 +53,7 @@ function endCall(records: RecordWriter, task: number, atMs: number): void {
 }
 
 function endRequest(records: RecordWriter, id: number, atMs: number, outcome: ActivityOutcome = 'succeeded'): void {
-  records.activityEnd(atMs * ms, id, request, 'GET /', 0, codeOf(activityOutcomes, outcome), 'HTTP');
+  records.activityEnd(atMs * ms, id, request, 'GET /', 0, codeOf(activityOutcomes, outcome), '', 200);
 }
 
 /** Requests of 200 ms, one each second. During each, a call runs between these times. */
@@ -145,14 +145,14 @@ describe('a throttled server', () => {
         records.activityStart(id * ms, id, request, 'GET /');
         endRequest(records, id, id + 0.5, id === 1 ? 'failed' : 'succeeded');
       }
-      records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, 98, 2, '');
+      records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, [98, 2]);
     });
     expect(describeFailedRequests(trace)).toBe('3 of 100 requests failed');
     expect(activityFacts(new TraceIndex(trace), trace.spans.lane[[...trace.spans.kind].indexOf(request)])).toBe('1 failed');
   });
 
   it('says in its statistics that they have only samples, if requests were omitted', () => {
-    const omitting = traceOf((records) => records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, 98, 0, ''));
+    const omitting = traceOf((records) => records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, [98, 0]));
     const onLevel = 'These numbers exclude short calls and promise callbacks, which are recorded only at the full level.';
     expect(caveatOf(omitting)).toBe(`These numbers include slow or failed requests, but only samples of the others. ${onLevel}`);
     expect(caveatOf(traceOf(() => undefined))).toBe(onLevel);

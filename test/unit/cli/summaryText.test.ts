@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../src/analysis/summary/summary.ts';
+import { missingTexts, summaryLines } from '../../../src/cli/summary/summaryText.ts';
 import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import type { TextStyle } from '../../../src/cli/terminal/style.ts';
-import { missingTexts, summaryLines } from '../../../src/cli/summary/summaryText.ts';
 
 const style: TextStyle = { colors: colorsFor({ isTTY: false }, {}), width: 80, showPath: (file) => file.replace('/app/', '') };
 const source = { file: '/app/src/server.ts', line: 31, column: 3 };

@@ -3,8 +3,8 @@
 import { readdirSync, utimesSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { deleteExpired, measureSegments } from '../../../src/host/launch/expiredThreads.ts';
-import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
+import { readManifest } from '../../../src/host/traces/readRecordedRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
 import { manifest, writeRunFolder } from './recordedFolder.ts';
 

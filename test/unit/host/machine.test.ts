@@ -1,10 +1,9 @@
 // Description of the machine, read from the files of different systems.
 
 import { describe, expect, it } from 'vitest';
-import { describeLinux, describeMachine } from '../../../src/host/system/machine.ts';
+import { countOf, describeLinux, describeMachine, processorTopology } from '../../../src/host/system/machine.ts';
 import { containerKind, virtualMachineKind } from '../../../src/host/system/machineKind.ts';
 import { controlGroupLimits } from '../../../src/host/system/machineLimits.ts';
-import { countOf, processorTopology } from '../../../src/host/system/machineTopology.ts';
 import { threadPoolSizeOf } from '../../../src/model/stored/machine.ts';
 import { parseManifest } from '../../../src/model/stored/manifest.ts';
 import { manifest } from './recordedFolder.ts';

@@ -3,12 +3,12 @@
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { TraceFormatError } from '../../../src/model/errors.ts';
 import { sourceOfBytes } from '../../../src/model/stored/byteSource.ts';
 import { type Chunk, chunkHeaderBytes, chunkKinds, containerHeaderBytes, containerMagic } from '../../../src/model/stored/container.ts';
 import { crc32 } from '../../../src/model/stored/crc32.ts';
 import { type DecodedContainer, decodeContainer } from '../../../src/model/stored/decodeContainer.ts';
 import { encodeContainer, endChunk } from '../../../src/model/stored/encodeContainer.ts';
-import { TraceFormatError } from '../../../src/model/errors.ts';
 import { byEffort } from '../../support/thorough.ts';
 
 const frame: fc.Arbitrary<Chunk> = fc
@@ -63,7 +63,7 @@ describe('encodeContainer and decodeContainer', () => {
   it('property: preserve all chunks', () => {
     fc.assert(
       fc.property(frames, (chunks) => {
-        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: 1, chunks: [...chunks, end], damage: null });
+        expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: 2, chunks: [...chunks, end], damage: null });
       }),
     );
   });
@@ -111,7 +111,7 @@ describe('encodeContainer and decodeContainer', () => {
     expect(codeOf(new TextEncoder().encode('CTRAC'))).toBe('TRACE_EMPTY');
     expect(codeOf(new TextEncoder().encode('{"traceEvents":[]}'))).toBe('TRACE_NOT_A_TRACE');
     expect(codeOf(newer)).toBe('TRACE_VERSION_NEWER');
-    expect(() => decode(newer)).toThrow('format 4; this build reads up to 1');
+    expect(() => decode(newer)).toThrow('format 4; this build reads up to 2');
   });
 
   it('report extra bytes after the end chunk', () => {

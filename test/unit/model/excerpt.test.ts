@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { divideRun, excerptOf } from '../../../src/model/trace/excerpt.ts';
 import { countRecords, type RecordedRun, type RecordedThread } from '../../../src/model/stored/recordedRun.ts';
 import type { Frame } from '../../../src/model/stored/segment.ts';
+import { divideRun, excerptOf } from '../../../src/model/trace/excerpt.ts';
 import { testManifest } from '../../support/recordStream.ts';
 
 /** A thread with sections of ten records each, in two frames, that start at these times. */

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { TraceFormatError } from '../../../src/model/errors.ts';
+import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { type FieldType, op, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import { type Records, unknownAwaited } from '../../../src/model/wire/records.ts';
@@ -43,6 +43,7 @@ const fieldArguments: Readonly<Record<FieldType, Argument>> = {
   signed: fixed(fc.integer()),
   text: fixed(text),
   ids: fixed(ids),
+  values: fixed(fc.array(fc.oneof(text, fc.integer({ min: 0, max: 2 ** 52 - 1 })), { maxLength: 5 })),
   sites: fixed(fc.array(site, { maxLength: 3 })),
 };
 const { time: now, byte, unsigned, signed } = fieldArguments;

@@ -3,20 +3,20 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { chunkKinds, formatVersion } from '../../../src/model/stored/container.ts';
-import { encodeContainer } from '../../../src/model/stored/encodeContainer.ts';
-import { accessKinds, contextSteps } from '../../../src/model/kinds/accessKinds.ts';
-import { handleKinds } from '../../../src/model/kinds/handleKinds.ts';
-import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
 import { manifestFileName, pauseFileName, segmentFileName } from '../../../src/model/contract/launch.ts';
 import { lookFileName, lookReasons } from '../../../src/model/contract/levels.ts';
-import { scheduleFileVersion } from '../../../src/model/schedule/scheduleFile.ts';
-import { frameHeaderBytes, openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 import { triggerKinds } from '../../../src/model/contract/triggers.ts';
+import { observationKinds, observationTypes } from '../../../src/model/facts/observations.ts';
+import { siteFields, siteKinds } from '../../../src/model/facts/sites.ts';
+import { scheduleFileVersion } from '../../../src/model/schedule/scheduleFile.ts';
+import { chunkKinds, formatVersion } from '../../../src/model/stored/container.ts';
+import { encodeContainer } from '../../../src/model/stored/encodeContainer.ts';
+import { frameHeaderBytes, openFrame, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 import * as vocabulary from '../../../src/model/vocabulary.ts';
 import { type PlainRecordName, recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import type { Records } from '../../../src/model/wire/records.ts';
 import { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
+import { sequels } from '../../../src/model/wire/responses.ts';
 import { itemKinds } from '../../../src/protocol/selection.ts';
 import { storedVersions } from '../../../src/protocol/storedVersions.ts';
 import { describeType, type Shape } from '../../support/describeType.ts';
@@ -68,7 +68,7 @@ const samples: { readonly [Name in Exclude<keyof Records, PlainRecordName>]: Par
   receive: [1200, 1, 2, [3, 4]],
   write: [1200, 1, 2, 3],
   read: [1200, 1, 2, 3],
-  http: [1200, 1, 2, 3, 'GET /'],
+  http: [1200, 1, 2, 3, 'GET /', 200, 1],
   mark: [1200, 1, 'ä'],
   notify: [1200, 1, 2, 3, 4],
   sleep: [1200, 1, 2],
@@ -77,7 +77,8 @@ const samples: { readonly [Name in Exclude<keyof Records, PlainRecordName>]: Par
   aggregate: [1, 80, 2],
   skipTasks: [3],
   turnEnd: [1200],
-  sourceFile: ['a.ts', [{ kind: 1, name: 'f', line: 2, column: 3 }]],
+  sourceFile: ['a.ts', [{ kind: 1, name: 'f', line: 2, column: 3, step: 'next step', callee: 'g' }]],
+  observation: [1200, 1, 2, [3, 'text']],
   processExited: [1200, 300, -2, 'SIGINT'],
   span: [1200, 1, 2.4, 3, 'name'],
   sharedInMessage: [[1, 2]],
@@ -99,7 +100,7 @@ function without(shape: Shape, field: string): Shape {
 async function describeTrace(): Promise<object> {
   const frameHeader = new Uint8Array(frameHeaderBytes);
   writeFrameHeader(frameHeader, 0, 1, 2 | openFrame);
-  const lists = { ...vocabulary, accessKinds, contextSteps, handleKinds, observationKinds, lookReasons, triggerKinds };
+  const lists = { ...vocabulary, siteKinds, sequels, lookReasons, triggerKinds };
   return {
     chunkKinds,
     container: hex(encodeContainer([{ kind: chunkKinds.frame, thread: 3, records: 4, startNs: 5, payload: Uint8Array.of(6) }])),
@@ -128,7 +129,23 @@ const layouts: readonly (readonly [name: string, version: number, describeLayout
   ['sharedView', storedVersions.sharedView, () => withItemKinds(typeIn('webview/share/sharedView.ts', 'SharedView'))],
 ];
 
+/** Each list by its path. A field is its name and its type, and a list of names is a list of its own. */
+function describeFacts(): Readonly<Record<string, readonly string[]>> {
+  const rows = [['site', siteFields] as const, ...observationKinds.map((kind) => [kind, observationTypes[kind].fields] as const)];
+  const lists = rows.flatMap(([row, { names, types }]) => [
+    [row, names.map((name, at) => `${name} ${typeof types[at] === 'string' ? types[at] : 'name'}`)],
+    ...names.flatMap((name, at) => (typeof types[at] === 'string' ? [] : [[`${row}.${name}`, types[at]]])),
+  ]);
+  return { observationKinds, ...Object.fromEntries(lists) };
+}
+
 describe('stored data', () => {
+  it('only appends to the kinds of observations, and to the fields of observations and sites', () => {
+    const pinned = readJson(join(root, 'test/fixtures/layouts/facts.json')) as ReturnType<typeof describeFacts>;
+    const current = describeFacts();
+    expect(Object.fromEntries(Object.entries(pinned).map(([path, list]) => [path, current[path]?.slice(0, list.length)]))).toEqual(pinned);
+  });
+
   it.each(layouts)('keeps the layout of %s version %d', async (name, version, describeLayout) => {
     const layout: unknown = JSON.parse(JSON.stringify(await describeLayout()));
     const fileName = `${name}-${version}.json`;

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
-import { blameStalls } from '../../../src/replay/stalls/blameStalls.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { blameStalls } from '../../../src/replay/stalls/blameStalls.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const stall = codeOf(spanKinds, 'stall');

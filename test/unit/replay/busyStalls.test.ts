@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { type CounterKind, codeOf, spanKinds } from '../../../src/model/vocabulary.ts';
+import type { SampledSeries } from '../../../src/replay/counters/sampledSeries.ts';
 import { withoutIdleStalls, withoutUnsampledStalls } from '../../../src/replay/stalls/busyStalls.ts';
 import type { ReplayedSpan } from '../../../src/replay/thread/replayedSpan.ts';
-import type { SampledSeries } from '../../../src/replay/counters/sampledSeries.ts';
 
 const ms = 1e6;
 const untilNs = 3000 * ms;

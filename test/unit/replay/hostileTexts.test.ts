@@ -24,7 +24,7 @@ function hostileRecords(text: string) {
     records.send(6, 1, 0, []);
     records.endpoint(codeOf(transports, 'tcp'), `1.2.3.4:5>${text}`);
     records.write(7, 2, 0, 10);
-    records.http(7, 2, codeOf(httpMarks, 'requestSent'), 0, text);
+    records.http(7, 2, codeOf(httpMarks, 'requestSent'), 0, text, 0, 0);
     for (const kind of markKinds) records.mark(8, codeOf(markKinds, kind), text);
     records.span(9, codeOf(spanKinds, 'performance.measure'), 1, 1, text);
     records.end(10, 0, 0);

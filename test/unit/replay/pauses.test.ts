@@ -155,8 +155,8 @@ it('property: no time of a trace is later than its end by the same clock', () =>
   fc.assert(
     fc.property(randomRun, ({ threads, sizes }) => {
       const segments = threads.map((random, thread) => ({ frames: framesOf(headers[thread], random, sizes), cutBytes: 0 }));
-      const { header, tasks, slices, waits, events, spans, observations } = replay(testManifest, segments);
-      const columns = [tasks, slices, waits, events, spans, observations].flatMap(Object.values).filter((each) => each instanceof Times);
+      const { header, tasks, slices, waits, events, spans } = replay(testManifest, segments);
+      const columns = [tasks, slices, waits, events, spans].flatMap(Object.values).filter((each) => each instanceof Times);
       expect(columns.flatMap((column) => [...column.toArray()]).filter((timeNs) => timeNs > header.durationNs)).toEqual([]);
       for (const { atNs, clockToNs } of header.standstills ?? []) expect(traceTime(header.standstills!, clockToNs)).toBe(atNs);
     }),

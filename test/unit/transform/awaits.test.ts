@@ -1,12 +1,12 @@
 // The facts about calls and awaits that the transformer stores as sites.
 
 import { expect, it } from 'vitest';
-import { sitesOf } from './instrument.ts';
+import { transformed } from './instrument.ts';
 
 function factsOf(body: string, kinds: RegExp): string {
-  return sitesOf(`async function f() { ${body} }`)
+  return transformed(`async function f() { ${body} }`)!
+    .sites.map(({ use, step, callee, name }) => `${use ?? step} ${callee ?? name}`)
     .filter((site) => kinds.test(site))
-    .map((site) => site.replace(/^\S+/, '').trim())
     .join(', ');
 }
 

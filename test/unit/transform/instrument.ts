@@ -1,14 +1,14 @@
 // The output of the transform in forms that are easy to compare.
 
-import { applyEdits } from '../../../src/model/source/edits.ts';
-import { siteKinds } from '../../../src/model/vocabulary.ts';
-import { type Transformed, type TransformRequest, transform } from '../../../src/transform/transform.ts';
+import { siteKinds } from '../../../src/model/facts/sites.ts';
+import { applyEdits, type Instrumentation } from '../../../src/model/source/edits.ts';
+import { type TransformRequest, transform } from '../../../src/transform/transform.ts';
 
 type Options = Partial<Omit<TransformRequest, 'source'>>;
 
 const defaults = { fileName: 'program.ts', format: 'module', typescript: true } as const;
 
-export function transformed(source: string, options: Options = {}): Transformed | null {
+export function transformed(source: string, options: Options = {}): Instrumentation | null {
   return transform({ ...defaults, source, ...options });
 }
 

@@ -1,8 +1,8 @@
 // Which calls get lock probes.
 
 import { expect, it } from 'vitest';
-import { observationKinds } from '../../../src/model/kinds/observationKinds.ts';
-import { siteKinds } from '../../../src/model/vocabulary.ts';
+import { siteKinds } from '../../../src/model/facts/sites.ts';
+import { factProbes } from '../../../src/model/source/factProbes.ts';
 import { transform } from '../../../src/transform/transform.ts';
 
 function locksIn(body: string): readonly string[] {
@@ -27,7 +27,7 @@ it.each([
 ])('%s is only a lease, because its release is unknown', (body) => {
   const { edits } = transform({ source: `async function f() { ${body} }`, fileName: 'a.mjs', format: 'module', typescript: false })!;
   const codes = JSON.stringify(edits).matchAll(/\.l\([^,]+,(\d+)/g);
-  expect(Array.from(codes, ([, code]) => observationKinds[Number(code)]).sort()).toEqual(['leaseGranted', 'leaseRequested']);
+  expect(Array.from(codes, ([, code]) => factProbes[Number(code)]).sort()).toEqual(['leaseGranted', 'leaseRequested']);
 });
 
 it.each(['items.acquire().then(() => consume());', 'limit(async () => { const limit = 1; });', 'queue.map(async () => load());'])(

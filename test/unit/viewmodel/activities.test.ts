@@ -21,7 +21,7 @@ function indexOf(...steps: readonly string[]): TraceIndex {
       const [id, name, outcome] = step.split(' ');
       if (step === 'pause') records.gapStart(at * stepNs, codeOf(gapReasons, 'paused'));
       else if (outcome === undefined) records.activityStart(at * stepNs, Number(id), testKind, name);
-      else records.activityEnd(at * stepNs, Number(id), testKind, name, 0, codeOf(activityOutcomes, outcome as ActivityOutcome), '');
+      else records.activityEnd(at * stepNs, Number(id), testKind, name, 0, codeOf(activityOutcomes, outcome as ActivityOutcome), '', 0);
     });
   const ended = { atNs: steps.length * stepNs, code: null, signal: 'SIGINT' };
   return new TraceIndex(replay({ ...testManifest, ended }, [segmentOf({}, write)]));

@@ -1,14 +1,13 @@
 // The rule `answered-twice`: HTTP responses that were written to after they had ended.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { observationKinds } from '../../../model/kinds/observationKinds.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { findingId } from '../../findings/finding.ts';
-import { observationsOf } from '../../observations.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { observationsOf } from '../../observations.ts';
 
 export const answeredTwice: Rule = {
   name: 'answered-twice',
@@ -35,13 +34,10 @@ interface Answers {
 }
 
 function findAnswers(trace: Trace): readonly Answers[] {
-  const { kind, source, task, timeNs } = trace.observations;
-  return observationsOf(trace, 'secondAnswer').flatMap((row) => {
-    const second = sourceLocation(trace, source[row]);
-    if (second === null || isProvokedByTest(trace, timeNs.at(row))) return [];
-    const hasFirst = observationKinds[kind[row - 1]] === 'firstAnswer' && task[row - 1] === task[row];
-    const first = hasFirst ? sourceLocation(trace, source[row - 1]) : null;
-    return [{ first, second, name: trace.strings[trace.sources.name[source[row]]], task: task[row] }];
+  return observationsOf(trace, 'secondAnswer').flatMap(({ source, firstSource, task, timeNs }) => {
+    const second = sourceLocation(trace, source);
+    if (second === null || isProvokedByTest(trace, timeNs)) return [];
+    return [{ first: sourceLocation(trace, firstSource), second, name: trace.strings[trace.sources.name[source]], task }];
   });
 }
 

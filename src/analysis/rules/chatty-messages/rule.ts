@@ -1,14 +1,15 @@
 // The rule `chatty-messages`: thousands of messages between two threads, with almost no work for each.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { MessageIndex } from '../../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { codeOf, taskKinds, transports } from '../../../model/vocabulary.ts';
-import { findingId } from '../../findings/finding.ts';
 import { nearestUserCode } from '../../causes/nearestUserCode.ts';
-import { busyTime } from '../../path/blocks.ts';
+import { threadHas } from '../../coverage.ts';
+import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { busyTime } from '../../path/blocks.ts';
 import { threadName } from '../../threadNames.ts';
 
 export const chattyMessages: Rule = {
@@ -20,7 +21,7 @@ Send an array of items in one message, or share the data in a \`SharedArrayBuffe
 
 The rule ignores sockets, messages that a timer paces, and messages that take a small part of the run. Recording adds to the time of each message. The line of a send is not recorded, so the finding is at the sender's next \`await\`, or at its function.`,
   severity: 'information',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Send many items in one message.'),
   find(trace) {
     const found = conversationsOf(trace).flatMap((directions) => {
@@ -74,6 +75,7 @@ function isChatty(trace: Trace, own: Direction): boolean {
   for (let at = 1; at < own.length; at++)
     if (receivedNs(at) - receivedNs(at - 1) < maxBreakNs) activeNs += receivedNs(at) - receivedNs(at - 1);
   return (
+    threadHas(trace, receiver, 'level full') &&
     activeNs >= Math.max(minActiveNs, (header.durationNs - receivedNs(0)) * minPartOfRun) &&
     median((at) => sentNs(at + 1) - sentNs(at)) < maxIntervalNs &&
     median((at) => busyTime(trace, receiver, receivedNs(at), receivedNs(at + 1))) < maxWorkNs

@@ -1,16 +1,15 @@
 // The rule `closed-by-peer`: clients that failed because a traced server closed their connection.
 
-import type { ObservationIndex } from '../../../model/trace/indexes.ts';
-import { observationKinds } from '../../../model/kinds/observationKinds.ts';
+import type { Observation } from '../../../model/facts/observations.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { findingId } from '../../findings/finding.ts';
-import { handlesOpenDuring } from '../../handles/openHandles.ts';
-import { observationsOf } from '../../observations.ts';
 import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { handlesOpenDuring } from '../../handles/openHandles.ts';
+import { observationsOf } from '../../observations.ts';
 
 const suggestion = translatableText('Let requests finish before the server closes their connection, or retry them on a new one.');
 
@@ -23,12 +22,11 @@ export const closedByPeer: Rule = {
     'Both ends must be traced. The rule is silent if the process of the server dies, if a client goes away, and during passing tests of a successful run. If the run succeeds, the finding is information.',
   ].join('\n\n'),
   severity: 'warning',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion,
   find(trace) {
-    const { source } = trace.observations;
     const byCloser = Map.groupBy(findCuts(trace), (cut) =>
-      findingId('closedByPeer', sourceLocation(trace, source[cut.closed] || source[cut.failed]), ''),
+      findingId('closedByPeer', sourceLocation(trace, cut.closed.source || cut.failed.source), ''),
     );
     return Array.from(byCloser)
       .slice(0, maxFindings)
@@ -38,8 +36,8 @@ export const closedByPeer: Rule = {
 };
 
 interface Cut {
-  readonly closed: ObservationIndex;
-  readonly failed: ObservationIndex;
+  readonly closed: Observation<'connectionClosed'>;
+  readonly failed: Observation<'connectionFailed'>;
 }
 
 const maxFindings = 20;
@@ -48,39 +46,39 @@ const maxDelayNs = 10e9;
 
 /** Each end can have several observations, such as a shutdown and a close. The first one counts. O(n log n) for n observations. */
 function findCuts(trace: Trace): readonly Cut[] {
-  const { kind, object, source, timeNs } = trace.observations;
   const failures = observationsOf(trace, 'connectionFailed');
-  const ports = new Set(failures.map((row) => object[row]));
-  const rows = observationsOf(trace, 'connectionClosed')
-    .filter((row) => ports.has(object[row]))
-    .concat(failures);
-  const closes = new Map<number, ObservationIndex>();
+  const ports = new Set(failures.map((row) => portsOf(row)));
+  const rows = [...observationsOf(trace, 'connectionClosed').filter((row) => ports.has(portsOf(row))), ...failures];
+  const closes = new Map<string, Cut['closed']>();
   const cuts: Cut[] = [];
-  for (const row of rows.sort((a, b) => timeNs.at(a) - timeNs.at(b))) {
-    const closed = closes.get(object[row]);
-    const isRecent = closed !== undefined && timeNs.at(row) - timeNs.at(closed) < maxDelayNs;
-    if (observationKinds[kind[row]] === 'connectionClosed') closes.set(object[row], isRecent ? closed : row);
-    else if (closes.delete(object[row]) && isRecent && !isProvokedByTest(trace, timeNs.at(row))) cuts.push({ closed, failed: row });
+  for (const row of rows.sort((a, b) => a.timeNs - b.timeNs)) {
+    const closed = closes.get(portsOf(row));
+    const isRecent = closed !== undefined && row.timeNs - closed.timeNs < maxDelayNs;
+    if (row.kind === 'connectionClosed') closes.set(portsOf(row), isRecent ? closed : row);
+    else if (closes.delete(portsOf(row)) && isRecent && !isProvokedByTest(trace, row.timeNs)) cuts.push({ closed, failed: row });
   }
   // When many connections are closed at once, only the first ones have a stack.
-  const located = cuts.filter(({ closed }) => source[closed] !== 0);
+  const located = cuts.filter(({ closed }) => closed.source !== 0);
   return located.length > 0 ? located : cuts;
 }
 
+function portsOf({ serverPort, clientPort }: Cut['closed' | 'failed']): string {
+  return `${serverPort} ${clientPort}`;
+}
+
 function describeCuts(trace: Trace, id: string, alike: readonly Cut[]): Found {
-  const { name, source, task } = trace.observations;
   const [{ closed, failed }] = alike;
-  const code = trace.strings[name[failed]];
-  const client = sourceLocation(trace, source[failed]);
-  const isTimeout = source[closed] === 0 && taskKinds[trace.tasks.kind[task[closed]]] === 'timer';
-  const server = sourceLocation(trace, source[closed]) ?? onlyServer(trace, closed);
+  const code = failed.errorCode;
+  const client = sourceLocation(trace, failed.source);
+  const isTimeout = closed.source === 0 && taskKinds[trace.tasks.kind[closed.task]] === 'timer';
+  const server = sourceLocation(trace, closed.source) ?? onlyServer(trace, closed);
   return {
     id,
     severity: hasSucceeded(trace) ? 'information' : 'warning',
-    name: trace.strings[trace.sources.name[source[closed]]],
+    name: trace.strings[trace.sources.name[closed.source]],
     location: server ?? client,
     count: alike.length,
-    evidence: alike.map((cut) => ({ kind: 'task', index: task[cut.closed] })),
+    evidence: alike.map((cut) => ({ kind: 'task', index: cut.closed.task })),
     message: isTimeout
       ? translatableText('A timeout of the server closed a connection that was in use, so the client got {0}.', code)
       : translatableText('The server closed a connection that was in use, so the client got {0}.', code),
@@ -89,9 +87,8 @@ function describeCuts(trace: Trace, id: string, alike: readonly Cut[]): Found {
   };
 }
 
-function onlyServer(trace: Trace, row: ObservationIndex): SourceLocation | null {
-  const { task, timeNs } = trace.observations;
-  const handles = handlesOpenDuring(trace, trace.tasks.thread[task[row]], timeNs.at(row), timeNs.at(row));
+function onlyServer(trace: Trace, row: Observation): SourceLocation | null {
+  const handles = handlesOpenDuring(trace, trace.tasks.thread[row.task], row.timeNs, row.timeNs);
   const servers = handles.filter(({ kind }) => kind === 'server');
   return servers.length === 1 ? servers[0].location : null;
 }

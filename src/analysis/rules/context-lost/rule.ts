@@ -1,13 +1,11 @@
 // The rule `context-lost`: work ran without the `AsyncLocalStorage` store of the code that requested it.
 
-import type { ObservationIndex } from '../../../model/trace/indexes.ts';
-import { contextSteps } from '../../../model/kinds/accessKinds.ts';
-import { observationKinds } from '../../../model/kinds/observationKinds.ts';
-import type { Trace } from '../../../model/trace/trace.ts';
+import type { Observation } from '../../../model/facts/observations.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
-import type { Rule } from '../../findings/rule.ts';
 
 export const contextLost: Rule = {
   name: 'context-lost',
@@ -27,18 +25,18 @@ export const contextLost: Rule = {
     ),
 };
 
-function occurrenceOf(trace: Trace, row: ObservationIndex): Occurrence {
-  const { source, task } = trace.observations;
-  return { source: source[row], severity: 'warning', message: messageOf(trace, row), tasks: [task[row]], related: [] };
+type Loss = Observation<'missingContext' | 'foreignContext'>;
+
+function occurrenceOf(trace: Trace, loss: Loss): Occurrence {
+  return { source: loss.source, severity: 'warning', message: messageOf(trace, loss), tasks: [loss.task], related: [] };
 }
 
-function messageOf(trace: Trace, row: ObservationIndex): TranslatableText {
-  const { kind, source, value } = trace.observations;
-  const name = accessedName(trace, source[row]);
-  if (contextSteps[value[row]] === 'batch') {
+function messageOf(trace: Trace, { kind, source, step }: Loss): TranslatableText {
+  const name = accessedName(trace, source);
+  if (step === 'batch') {
     return translatableText('The jobs of a batch share one AsyncLocalStorage context, instead of those of their callers.');
   }
-  return observationKinds[kind[row]] === 'missingContext'
+  return kind === 'missingContext'
     ? translatableText('The callback passed to {0} ran without the AsyncLocalStorage store of its caller.', name)
     : translatableText('The callback passed to {0} ran with the AsyncLocalStorage store of another caller.', name);
 }

@@ -1,10 +1,11 @@
 // The rule `deadlock`: functions, threads or processes that wait for each other.
 
-import type { Trace } from '../../../model/trace/trace.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { isAsleep } from '../../hangs/addThreads.ts';
 import { isStreamWrite } from '../../hangs/addUnreadPipes.ts';
-import { type Step, stepsOf } from './cycleSteps.ts';
 import {
   describeWaiters,
   evidenceOf,
@@ -20,8 +21,7 @@ import type { LockUse } from '../../hangs/lock.ts';
 import { NodeSet, waitingBehind } from '../../hangs/reachable.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
-import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { type CycleStep, stepsOf } from './cycleSteps.ts';
 
 export const deadlock: Rule = {
   name: 'deadlock',
@@ -73,7 +73,7 @@ function describeSleepers(graph: WaitGraph, nodes: readonly WaitNode[]): Pick<Fo
   return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
 }
 
-function describeReentry({ who, where }: Step, { 0: hold, length: count }: readonly LockUse[]): Pick<Found, 'message' | 'suggestion'> {
+function describeReentry({ who, where }: CycleStep, { 0: hold, length: count }: readonly LockUse[]): Pick<Found, 'message' | 'suggestion'> {
   return {
     message:
       count === 1
@@ -88,7 +88,7 @@ function describeReentry({ who, where }: Step, { 0: hold, length: count }: reado
   };
 }
 
-function explain(trace: Trace, steps: readonly Step[], locks: readonly (readonly LockUse[])[]): Pick<Found, 'message' | 'suggestion'> {
+function explain(trace: Trace, steps: readonly CycleStep[], locks: readonly (readonly LockUse[])[]): Pick<Found, 'message' | 'suggestion'> {
   if (locks.length === 1) return describeReentry(steps[0], locks[0]);
   if (locks.length > 1)
     return { message: cycleText(steps), suggestion: translatableText('Acquire the locks in the same order everywhere.') };
@@ -103,7 +103,7 @@ function explain(trace: Trace, steps: readonly Step[], locks: readonly (readonly
   };
 }
 
-function cycleText({ 0: first, 1: second, length: count }: readonly Step[]): TranslatableText {
+function cycleText({ 0: first, 1: second, length: count }: readonly CycleStep[]): TranslatableText {
   const { who, where } = first;
   if (count === 1) return translatableText('Deadlock: {0} waits for a promise that depends on its own result.', who);
   if (second.source === first.source && second.who === who)

@@ -1,16 +1,16 @@
 // Finds code that still blocked the event loop when its process was killed or the trace was saved, such as an endless loop.
 
+import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
-import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../../model/trace/trace.ts';
-import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found } from '../../findings/rule.ts';
+import { findSeries, integralOf } from '../../time/counterTimes.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 
 const minDurationNs = 500e6;

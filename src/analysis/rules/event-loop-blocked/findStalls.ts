@@ -5,10 +5,11 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { codeOf, spanKinds } from '../../../model/vocabulary.ts';
+import { runHas, threadHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
-import { testsOf } from '../../tests.ts';
 import { createFrameFinder, type StallFrame } from '../../stalls/stallFrames.ts';
+import { testsOf } from '../../tests.ts';
 
 interface Stall {
   readonly span: SpanIndex;
@@ -46,11 +47,12 @@ function isInDevServer({ lanes, threads, spans }: Trace, { span }: Stall): boole
 }
 
 /** At level `watch`, it is unknown what had to wait. A stall that starts with a request keeps its server from answering others. */
-function createRequestTest({ header, spans }: Trace): (stall: SpanIndex) => boolean {
+function createRequestTest(trace: Trace): (stall: SpanIndex) => boolean {
+  const { spans } = trace;
   const keyOf = (span: SpanIndex, laterMs: number): string => `${spans.thread[span]} ${Math.floor(spans.startNs.at(span) / 1e6) + laterMs}`;
   const starts = new Set<string>();
-  for (let span = 0; header.level !== 'full' && span < spans.count; span++)
-    if (spans.kind[span] === requestKind) starts.add(keyOf(span, 0));
+  for (let span = 0; span < spans.count; span++)
+    if (spans.kind[span] === requestKind && !threadHas(trace, spans.thread[span], 'level full')) starts.add(keyOf(span, 0));
   return (stall) => starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1));
 }
 
@@ -62,7 +64,7 @@ function stallsOf(trace: Trace): readonly Stall[] {
   // These have findings of their own.
   const endlessStarts = new Set(trace.header.endlessStalls?.map(({ startNs }) => startNs));
   // The record that a server listens is among the first that expire.
-  const servers = trace.header.dropped === 0 ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
+  const servers = runHas(trace, 'no gaps') ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== stallKind || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);

@@ -1,17 +1,17 @@
 // The rule `event-loop-blocked`: code that ran for so long that everything else on its thread had to wait.
 
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { baseName, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { awaitBehind } from '../../causes/awaitBehind.ts';
 import type { Finding } from '../../findings/finding.ts';
-import { handlesOpenDuring } from '../../handles/openHandles.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { handlesOpenDuring } from '../../handles/openHandles.ts';
+import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { findEndlessStalls } from './endlessStalls.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';
-import type { StallFrame } from '../../stalls/stallFrames.ts';
 
 export const eventLoopBlocked: Rule = {
   name: 'event-loop-blocked',

@@ -1,13 +1,13 @@
 // The rule `exited-early`: the event loop ran out of work during a top-level `await`.
 
-import type { Trace } from '../../../model/trace/trace.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { withCause } from '../../hangs/describeCause.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
 import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
-import { type Found, functionName, type Rule } from '../../findings/rule.ts';
 
 export const exitedEarly: Rule = {
   name: 'exited-early',

@@ -1,15 +1,15 @@
 // The rule `keeps-process-open`: the handles because of which a process did not exit.
 
 import type { HandleKind } from '../../../model/kinds/handleKinds.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { shortLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { type Finding, findingId } from '../../findings/finding.ts';
-import { findLingering, type Lingering } from './lingeringTimeouts.ts';
+import type { Found, Rule } from '../../findings/rule.ts';
 import type { OpenHandle } from '../../handles/openHandles.ts';
 import { findStops, type Stop } from '../../handles/stoppedProcesses.ts';
-import type { Found, Rule } from '../../findings/rule.ts';
+import { findLingering, type Lingering } from './lingeringTimeouts.ts';
 
 const suggestion = translatableText('If the process should end by itself, close or clear these handles, or call unref() on them.');
 
@@ -22,7 +22,7 @@ export const keepsProcessOpen: Rule = {
     'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion,
   find(trace) {
     const found = findStops(trace)

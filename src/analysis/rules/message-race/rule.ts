@@ -1,14 +1,15 @@
 // The rule `message-race`: the order in which two results or messages arrived decided the value of shared state.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
 import { areConcurrent, indexClocks } from '../../clocks/clocks.ts';
+import { runHas } from '../../coverage.ts';
+import type { Rule } from '../../findings/rule.ts';
 import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
-import type { Rule } from '../../findings/rule.ts';
 
 export const messageRace: Rule = {
   name: 'message-race',
@@ -19,7 +20,7 @@ export const messageRace: Rule = {
     'The rule is silent if the code reads the old value or checks shared state first, and for names such as `lastResult`, which are meant to hold whatever came last. It sees only assignments in the function that receives the result or message, and for results also in setters of the same file.',
   ].join('\n\n'),
   severity: 'warning',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Number the requests or messages, and ignore those that are out of date.'),
   find: (trace) => accessFindings(trace, 'messageRace', [...staleResults(trace), ...unorderedMessages(trace)]),
 };
@@ -42,8 +43,8 @@ function staleResults(trace: Trace): readonly Occurrence[] {
 
 function unorderedMessages(trace: Trace): readonly Occurrence[] {
   const conflicts = conflictsOf(trace).filter(({ kind }) => kind === 'message');
-  // A gap can hide the message that orders two others.
-  if (conflicts.length === 0 || trace.threads.length < 2 || !trace.threads.every(({ complete }) => complete)) return [];
+  // A gap, or level `watch`, can hide the message that orders two others.
+  if (conflicts.length === 0 || trace.threads.length < 2 || !runHas(trace, 'whole life') || !runHas(trace, 'level full')) return [];
   const clocks = indexClocks(trace);
   const isRace = ({ thread, second, other }: Conflict): boolean => {
     const [earlier, later] = [sendBefore(trace, thread, other.timeNs), sendBefore(trace, thread, second.timeNs)];

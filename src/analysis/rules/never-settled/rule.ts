@@ -1,9 +1,10 @@
 // The rule `never-settled`: calls of async functions that wait for something that did not happen.
 
 import { isDetached } from '../../../model/contract/launch.ts';
-import type { Trace } from '../../../model/trace/trace.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { isStop } from '../../handles/stoppedProcesses.ts';
 import { withCause } from '../../hangs/describeCause.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
@@ -12,7 +13,6 @@ import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettle
 import { mergeAlike } from '../../hangs/describeWaits.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
-import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 
 export const neverSettled: Rule = {
   name: 'never-settled',

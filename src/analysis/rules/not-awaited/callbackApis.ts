@@ -3,9 +3,8 @@
 import type { WaitIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { codeOf, eventKinds, siteKinds } from '../../../model/vocabulary.ts';
+import { eventKinds } from '../../../model/vocabulary.ts';
 
-const callbackApi = codeOf(siteKinds, 'awaited callback API');
 /** Between the start of the work and the await. */
 const maxEvents = 16;
 
@@ -14,8 +13,8 @@ export function awaitedCallbackApis(trace: Trace): readonly IgnoredPromise[] {
   const { sources, waits } = trace;
   const calls: IgnoredPromise[] = [];
   for (let wait = 0; wait < waits.count; wait++) {
-    const source = waits.source[wait] + 1;
-    if (sources.kind[source] === callbackApi && waits.awaited[wait] < 0 && hasLeftWork(trace, wait))
+    const source = waits.source[wait];
+    if (sources.facts[source].use === 'awaited callback API' && waits.awaited[wait] < 0 && hasLeftWork(trace, wait))
       calls.push({ source, caller: waits.task[wait], task: -1, returnedNs: waits.startNs.at(wait), settledNs: Number.NaN });
   }
   return calls;

@@ -1,13 +1,15 @@
 // Decides whether it mattered that a call was not awaited, or whether it was meant to run in the background.
 
 import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
+import { lastName } from '../../../model/facts/sites.ts';
+import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
-import { oncePerTrace } from '../../oncePerTrace.ts';
+import { announcesEnd, type Purpose } from '../../awaits/purpose.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
 import { outlivedInput } from './listeners.ts';
 import { callersOf, isCutOff, missedValueMeanwhile, printedMeanwhile, testOf } from './milestones.ts';
-import { announcesEnd, type Purpose } from '../../awaits/purpose.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';
 
 /** The most certain first. */
@@ -75,7 +77,8 @@ function hasEscaped(trace: Trace, { task, caller, returnedNs }: UnawaitedCall): 
 
 /** The promises from `map` are kept in an array. Their caller may be about to await them, or have failed before it got to that. */
 function mayBeAwaitedLater(trace: Trace, call: UnawaitedCall): boolean {
-  if (call.use !== 'iteration' || !/[mM]ap\(async/.test(call.name) || isCutOff(trace, call)) return false;
+  const { passedTo = '', callback } = factsAt(trace, call.source);
+  if (call.use !== 'iteration' || lastName(passedTo) === 'forEach' || callback !== undefined || isCutOff(trace, call)) return false;
   const { tasks, header } = trace;
   if (!endedFirst(trace, call) || callersOf(trace, call.caller).some((task) => iterating(trace).has(task))) return true;
   return header.ended === null || outcomes[tasks.outcome[call.caller]] === 'rejected' || awaitedFunctions(trace)[call.source] === 1;

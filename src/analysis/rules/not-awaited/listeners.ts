@@ -2,10 +2,11 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { announcesEnd } from '../../awaits/purpose.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { marksOf } from './milestones.ts';
-import { announcesEnd } from '../../awaits/purpose.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';
 
 const maxAncestors = 16;
@@ -27,10 +28,10 @@ const announcements = oncePerTrace((trace) => {
 });
 
 /** Whether the process ended during a listener of `exit`, or other code printed that it was done after the last event, but during this call. */
-export function outlivedInput(trace: Trace, { name, source, task, settledNs }: UnawaitedCall): boolean {
+export function outlivedInput(trace: Trace, { source, task, settledNs }: UnawaitedCall): boolean {
   const { tasks, events, header } = trace;
   if (header.ended === null) return false;
-  if (name.startsWith('process.')) return Number.isNaN(settledNs);
+  if (factsAt(trace, source).event === 'exit') return Number.isNaN(settledNs);
   const [last, prints] = [lastCalls(trace)[source], announcements(trace)];
   const print = prints[countBefore(prints.length, (at) => events.timeNs.at(prints[at]) < tasks.createdNs.at(last))];
   if (print === undefined || task === last || settledNs <= events.timeNs.at(print)) return false;

@@ -1,14 +1,14 @@
 // The rule `not-awaited`: promises that nothing waited for, although it mattered.
 
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
-import type { Trace } from '../../../model/trace/trace.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import { type Consequence, consequenceOf, consequences } from './consequence.ts';
+import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import { purposeOf } from '../../awaits/purpose.ts';
-import { type UnawaitedCall, unawaitedCalls } from './unawaitedCalls.ts';
 import { findingId } from '../../findings/finding.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { type Consequence, consequenceOf, consequences } from './consequence.ts';
+import { type UnawaitedCall, unawaitedCalls } from './unawaitedCalls.ts';
 
 export const notAwaited: Rule = {
   name: 'not-awaited',
@@ -19,6 +19,7 @@ export const notAwaited: Rule = {
     'That a call outlives its caller is reported only for array callbacks, for names that suggest a change (such as `save`), if the caller prints that it is done or fails before a setup (such as `connect`) has finished, and for functions that are awaited elsewhere. The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
+  needs: 'level full',
   suggestion: translatableText('Add await, or void if the call is meant to run in the background.'),
   find: (trace) =>
     [...Map.groupBy(unawaitedCalls(trace), ({ source }) => source).values()]
@@ -72,7 +73,7 @@ function findingOf(trace: Trace, consequence: Consequence, calls: readonly Unawa
   const { tasks, strings } = trace;
   const [{ source, name, caller, task, use }] = calls;
   const location = sourceLocation(trace, source);
-  const isCallback = name.endsWith(')');
+  const isCallback = factsAt(trace, source).passedTo !== undefined;
   return {
     id: findingId('notAwaited', location, name),
     severity: consequence === 'inconsistent' ? 'information' : 'warning',

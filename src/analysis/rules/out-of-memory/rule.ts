@@ -1,16 +1,17 @@
 // The rule `out-of-memory`: a process that aborted while its heap was nearly full.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { isUserSource } from '../../../model/userCode.ts';
-import { findingId } from '../../findings/finding.ts';
+import { threadHas } from '../../coverage.ts';
 import { type FullHeap, findFullHeaps } from '../../failures/fullHeaps.ts';
-import { threadOfSlice } from '../../path/blocks.ts';
+import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { threadOfSlice } from '../../path/blocks.ts';
 import { threadName } from '../../threadNames.ts';
 
 export const outOfMemory: Rule = {
@@ -63,8 +64,8 @@ function messageOf(trace: Trace, { thread, evidence, bytes, limitBytes }: FullHe
 
 /** Null unless all callbacks were recorded. */
 function lastUserCode(trace: Trace, thread: ThreadIndex): SourceLocation | null {
-  const { header, slices, tasks } = trace;
-  for (let slice = slices.count - 1; slice >= 0 && header.level === 'full'; slice--) {
+  const { slices, tasks } = trace;
+  for (let slice = slices.count - 1; slice >= 0 && threadHas(trace, thread, 'level full'); slice--) {
     const source = tasks.source[slices.task[slice]];
     if (threadOfSlice(trace, slice) === thread && isUserSource(trace, source)) return sourceLocation(trace, source);
   }

@@ -1,10 +1,10 @@
 // The rule `pending-promises-grow`: lines that keep creating promises faster than these settle.
 
-import type { Backlog } from '../../../model/trace/promiseFacts.ts';
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
-import type { Trace } from '../../../model/trace/trace.ts';
+import { siteKinds } from '../../../model/facts/sites.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import { siteKinds } from '../../../model/vocabulary.ts';
+import type { Backlog } from '../../../model/trace/promiseFacts.ts';
+import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import { findingId } from '../../findings/finding.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -13,7 +13,6 @@ import type { Found, Rule } from '../../findings/rule.ts';
 const minGrowthNs = 300e6;
 const minSlowdown = 10;
 const maxBacklogs = 50;
-const race = /^Promise\.(?:race|any)$/;
 
 export const pendingPromisesGrow: Rule = {
   name: 'pending-promises-grow',
@@ -27,7 +26,7 @@ export const pendingPromisesGrow: Rule = {
   suggestion: translatableText('Settle each promise, also if no reply arrives, or let the producer wait for the consumer.'),
   find(trace) {
     const growing = trace.promises.backlogs
-      .filter((each) => isGrowing(each) && (race.test(nameOf(trace, each)) || fallsBehind(each)))
+      .filter((each) => isGrowing(each) && (isRace(trace, each) || fallsBehind(each)))
       .slice(0, maxBacklogs);
     const groups: Backlog[][] = [];
     // The sort is stable, and later sites are further inside.
@@ -62,7 +61,7 @@ function isOneBatch({ slices, tasks }: Trace, { startNs, endNs, task, pending }:
 
 /** Functions and reactions wait for the promise that is the cause. */
 function rankOf(trace: Trace, backlog: Backlog): number {
-  if (nameOf(trace, backlog) === 'Promise') return 0;
+  if (factsAt(trace, backlog.source).builtin === 'Promise') return 0;
   return siteKinds[trace.sources.kind[backlog.source]] === 'call' ? 1 : 2;
 }
 
@@ -85,8 +84,8 @@ function findingOf(trace: Trace, group: readonly Backlog[]): Found {
     name,
     location,
     count: backlog.pending.at(-1)!,
-    message: messageOf(name, backlog),
-    suggestion: race.test(name)
+    message: messageOf(trace, backlog),
+    suggestion: isRace(trace, backlog)
       ? translatableText('Use a new promise for each race, or an abort listener that you remove afterwards.')
       : pendingPromisesGrow.suggestion,
     evidence: group.map(({ task }) => ({ kind: 'task', index: task })),
@@ -100,9 +99,16 @@ function findingOf(trace: Trace, group: readonly Backlog[]): Found {
   };
 }
 
-function messageOf(name: string, { pending, startNs, endNs }: Backlog): TranslatableText {
+function isRace(trace: Trace, { source }: Backlog): boolean {
+  const { builtin } = factsAt(trace, source);
+  return builtin === 'race' || builtin === 'any';
+}
+
+function messageOf(trace: Trace, backlog: Backlog): TranslatableText {
+  const [{ pending, startNs, endNs }, name] = [backlog, nameOf(trace, backlog)];
   const count = { count: pending.at(-1)! };
-  if (race.test(name)) return translatableText('{0} leaks memory: {1} calls left a handler on a promise that stayed pending.', name, count);
+  if (isRace(trace, backlog))
+    return translatableText('{0} leaks memory: {1} calls left a handler on a promise that stayed pending.', name, count);
   const creator = name === 'Promise' ? 'new Promise' : name;
   return translatableText('Promises from {0} are created faster than they settle: {1} were pending after {2}.', creator, count, {
     ns: endNs - startNs,

@@ -1,10 +1,11 @@
 // Reconstructs the queue of the libuv thread pool from the starts and ends of its requests.
 
+import { isPoolWork } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { isPoolWork } from '../../../model/trace/poolWork.ts';
+import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
+import { threadHas } from '../../coverage.ts';
 
 export interface PoolRequest {
   readonly task: TaskIndex;
@@ -20,21 +21,20 @@ export interface PoolQueue {
   readonly requests: readonly PoolRequest[];
 }
 
-const ioKind = codeOf(taskKinds, 'io');
-
 /** For each process with a request that took at least `minNs`. O(tasks + requests × log requests). */
 export function poolQueuesOf(trace: Trace, minNs: Nanoseconds): readonly PoolQueue[] {
-  const { tasks, slices, threads, lanes, header } = trace;
-  const isPoolLane = lanes.map(({ name }) => isPoolWork(name));
+  const { tasks, slices, threads, header } = trace;
   const all: TaskIndex[] = [];
-  for (let task = 0; task < tasks.count; task++) if (tasks.kind[task] === ioKind && isPoolLane[tasks.lane[task]]) all.push(task);
+  for (let task = 0; task < tasks.count; task++) if (isPoolWork(resourceOf(trace, task))) all.push(task);
   // A request without a callback may have been synchronous, like that of `pbkdf2Sync`.
   const completed = all.filter((task) => tasks.lastSlice[task] >= 0);
   const endOf = (task: TaskIndex): Nanoseconds => slices.startNs.at(tasks.lastSlice[task]);
   const sizes = new Map(header.processes.map(({ pid, threadPoolSize }) => [pid, threadPoolSize]));
   return [...Map.groupBy(completed, (task) => threads[tasks.thread[task]].pid)].flatMap(([pid, own]) => {
     const size = sizes.get(pid);
-    if (size === undefined || own.every((task) => endOf(task) - tasks.createdNs.at(task) < minNs)) return [];
+    // All threads of a process share its pool.
+    const isKnown = threads.every((each, thread) => each.pid !== pid || threadHas(trace, thread, 'level full'));
+    if (size === undefined || !isKnown || own.every((task) => endOf(task) - tasks.createdNs.at(task) < minNs)) return [];
     const ends = Float64Array.from(own, endOf).sort();
     own.sort((a, b) => tasks.createdNs.at(a) - tasks.createdNs.at(b));
     // First in, first out: a request starts when all but `size − 1` of those before it have ended.

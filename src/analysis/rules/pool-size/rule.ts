@@ -1,15 +1,16 @@
 // The rule `pool-size`: requests that waited for a thread of the libuv pool, and far more busy workers than CPUs.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
-import { findingId } from '../../findings/finding.ts';
-import { processorsOf } from '../../summary/machineUse.ts';
 import { nearestUserCode, type UserCode } from '../../causes/nearestUserCode.ts';
+import { findingId } from '../../findings/finding.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { wasIdle } from '../../path/idleTime.ts';
+import { processorsOf } from '../../summary/machineUse.ts';
 import { findBusyWorkers } from './busyWorkers.ts';
 import { occupantsDuring, type PoolQueue, type PoolRequest, poolQueuesOf } from './poolQueue.ts';
-import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 
 export const poolSize: Rule = {
   name: 'pool-size',
@@ -20,7 +21,7 @@ The rule also reports three or more busy worker threads per CPU. They finish no 
 
 It ignores queues of quick requests, and computations that only wait for each other while the pool has a thread for every CPU. It can't see when \`zlib\` or native addons use the pool, or requests that never finished. Workers are checked only where threads are sampled, which is on Linux.`,
   severity: 'information',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Run fewer of these requests at once, or increase UV_THREADPOOL_SIZE.'),
   find: (trace) => [...poolQueuesOf(trace, minQueuedNs).flatMap((queue) => findFullPool(trace, queue)), ...findTooManyWorkers(trace)],
 };
@@ -31,18 +32,18 @@ const minOccupiedNs = { computation: 10e6, io: 100e6 };
 
 const queuedNs = ({ createdNs, startNs }: PoolRequest): number => startNs - createdNs;
 const kindOf = ({ strings, tasks }: Trace, { task }: PoolRequest): string => strings[tasks.name[task]];
-const isComputation = (kind: string): boolean => !/^(?:fs|file|dns)/.test(kind);
+const isComputation = (trace: Trace, [{ task }]: readonly PoolRequest[]): boolean => resourceOf(trace, task) === 'crypto request';
 const callerOf = (trace: Trace, { task, createdNs }: PoolRequest): UserCode => nearestUserCode(trace, task, createdNs);
 
 /** Checks the request of each kind that was queued for longest. */
 function findFullPool(trace: Trace, queue: PoolQueue): readonly Found[] {
   const delayed = queue.requests.filter((request) => queuedNs(request) >= minQueuedNs).sort((a, b) => queuedNs(b) - queuedNs(a));
   const byKind = [...Map.groupBy(delayed, (request) => kindOf(trace, request))].slice(0, 10);
-  for (const [kind, own] of byKind.sort(([a], [b]) => Number(isComputation(a)) - Number(isComputation(b)))) {
+  for (const [kind, own] of byKind.sort(([, a], [, b]) => Number(isComputation(trace, a)) - Number(isComputation(trace, b)))) {
     const { task, createdNs, startNs } = own[0];
     const occupant = mainOccupant(trace, queue, own[0]);
     if (occupant === null || callerOf(trace, occupant).location === null) continue;
-    const needsMoreCpus = kind === kindOf(trace, occupant) && isComputation(kind) && processorsOf(trace) < 2 * queue.size;
+    const needsMoreCpus = kind === kindOf(trace, occupant) && isComputation(trace, own) && processorsOf(trace) < 2 * queue.size;
     if (!needsMoreCpus && wasIdle(trace, trace.tasks.thread[task], createdNs, startNs))
       return [describeFullPool(trace, queue, occupant, own)];
   }
@@ -51,8 +52,8 @@ function findFullPool(trace: Trace, queue: PoolQueue): readonly Found[] {
 
 /** One of the slow requests of the kind that took most of the pool's time while `queued` waited; null if there is no such kind. */
 function mainOccupant(trace: Trace, queue: PoolQueue, queued: PoolRequest): PoolRequest | null {
-  for (const [kind, own] of Map.groupBy(occupantsDuring(queue, queued), (request) => kindOf(trace, request))) {
-    const slow = own.filter(({ startNs, endNs }) => endNs - startNs >= minOccupiedNs[isComputation(kind) ? 'computation' : 'io']);
+  for (const own of Map.groupBy(occupantsDuring(queue, queued), (request) => kindOf(trace, request)).values()) {
+    const slow = own.filter(({ startNs, endNs }) => endNs - startNs >= minOccupiedNs[isComputation(trace, own) ? 'computation' : 'io']);
     const usedNs = slow.reduce((sum, { startNs, endNs }) => sum + Math.min(endNs, queued.startNs) - Math.max(startNs, queued.createdNs), 0);
     if (usedNs > (queuedNs(queued) * queue.size) / 2) return slow[slow.length >> 1];
   }

@@ -1,13 +1,14 @@
 // The rule `possible-deadlock`: two mutexes that concurrent calls acquire in opposite orders (the GoodLock algorithm, Havelund 2000).
 
-import type { Trace } from '../../../model/trace/trace.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import { foundAt, mergeAlike, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
-import { entryOf } from '../../hangs/entryOf.ts';
-import type { Lock, LockUse } from '../../hangs/lock.ts';
-import { findLockOrders, type LockOrder } from './lockOrders.ts';
+import { resourceOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { entryOf } from '../../entryOf.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { foundAt, mergeAlike, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
+import type { Lock, LockUse } from '../../hangs/lock.ts';
+import { findLockOrders, type LockOrder } from './lockOrders.ts';
 
 /** For each pair of locks and each order. */
 const maxCompared = 16;
@@ -21,7 +22,7 @@ export const possibleDeadlock: Rule = {
     'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks.',
   ].join('\n\n'),
   severity: 'warning',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Acquire the locks in the same order everywhere.'),
   find(trace) {
     const earlier = new Map<Lock, Map<Lock, LockOrder[]>>();
@@ -45,10 +46,11 @@ export const possibleDeadlock: Rule = {
   },
 };
 
-function canCollide({ tasks, strings }: Trace, one: LockOrder, other: LockOrder): boolean {
+function canCollide(trace: Trace, one: LockOrder, other: LockOrder): boolean {
+  const { tasks } = trace;
   const [a, b] = [one.callers.at(-1)!, other.callers.at(-1)!];
   if (a === b || one.held.some((lock) => other.held.includes(lock))) return false;
-  if ([a, b].every((task) => strings[tasks.name[tasks.parent[task]]] === 'http request')) return true;
+  if ([a, b].every((task) => resourceOf(trace, tasks.parent[task]) === 'http request')) return true;
   // A caller that starts the other call decides when that runs.
   if (one.callers.includes(tasks.parent[b]) || other.callers.includes(tasks.parent[a])) return false;
   return !(tasks.settledNs.at(a) <= tasks.createdNs.at(b) || tasks.settledNs.at(b) <= tasks.createdNs.at(a));

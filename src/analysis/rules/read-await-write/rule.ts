@@ -1,13 +1,13 @@
 // The rule `read-await-write`: a call relied on shared state across an `await`, while another call changed it.
 
 import type { AccessKind } from '../../../model/kinds/accessKinds.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Rule } from '../../findings/rule.ts';
 import { accessedName, accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type Conflict, conflictsOf } from '../../races/accessPairs.ts';
 import { findFileConflicts } from './fileConflicts.ts';
-import type { Rule } from '../../findings/rule.ts';
 
 export const readAwaitWrite: Rule = {
   name: 'read-await-write',

@@ -1,12 +1,13 @@
 // The rule `resource-exhausted`: calls that can't get a lock, a permit or a connection, and who holds them.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { outcomes } from '../../../model/vocabulary.ts';
 import type { Evidence } from '../../findings/finding.ts';
-import { describeLease } from './describeLease.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeWaiters, foundAt, mergeAlike, nameOfSource, nameOfTask, placeOf, tasksAmong } from '../../hangs/describeWaits.ts';
 import { type Lock, type LockUse, never } from '../../hangs/lock.ts';
@@ -17,9 +18,8 @@ import { NodeSet, waitingBehind } from '../../hangs/reachable.ts';
 import { findStalledLeases } from '../../hangs/stalledLeases.ts';
 import { waitGraphOf } from '../../hangs/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../hangs/waitNode.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
-import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { seenUntil } from '../../traceEnd.ts';
+import { describeLease } from './describeLease.ts';
 
 /** A request that fails sooner did not wait for a timeout. */
 const minTimeoutNs = 5e7;

@@ -1,12 +1,12 @@
 // The rule `sequential-awaits`: independent calls that are awaited one after another.
 
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
-import { findSeries, type Series } from './series.ts';
 import { type Evidence, findingId } from '../../findings/finding.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { findSeries, type Series } from './series.ts';
 
 /** A test checks what happens in a certain order. */
 const testCallback = /^(?:\w+\.)?(?:test|it)(?:\.\w+)?\(/;
@@ -20,7 +20,7 @@ export const sequentialAwaits: Rule = {
     'The rule reports only calls whose results are used and whose names suggest reading, such as `get`, `fetch` or `query` (or functions of the same file that only return such a call, and in loops any function that awaits only such calls), and only if at least 25 ms can be saved. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
   ].join('\n\n'),
   severity: 'information',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Start the calls together with Promise.all, or combine them into one request.'),
   find: (trace) =>
     [...Map.groupBy(findSeries(trace), ({ steps }) => trace.waits.source[steps[0]]).values()]
@@ -47,7 +47,7 @@ function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: r
         ? translatableText(
             '{0} awaits {1} calls of {4} one after another: together they could take {2} instead of {3}.',
             ...values,
-            strings[sources.name[first + 1]],
+            sources.facts[first].callee ?? '',
           )
         : translatableText('{0} awaits {1} independent calls one after another: together they could take {2} instead of {3}.', ...values),
     evidence: steps.map((index) => ({ kind: 'wait', index })),

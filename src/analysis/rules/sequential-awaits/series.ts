@@ -1,10 +1,11 @@
 // Finds series of steps: awaits that ran one after another, although the transformer found no dependency between them.
 
+import type { AwaitStep } from '../../../model/facts/sites.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { siteKinds } from '../../../model/vocabulary.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 
 export interface Series {
@@ -15,7 +16,7 @@ export interface Series {
   readonly savingNs: Nanoseconds;
 }
 
-interface Step {
+interface SeriesStep {
   readonly wait: WaitIndex;
   endNs: Nanoseconds;
 }
@@ -30,41 +31,34 @@ const maxInnerSteps = 32;
 /** Those that are worth changing. O(waits + steps log slices). */
 export function findSeries(trace: Trace): readonly Series[] {
   const { sources, waits } = trace;
-  const isRepeated = Uint8Array.from({ length: sources.count }, (_, source) =>
-    Number(/^(?:next|loop|possible loop) step$/.test(roleOf(trace, source))),
-  );
+  const isRepeated = sources.facts.map(({ step }) => step === 'next step' || step === 'loop step' || step === 'possible loop step');
   const tasks = new Set<TaskIndex>();
   for (let wait = 0; wait < waits.count; wait++)
-    if (isRepeated[waits.source[wait]] === 1 && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs)
-      tasks.add(waits.task[wait]);
+    if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs) tasks.add(waits.task[wait]);
   return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
 }
 
-/** The site with the role of an await follows that of the await. */
-function roleOf({ sources }: Trace, source: number): string {
-  return siteKinds[sources.kind[source + 1]] ?? '';
-}
-
 /** A function that awaits only queries is a query too. */
-function roleOfWait(trace: Trace, wait: WaitIndex): string {
+function roleOfWait(trace: Trace, wait: WaitIndex): AwaitStep | undefined {
   const { waits } = trace;
-  const role = roleOf(trace, waits.source[wait]);
+  const stepOf = (each: WaitIndex): AwaitStep | undefined => factsAt(trace, waits.source[each]).step;
+  const role = stepOf(wait);
   if (role !== 'possible loop step') return role;
   let inner = trace.tasks.lastWait[waits.awaited[wait]] ?? -1;
-  for (let count = 0; count < maxInnerSteps && /^(?:first|next|loop|rest of) step$/.test(roleOf(trace, waits.source[inner])); count++) {
+  for (let count = 0; count < maxInnerSteps && (stepOf(inner) ?? role) !== role; count++) {
     inner = waits.previous[inner];
     if (inner < 0) return 'loop step';
   }
-  return '';
+  return undefined;
 }
 
-function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly Step[])[] {
+function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[])[] {
   const { waits } = trace;
-  const all: Step[][] = [];
-  let steps: Step[] = [];
+  const all: SeriesStep[][] = [];
+  let steps: SeriesStep[] = [];
   for (const wait of waitsOf(trace, task)) {
     const endNs = waits.endNs.at(wait);
-    const role = Number.isNaN(endNs) ? '' : roleOfWait(trace, wait);
+    const role = Number.isNaN(endNs) ? undefined : roleOfWait(trace, wait);
     const last = steps.at(-1);
     if (last !== undefined && role === 'rest of step') last.endNs = endNs;
     else if (last !== undefined && (role === 'next step' || (role === 'loop step' && waits.source[last.wait] === waits.source[wait]))) {
@@ -75,7 +69,7 @@ function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly Step[])[] {
 }
 
 /** Only the time in which the thread was idle can overlap. */
-function measure(trace: Trace, task: TaskIndex, steps: readonly Step[]): Series[] {
+function measure(trace: Trace, task: TaskIndex, steps: readonly SeriesStep[]): Series[] {
   const { waits, tasks } = trace;
   const durationNs = steps.at(-1)!.endNs - waits.startNs.at(steps[0].wait);
   if (durationNs < minSavingNs) return [];

@@ -1,19 +1,20 @@
 // Finds the `await` because of which calls queued for a mutex.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { purposeOf } from '../../awaits/purpose.ts';
+import { threadHas } from '../../coverage.ts';
+import { relatedAt } from '../../findings/relatedAt.ts';
+import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { foundAt, nameOfSource, nameOfTask } from '../../hangs/describeWaits.ts';
 import { type LockUse, never } from '../../hangs/lock.ts';
 import { isMutex } from '../../hangs/lockFacts.ts';
 import { locksOf } from '../../hangs/lockUses.ts';
 import { wasIdle } from '../../path/idleTime.ts';
-import { relatedAt } from '../../findings/relatedAt.ts';
-import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { waitLength } from '../../time/selfTime.ts';
 
 interface HeldWait {
@@ -32,6 +33,7 @@ const queuedNs = ({ requestedNs, grantedNs }: LockUse): number => (grantedNs < n
 /** Checks the request of each mutex that was queued for longest. */
 export function findLockQueues(trace: Trace): readonly Found[] {
   return locksOf(trace)
+    .filter(({ thread }) => threadHas(trace, thread, 'level full'))
     .filter((lock) => lock.uses.some((use) => queuedNs(use) >= minQueuedNs) && isMutex(trace, lock))
     .map(({ uses }) => uses.reduce((a, b) => (queuedNs(b) > queuedNs(a) ? b : a)))
     .sort((a, b) => queuedNs(b) - queuedNs(a))

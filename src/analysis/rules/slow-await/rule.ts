@@ -1,20 +1,20 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
-import { criticalPath } from '../../path/criticalPath.ts';
-import { type SlowLine, slowestLine } from './slowestLine.ts';
-import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
-import { findLockQueues } from './lockQueues.ts';
-import { handlerCalls } from '../../requests/handlerCalls.ts';
-import { slowestWatchedLine } from './watchedLine.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
+import { criticalPath } from '../../path/criticalPath.ts';
+import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
+import { handlerCalls } from '../../requests/handlerCalls.ts';
 import { testsOf } from '../../tests.ts';
-import { isWatched } from '../../watchedTime.ts';
+import { findLockQueues } from './lockQueues.ts';
+import { type SlowLine, slowestLine } from './slowestLine.ts';
+import { slowestWatchedLine } from './watchedLine.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
@@ -28,11 +28,11 @@ The rule checks the slowest answered requests of each route, and tests that pass
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
     if (!hasLongWait(trace)) return [];
-    const isFull = trace.header.level === 'full';
+
     const found = [
-      ...(isFull ? findLockQueues(trace) : []),
+      ...findLockQueues(trace),
       ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
-      ...(isFull ? findInRun(trace) : []),
+      ...(runHas(trace, 'level full') ? findInRun(trace) : []),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
   },

@@ -1,13 +1,15 @@
 // Finds the `await` that accounts for most of a critical path.
 
+import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { SourceIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { taskCodesOf, waitReasons } from '../../../model/vocabulary.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { waitLength } from '../../time/selfTime.ts';
 import { wasIdle } from '../../path/idleTime.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
+import { waitLength } from '../../time/selfTime.ts';
 
 export interface SlowLine {
   /** Starts with the longest wait at the line. */
@@ -23,7 +25,7 @@ export interface SlowLine {
 
 const callbackCodes = taskCodesOf('callback');
 /** These wait for the user, for clients, or for another thread whose part is unknown, such as a worker that starts. */
-const ignoredHandles = /^(?:signal|terminal|message|worker|(?:tcp|pipe) server|http request|fs\.watch(?:File)?)$/;
+const ignoredHandles: readonly ResourceKind[] = ['signal', 'terminal', 'port', 'worker', 'server', 'http request', 'watcher'];
 /** If the longest wait is a smaller part of its line's time, the line is frequent, not slow. */
 const minLongestPart = 1 / 4;
 const maxWrappers = 8;
@@ -48,10 +50,10 @@ export function dominantLine(trace: Trace, waited: readonly SlowLine[], minNs: N
 }
 
 function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): SlowLine | null {
-  const { waits, tasks, strings } = trace;
+  const { waits, tasks } = trace;
   if (what !== 'waited' || row?.kind !== 'wait' || chain === null || waitReasons[waits.reason[chain.wait]] === 'for await') return null;
   const callback = waits.task[row.index];
-  if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.test(strings[tasks.name[callback]])) return null;
+  if (!callbackCodes.has(tasks.kind[callback]) || ignoredHandles.includes(resourceOf(trace, callback))) return null;
   const blamed = withoutWrappers(trace, chain);
   const ns = Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait)));
   return { chain: blamed, cause: row.index, startNs: endNs - ns, endNs, ns };

@@ -6,8 +6,8 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { type SpanKind, spanKinds, waitReasons } from '../../../model/vocabulary.ts';
 import { extendChain, type WaitChain } from '../../path/pathSteps.ts';
-import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
 import type { HandlerCall } from '../../requests/handlerCalls.ts';
+import { dominantLine, type SlowLine, withoutWrappers } from './slowestLine.ts';
 
 const maxWaits = 500;
 

@@ -1,9 +1,9 @@
 // The rule `test-failed`: tests that failed or never finished.
 
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';

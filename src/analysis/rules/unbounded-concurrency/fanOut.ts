@@ -1,7 +1,9 @@
 // Finds the code that has started many operations at once: where the tree of their ancestors branches.
 
+import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
-import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import { factsAt } from '../../../model/trace/sourceLocation.ts';
+import { resourceOf, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserTask } from '../../../model/userCode.ts';
 
@@ -12,6 +14,8 @@ export interface FanOut {
   /** The operations, and their ancestors below the starter. */
   readonly started: readonly TaskIndex[];
 }
+
+const fromClients: readonly ResourceKind[] = ['server', 'http request', 'http'];
 
 /** Null unless one function of the user has started most of them. A server's clients, for example, are not its choice. O(tasks). */
 export function findFanOut(trace: Trace, operations: readonly TaskIndex[]): FanOut | null {
@@ -42,9 +46,9 @@ function withAncestors({ tasks }: Trace, leaves: readonly TaskIndex[]): readonly
 }
 
 function startingSource(trace: Trace, starter: TaskIndex, child: TaskIndex): SourceIndex {
-  const { tasks, waits, strings, promises } = trace;
-  if (/server$|^http2? /.test(strings[tasks.name[starter]]) && tasks.source[starter] === 0) return 0;
-  if (strings[tasks.name[child]].endsWith('async …)')) return tasks.source[child];
+  const { tasks, waits, promises } = trace;
+  if (fromClients.includes(resourceOf(trace, starter))) return 0;
+  if (factsAt(trace, tasks.source[child]).passedTo !== undefined) return tasks.source[child];
   const createdNs = tasks.createdNs.at(child);
   const next = waitsOf(trace, starter).find((wait) => waits.startNs.at(wait) >= createdNs);
   const untilNs = next === undefined ? Number.POSITIVE_INFINITY : waits.startNs.at(next);

@@ -14,8 +14,8 @@ const minOverlaps = 2;
 
 /** For each such interval and function, the calls that started too early. O(sources + tasks + waits). */
 export function findOverlappingCalls(trace: Trace): readonly (readonly TaskIndex[])[] {
-  const { tasks, sources, strings } = trace;
-  const isInterval = Array.from({ length: sources.count }, (_, source) => strings[sources.name[source]].endsWith('setInterval'));
+  const { tasks, sources } = trace;
+  const isInterval = sources.facts.map(({ builtin }) => builtin === 'setInterval');
   if (!isInterval.includes(true)) return [];
   const calls: TaskIndex[] = [];
   for (let task = 0; task < tasks.count; task++)

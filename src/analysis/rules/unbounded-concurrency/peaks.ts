@@ -1,11 +1,13 @@
 // Finds the moments at which a thread had the most operations of one kind in progress.
 
+import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { isPoolWork } from '../../../model/trace/poolWork.ts';
-import { slicesOf } from '../../../model/trace/taskHistory.ts';
+import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { codeOf, outcomes, taskKinds } from '../../../model/vocabulary.ts';
+import { threadHas } from '../../coverage.ts';
+import { entryOf } from '../../entryOf.ts';
 import { sortTimes } from '../../time/orderByTime.ts';
 
 /** `calls`: those of one async function, of which many have failed. */
@@ -21,7 +23,14 @@ export interface Peak {
 
 const io = codeOf(taskKinds, 'io');
 const rejected = codeOf(outcomes, 'rejected');
-const mayBeSynchronous = /^crypto |^zlib$|request$/;
+const limited: Partial<Record<ResourceKind, Resource>> = {
+  'tcp connect': 'connections',
+  'child process': 'processes',
+  'file request': 'pool',
+  'dns lookup': 'pool',
+  'crypto request': 'pool',
+  zlib: 'pool',
+};
 const minOperations = 50;
 const minRejected = 20;
 
@@ -31,23 +40,19 @@ export function findPeaks(trace: Trace): readonly Peak[] {
   const failures = new Uint32Array(lanes.length);
   for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === rejected) failures[tasks.lane[task]]++;
   const groups = new Map<string, { readonly resource: Resource; readonly operations: TaskIndex[] }>();
-  const byLane = lanes.map(({ name, source, thread }, lane) => {
-    const resource = failures[lane] >= minRejected ? 'calls' : resourceOf(source === 0 ? name : '');
-    const key = `${resource} ${resource === 'calls' ? lane : thread}`;
-    if (resource !== null && !groups.has(key)) groups.set(key, { resource, operations: [] });
-    return groups.get(key)?.operations;
-  });
-  for (let task = 0; task < tasks.count; task++) byLane[tasks.lane[task]]?.push(task);
+  for (let task = 0; task < tasks.count; task++) {
+    const lane = tasks.lane[task];
+    const resource = failures[lane] >= minRejected ? 'calls' : limited[resourceOf(trace, task)];
+    if (resource !== undefined)
+      entryOf(groups, `${resource} ${resource === 'calls' ? lane : tasks.thread[task]}`, () => ({
+        resource,
+        operations: [],
+      })).operations.push(task);
+  }
   return [...groups.values()]
     .map(({ resource, operations }) => peakOf(trace, resource, operations))
     .filter(({ operations }) => operations.length >= minOperations)
     .sort((a, b) => Number(a.resource === 'calls') - Number(b.resource === 'calls') || b.operations.length - a.operations.length);
-}
-
-function resourceOf(name: string): Resource | null {
-  if (name === 'tcp connect') return 'connections';
-  if (name === 'child process') return 'processes';
-  return isPoolWork(name) || name === 'zlib' ? 'pool' : null;
 }
 
 function peakOf(trace: Trace, resource: Resource, all: readonly TaskIndex[]): Peak {
@@ -69,10 +74,10 @@ function endOf(trace: Trace, task: TaskIndex): Nanoseconds {
   const { tasks, slices, threads } = trace;
   if (tasks.kind[task] === io && tasks.lastSlice[task] >= 0) return slices.startNs.at(slicesOf(trace, task)[0]);
   // A request without a callback may have been synchronous, like that of `scryptSync`.
-  if (tasks.kind[task] === io && mayBeSynchronous.test(trace.strings[tasks.name[task]])) return tasks.createdNs.at(task);
+  if (['crypto request', 'zlib'].includes(resourceOf(trace, task))) return tasks.createdNs.at(task);
   const thread = tasks.thread[task];
   return (
     tasks.settledNs.at(task) ||
-    (trace.promises.hasGaps[thread] ? tasks.createdNs.at(task) : threads[thread].endNs || trace.header.durationNs)
+    (threadHas(trace, thread, 'all records') ? threads[thread].endNs || trace.header.durationNs : tasks.createdNs.at(task))
   );
 }

@@ -1,26 +1,28 @@
 // The rule `unbounded-concurrency`: code that starts more operations at once than a resource can serve.
 
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { outcomes } from '../../../model/vocabulary.ts';
-import { type FanOut, findFanOut } from './fanOut.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
+import { findingId } from '../../findings/finding.ts';
+import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { statusOfEvent } from '../../requests/statusOfEvent.ts';
+import { type FanOut, findFanOut } from './fanOut.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
-import { findingId } from '../../findings/finding.ts';
-import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
-import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 
 const errors: Record<Resource, RegExp | null> = {
   pool: /\bE[MN]FILE\b/,
-  connections: /\b(?:E[MN]FILE|EADDRNOTAVAIL|ENOBUFS|ECONNRESET|UND_ERR_CONNECT_TIMEOUT)\b|^(?:429|503)(?= for )/,
+  connections: /\b(?:E[MN]FILE|EADDRNOTAVAIL|ENOBUFS|ECONNRESET|UND_ERR_CONNECT_TIMEOUT)\b/,
   processes: /\b(?:E[MN]FILE|EAGAIN|ENOMEM)\b/,
   calls: null,
 };
 /** The number of operations that is worth a finding without any error. */
 const excessive: Record<Resource, number> = { pool: 500, connections: 300, processes: 100, calls: Number.POSITIVE_INFINITY };
+const overloadStatuses = [429, 503];
 const longQueueNs = 1e9;
 /** Each takes a pass over the tasks. */
 const maxPeaks = 10;
@@ -34,7 +36,7 @@ export const unboundedConcurrency: Rule = {
     'From 50 operations on, the rule warns if an error such as `EMFILE` or HTTP 429 followed, if the first calls succeeded and the later ones failed, or if the queue of the pool lasted a second. Otherwise it only informs, from 500 requests to the pool, 300 connections or 100 processes on. It is silent for timers, for calls that wait in a limiter, and for the load that clients put on a server. It also informs if the calls of a job such as `poll` or `sync` overlap, because `setInterval` does not wait for them.',
   ].join('\n\n'),
   severity: 'warning',
-  needsFullDetail: true,
+  needs: 'level full',
   suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
   find(trace) {
     const bySource = new Map<number, Found>();
@@ -68,7 +70,7 @@ function overlapOf({ tasks, strings }: Trace, call: TaskIndex): Occurrence {
 function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
   const { resource, operations, atNs, longestNs } = peak;
   const error = errorAfter(trace, peak);
-  if (error !== undefined) return translatableText('{0} followed', /^\d/.test(error) ? `HTTP ${error}` : error);
+  if (error !== undefined) return translatableText('{0} followed', error);
   if (resource === 'pool') {
     // If the thread is busy or paused, it delays the callbacks itself.
     const isLong = longestNs >= longQueueNs && idleTime(trace, trace.tasks.thread[operations[0]], atNs, atNs + longestNs) >= longQueueNs;
@@ -80,13 +82,17 @@ function harmOf(trace: Trace, peak: Peak): TranslatableText | null {
 }
 
 /** The code of an error that the thread printed, threw or received soon after the peak. */
-function errorAfter({ strings, events, tasks }: Trace, { resource, operations, atNs, longestNs }: Peak): string | undefined {
+function errorAfter(trace: Trace, { resource, operations, atNs, longestNs }: Peak): string | undefined {
+  const { strings, events, tasks, messages } = trace;
   const codes = strings.map((text) => errors[resource]?.exec(text)?.[0]);
-  if (!codes.some(Boolean)) return undefined;
+  const hasOverload = resource === 'connections' && Array.from(messages.status).some((status) => overloadStatuses.includes(status));
+  if (!hasOverload && !codes.some(Boolean)) return undefined;
   for (const { first, end } of events.ranges.filter(({ thread }) => thread === tasks.thread[operations[0]])) {
     for (let event = first; event < end; event++) {
-      const sinceNs = codes[events.name[event]] === undefined ? -1 : events.timeNs.at(event) - atNs;
-      if (sinceNs >= 0 && sinceNs <= 4 * longestNs + longQueueNs) return codes[events.name[event]];
+      const status = hasOverload ? statusOfEvent(trace, event) : 0;
+      const code = overloadStatuses.includes(status) ? `HTTP ${status}` : codes[events.name[event]];
+      const sinceNs = code === undefined ? -1 : events.timeNs.at(event) - atNs;
+      if (sinceNs >= 0 && sinceNs <= 4 * longestNs + longQueueNs) return code;
     }
   }
   return undefined;

@@ -6,13 +6,13 @@
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
 import { vm } from '../../patching/nodeModules.ts';
-import { guarded, patchMethod, type RegisterPatch } from '../../patching/patchMethod.ts';
+import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../patching/patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';
 import { mayHaveAsyncFunctions, type NoteUninstrumented } from '../uninstrumented.ts';
-import { installAsyncFunctionHook } from './asyncFunctionHook.ts';
-import { type InstrumentEvaluated, toRequest } from './evaluatedSource.ts';
+import type { InstrumentEvaluated } from './evaluatedSource.ts';
+import { toRequest } from './evaluatedSource.ts';
 import { installVmHook, observeVm } from './vmHook.ts';
 
 /** The built-in objects of a context that reveal instrumentation. */
@@ -89,4 +89,20 @@ function createContextPreparer({ triggers, hideInstrumentation }: EvaluatedDepen
       hideInstrumentation(globals);
     });
   };
+}
+
+/** V8 puts two lines before the body, and Vite's source maps count them. */
+const headerLines = '\n\n';
+
+/** Instruments modules that Vite's module runner evaluates with `new AsyncFunction(…names, code)`. */
+function installAsyncFunctionHook(instrument: InstrumentEvaluated, scope: ModuleScope, registerPatch: RegisterPatch): void {
+  const prototype = Object.getPrototypeOf(async () => {}) as object;
+  replaceFunction(prototype, 'constructor', registerPatch, (original) => ({
+    construct(_target, args: unknown[], newTarget) {
+      const body = args.at(-1);
+      const scriptName = typeof body === 'string' ? /\n\/\/# sourceURL=(.+)/.exec(body)?.[1] : undefined;
+      const code = scriptName === undefined ? undefined : instrument(headerLines + body, scriptName, 'module');
+      return scope.construct(original, code === undefined ? args : args.with(-1, code.replace(headerLines, '')), newTarget);
+    },
+  }));
 }

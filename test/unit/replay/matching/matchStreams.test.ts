@@ -199,7 +199,7 @@ describe('matchMessages, on byte streams', () => {
     run.http(0, request.from.endpoint, 'requestSent', 0, 'GET /chat');
     exchange(request, 100);
     exchange(response, 50);
-    run.http(0, request.from.endpoint, 'responseReceived', 0, '101 websocket for GET /chat');
+    run.http(0, request.from.endpoint, 'responseReceived', 0, '101 websocket for GET /chat', 'websocket');
     exchange(request, 10);
     exchange(response, 20);
     const found = matchMessages(run.threads()).map(({ transport, name, bytes }) => `${transport} ${name || '-'} ${bytes}`);

@@ -1,6 +1,7 @@
 // A simulated run with messages between threads: the records of each thread, and the pairs that matching should find.
 
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../../../src/model/vocabulary.ts';
+import type { Sequel } from '../../../../src/model/wire/responses.ts';
 import type { MatchedMessage, MessageOperationKind, ThreadMessages } from '../../../../src/replay/matching/messageOperations.ts';
 import { MessageOperationsBuilder } from '../../../../src/replay/matching/messageOperationsBuilder.ts';
 
@@ -36,8 +37,8 @@ export class SimulatedRun {
     this.#addStep(thread, (builder, timeNs) => builder.endpointClosed(timeNs, endpoint));
   }
 
-  http(thread: number, endpoint: number, mark: HttpMark, offset: number, name: string): void {
-    this.#addStep(thread, (builder) => builder.http(endpoint, codeOf(httpMarks, mark), offset, name));
+  http(thread: number, endpoint: number, mark: HttpMark, offset: number, name: string, sequel: Sequel = 'http'): void {
+    this.#addStep(thread, (builder) => builder.http(endpoint, codeOf(httpMarks, mark), { offset, name, status: 0, sequel }));
   }
 
   record(

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { columnEditsOf, originalColumn } from '../../../../src/model/source/columnEdits.ts';
 import { applyEdits, type Edit } from '../../../../src/model/source/edits.ts';
 import { lineStarts } from '../../../../src/model/source/lines.ts';
-import { undoEdits } from '../../../../src/tracer/loading/undoEdits.ts';
+import { undoEdits } from '../../../../src/tracer/loading/functionText.ts';
 
 interface Edited {
   readonly source: string;

@@ -6,7 +6,7 @@ import { withoutPauses } from '../../../../src/analysis/pausable.ts';
 import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
 import { layoutTile } from '../../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
-import { observationKinds } from '../../../../src/model/kinds/observationKinds.ts';
+import { observationKinds } from '../../../../src/model/facts/observations.ts';
 import { Times } from '../../../../src/model/trace/times.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '../../../../src/model/vocabulary.ts';
@@ -25,7 +25,7 @@ const long = ' '.repeat(300);
 function failedActivity(kind: 'test' | 'request'): Trace {
   return runOf((records) => {
     records.activityStart(0, 1, codeOf(spanKinds, kind), 'a');
-    records.activityEnd(500, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'failed'), '');
+    records.activityEnd(500, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'failed'), '', 0);
     records.mark(600, codeOf(markKinds, 'stdout'), 'last');
   });
 }
@@ -66,7 +66,7 @@ it('a synchronous function that blocked a callback of Node.js is named in the he
     records.asyncBefore(4e6, 2);
     records.asyncAfter(1004e6, 2);
     records.span(1004e6, codeOf(spanKinds, 'stall'), 1e9, 1e9, '');
-    records.observation(1004e6, codeOf(observationKinds, 'stallFrame'), 1, 4, 0, '');
+    records.observation(1004e6, codeOf(observationKinds, 'stallFrame'), 1, [4e6]);
   });
   const index = new TraceIndex(trace);
   const tile = layoutTile(index, layoutRows(index, defaultRowOptions), { fromNs: 0, toNs: 2e9, firstRow: 0, endRow: 3, nsPerPixel: 2e6 });

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../../src/analysis/findings/collectFindings.ts';
 import { summarize } from '../../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../../src/analysis/summary/totalsOfTrace.ts';
-import { colorsFor } from '../../../../src/cli/terminal/colors.ts';
 import { summaryLines } from '../../../../src/cli/summary/summaryText.ts';
+import { colorsFor } from '../../../../src/cli/terminal/colors.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import type { RunManifest } from '../../../../src/model/contract/launch.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
@@ -39,7 +39,7 @@ function addGap(records: RecordWriter, fromSecond: number, toSecond: number, rea
 
 function addActivity(records: RecordWriter, kind: SpanKind, atSecond: number): void {
   records.activityStart(atSecond * second, 1, codeOf(spanKinds, kind), 'a');
-  records.activityEnd(atSecond * second + 1, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'succeeded'), '');
+  records.activityEnd(atSecond * second + 1, 1, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, 'succeeded'), '', 0);
 }
 
 describe('the headline', () => {

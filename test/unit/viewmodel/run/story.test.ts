@@ -46,7 +46,7 @@ describe('the headline', () => {
     const segment = segmentOf({}, (records) => {
       for (const [id, outcome] of outcomes.entries()) {
         records.activityStart(id * 1000, id, codeOf(spanKinds, kind), 'a');
-        records.activityEnd(id * 1000 + 500, id, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, outcome), '');
+        records.activityEnd(id * 1000 + 500, id, codeOf(spanKinds, kind), 'a', 0, codeOf(activityOutcomes, outcome), '', 0);
       }
     });
     expect(storyOf(replay({ ...testManifest, ...manifest }, [segment])).ofRun.headline).toBe(headline);
@@ -154,7 +154,7 @@ describe('a server with untraced clients and upstreams', () => {
     for (const [at, [key, mark]] of sockets.entries()) {
       records.endpoint(codeOf(transports, 'tcp'), key);
       records.read(2e6 + at, at + 1, 0, 10);
-      if (mark !== undefined) records.http(2e6 + at, at + 1, codeOf(httpMarks, mark), 0, 'GET /');
+      if (mark !== undefined) records.http(2e6 + at, at + 1, codeOf(httpMarks, mark), 0, 'GET /', 0, 0);
     }
     records.exit(3e6, 1);
   });

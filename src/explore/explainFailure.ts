@@ -1,6 +1,6 @@
 // Explains a failure in one sentence, and says what has to be slow for it.
 
-import type { FailureStory, StoryEvent } from '../model/schedule/report.ts';
+import type { DecidingEvent, FailureExplanation } from '../model/schedule/report.ts';
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
@@ -11,7 +11,7 @@ import { type Delay, delaysOf, isPause } from './shrink.ts';
 const maxListedDelays = 5;
 
 /** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
-export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureStory {
+export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureExplanation {
   const delays = describeDelays(failing.schedule, passing.schedule);
   const joined = samples.length === 0 ? null : findJoinedChunk(failing, passing, samples);
   if (joined !== null) {
@@ -33,20 +33,20 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
   return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order, delays };
 }
 
-export const unknownOrder: FailureStory = {
+export const unknownOrder: FailureExplanation = {
   sentence: translatableText('It fails in this schedule. Which two events decide is unknown.'),
   order: null,
   delays: [],
 };
 
-export const dependsOnRandom: FailureStory = {
+export const dependsOnRandom: FailureExplanation = {
   sentence: translatableText('It fails without any delay, depending on the numbers that Math.random returns.'),
   order: null,
   delays: [],
 };
 
 /** If the run without delays is the failing one, an operation has to be fast instead. */
-function describeDelays(failing: Schedule, passing: Schedule): readonly StoryEvent[] {
+function describeDelays(failing: Schedule, passing: Schedule): readonly DecidingEvent[] {
   const [ofFailing, ofPassing] = [delaysOf(failing), delaysOf(passing)];
   if (Math.max(ofFailing.length, ofPassing.length) > maxListedDelays) return [];
   if (sumOf(ofFailing) > sumOf(ofPassing)) return ofFailing.map((delay) => describeDelay(failing, delay));
@@ -63,7 +63,7 @@ function sumOf(delays: readonly Delay[]): number {
   return delays.reduce((sum, { ms }) => sum + ms, 0);
 }
 
-function describeDelay(schedule: Schedule, delay: Delay): StoryEvent {
+function describeDelay(schedule: Schedule, delay: Delay): DecidingEvent {
   const thread = schedule.threads.find(({ name }) => name === delay.thread)!;
   const id = delay.id.replace(beforeStart, '');
   const [operation, duration] = [describeOperation(thread, id), { ns: delay.ms * 1e6 }];

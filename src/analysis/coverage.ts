@@ -1,0 +1,66 @@
+// How complete a trace is for a thread and a time. The only place that reads levels, gaps and losses to decide what can be concluded.
+
+import { countBefore } from '../model/columns/binarySearch.ts';
+import { throttledName } from '../model/contract/levels.ts';
+import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { activityOutcomes } from '../model/vocabulary.ts';
+import { spansByThread } from './time/spansByThread.ts';
+
+/**
+ * - `level full`: no call, callback or promise was omitted on purpose. There may be gaps.
+ * - `no gaps`: at any level, nothing is missing up to the last record. The thread may still run, or have been killed.
+ * - `all records`: both, so that the absence of a record means that nothing happened.
+ * - `whole life`: no gaps, and the thread has recorded its end.
+ */
+export type Coverage = 'level full' | 'no gaps' | 'all records' | 'whole life';
+
+/** O(1). */
+export function threadHas({ threads }: Pick<Trace, 'threads'>, thread: ThreadIndex, coverage: Coverage): boolean {
+  const { level, gaps, complete } = threads[thread];
+  if (coverage === 'whole life') return complete;
+  return (coverage === 'no gaps' || level === 'full') && (coverage === 'level full' || gaps.length === 0);
+}
+
+/** Whether all threads have it, including those whose records have expired. */
+export function runHas({ header, threads }: Pick<Trace, 'header' | 'threads'>, coverage: Coverage): boolean {
+  if (coverage === 'whole life') return threads.every(({ complete }) => complete);
+  const hasNoGaps = header.dropped + header.lost === 0 && !header.hasUnreadRecords;
+  return (coverage === 'no gaps' || header.level === 'full') && (coverage === 'level full' || hasNoGaps);
+}
+
+/** A throttled thread is at level `watch`, and omits most short calls. */
+export type Detail = 'full' | 'watch' | 'throttled';
+
+const watchSpansOf = spansByThread('watch');
+
+/** That of the last part of the interval that lacks full detail. O(spans) once per trace, then O(log spans). */
+export function detailOf(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds = fromNs): Detail {
+  const { startNs, endNs } = trace.spans;
+  const own = watchSpansOf(trace)[thread];
+  const last = own[countBefore(own.length, (at) => !(startNs.at(own[at]) >= toNs)) - 1];
+  return last === undefined || endNs.at(last) <= fromNs ? 'full' : detailOfLevel(trace, last);
+}
+
+/** `level`: a span of the kind `watch`. */
+export function detailOfLevel({ spans, strings }: Trace, level: SpanIndex): Detail {
+  return strings[spans.name[level]] === throttledName ? 'throttled' : 'watch';
+}
+
+/** Whether any part of a span lacks full detail. */
+export function isWatched(trace: Trace, span: SpanIndex): boolean {
+  const { thread, startNs, endNs } = trace.spans;
+  return detailOf(trace, thread[span], startNs.at(span), endNs.at(span)) !== 'full';
+}
+
+/** Whether the short calls around the arrival of a request, or around its response, are missing. */
+export function isThrottled(trace: Trace, request: SpanIndex): boolean {
+  const { thread, startNs, endNs, outcome } = trace.spans;
+  const times = activityOutcomes[outcome[request]] === 'unfinished' ? [startNs] : [startNs, endNs];
+  return times.some((time) => detailOf(trace, thread[request], time.at(request)) === 'throttled');
+}
+
+export function wasAnyThreadThrottled(trace: Trace): boolean {
+  return watchSpansOf(trace).some((own) => own.some((span) => detailOfLevel(trace, span) === 'throttled'));
+}

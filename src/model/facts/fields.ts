@@ -1,0 +1,85 @@
+// Named, typed fields, and how they become the list of values in a record.
+//
+// The position of a field is its place in that list, and the position of a name in a list of names is its code. So only append.
+// A reader ignores values that it has no field for, and gives a field without a value 0, false or an empty text.
+
+/** What each type of field holds. A list of names is a type too. */
+interface ValueOf {
+  /** An integer from 0 to 2⁵². */
+  readonly number: number;
+  readonly flag: boolean;
+  readonly text: string;
+  /** In the tracer the id of a site, in a trace its source. 0 if unknown. */
+  readonly site: number;
+  /** Nanoseconds since the start of the run. 0 if unknown. */
+  readonly time: number;
+  /** Identifies a promise within its thread. 0 if there is none. */
+  readonly promise: number;
+}
+
+export type FieldTypes = Readonly<Record<string, keyof ValueOf | readonly string[]>>;
+
+export type Values<Types extends FieldTypes> = {
+  readonly [Name in keyof Types]: Types[Name] extends readonly string[] ? Types[Name][number] : ValueOf[Types[Name] & keyof ValueOf];
+};
+
+export type StoredValue = number | string;
+
+/** How a reader converts the ids in a record. */
+export type Ids = Readonly<Record<'site' | 'promise', (id: number) => number>>;
+
+/** So that every record fits into the buffer. */
+const maxTextUnits = 4096;
+
+/** Uses no iterator and no method of arrays while it encodes, because the traced program may have replaced them. */
+export class Fields {
+  readonly names: readonly string[];
+  readonly types: readonly FieldTypes[string][];
+
+  constructor(types: FieldTypes) {
+    this.names = Object.keys(types);
+    this.types = Object.values(types);
+  }
+
+  /** Omits the values after the last one that is set. */
+  encode(values: object): readonly StoredValue[] {
+    const stored: StoredValue[] = [];
+    let length = 0;
+    for (let at = 0; at < this.names.length; at++) {
+      const type = this.types[at]!;
+      const value = (values as Readonly<Record<string, unknown>>)[this.names[at]!];
+      stored[at] =
+        typeof type !== 'string' ? codeIn(type, value) : typeof value === 'string' ? value.slice(0, maxTextUnits) : Number(value ?? 0);
+      if (stored[at]) length = at + 1;
+    }
+    stored.length = length;
+    return stored;
+  }
+
+  /** Adds all fields to `into`. A name that this release does not know is undefined. */
+  decode<Into extends object>(stored: readonly StoredValue[], ids: Ids, into: Into): Into {
+    for (let at = 0; at < this.names.length; at++) Reflect.set(into, this.names[at]!, decodeValue(this.types[at]!, stored[at], ids));
+    return into;
+  }
+}
+
+/** From 1, because 0 means that the field is not set. */
+function codeIn(names: readonly string[], name: unknown): number {
+  for (let at = 0; at < names.length; at++) if (names[at] === name) return at + 1;
+  return 0;
+}
+
+function decodeValue(type: FieldTypes[string], stored: StoredValue | undefined, ids: Ids): unknown {
+  if (type === 'text') return typeof stored === 'string' ? stored : '';
+  const number = typeof stored === 'number' ? stored : 0;
+  if (typeof type !== 'string') return type[number - 1];
+  if (type === 'site' || type === 'promise') return ids[type](number);
+  return type === 'flag' ? number !== 0 : number;
+}
+
+/** The most UTF-16 code units that stored values need in a record, at three bytes each. */
+export function unitsOf(stored: readonly StoredValue[]): number {
+  let units = 0;
+  for (let at = 0; at < stored.length; at++) units += 3 + (typeof stored[at] === 'string' ? (stored[at] as string).length : 0);
+  return units;
+}

@@ -1,0 +1,109 @@
+// Observations: facts that rules need, but that are not events on the timeline. Each kind is one row, from which writer and reader derive.
+// The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
+
+import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
+import { handleKinds } from '../kinds/handleKinds.ts';
+import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
+import type { Nanoseconds } from '../units.ts';
+import { Fields, type Values } from './fields.ts';
+
+/** `lock`, `obstacle` and `group` identify an object, or the handles from one place, within the thread; 0 if unknown. */
+const rows = {
+  /** The call at the site returned a promise that its caller ignores. `newer` promises followed it; `alternatives` of them can be the result instead. */
+  ignoredPromise: { newer: 'number', alternatives: 'number' },
+  /** An access of shared state that relies on an earlier one. `otherNs` is 0 unless a conflicting write came between them. */
+  secondAccess: { access: accessKinds as typeof accessKinds, firstSource: 'site', firstNs: 'time', otherSource: 'site', otherNs: 'time' },
+  /** Work has no store of an `AsyncLocalStorage`, although its caller had one. */
+  missingContext: { step: contextSteps as typeof contextSteps },
+  /** Work has the store of another caller. */
+  foreignContext: { step: contextSteps as typeof contextSteps },
+  /** A frame of the stack that was busiest in the stall from `stallNs`, innermost first; the last has no site. */
+  stallFrame: { stallNs: 'time', callee: 'text' },
+  /** A frame of the stack of an uncaught error, from depth 0 for the place where the error was created. */
+  errorFrame: { depth: 'number' },
+  /** A handle was created without user code on the stack. */
+  handleCreated: { group: 'number', handle: handleKinds as typeof handleKinds },
+  /** Handles from the site have begun to keep the thread running. Repeated with `isCaller` for the caller of the site. */
+  handlesOpen: { group: 'number', handle: handleKinds as typeof handleKinds, remotePort: 'text', isCaller: 'flag' },
+  /** No handle of the group keeps the thread running any more. */
+  handlesReleased: { group: 'number', handle: handleKinds as typeof handleKinds },
+  /** A server closed a TCP connection first. */
+  connectionClosed: { serverPort: 'number', clientPort: 'number' },
+  /** A client's connection, opened at the site, failed because the peer closed it. */
+  connectionFailed: { serverPort: 'number', clientPort: 'number', errorCode: 'text' },
+  /** An HTTP response was written to after it had ended at `firstSource`. */
+  secondAnswer: { firstSource: 'site' },
+  /** The task is about to await a lock, a permit or a connection. */
+  lockRequested: { lock: 'number', promise: 'promise' },
+  /** It has got what it requested at the same site. */
+  lockGranted: { lock: 'number', promise: 'promise' },
+  /** As `lockGranted`, if a callback releases the lock, which can happen after the task has ended. */
+  lockGrantedToCallback: { lock: 'number', promise: 'promise' },
+  /** The site is that of the request. */
+  lockReleased: { lock: 'number', promise: 'promise' },
+  /** The task is about to await a call that needs a pool without holding it afterwards, such as `pool.query()`. */
+  poolUsed: { lock: 'number', promise: 'promise' },
+  /** A function was passed to a lock, as in `limit(job)`. With the promise of the call. */
+  jobQueued: { lock: 'number', promise: 'promise' },
+  /** The task is such a job, and holds the lock until it settles. The site is that of `jobQueued`. */
+  jobStarted: { lock: 'number', promise: 'promise' },
+  /** As `jobStarted`, for a job that is not an async function. With the promise that it returned. */
+  jobReturned: { lock: 'number', promise: 'promise' },
+  /** The task is a call of the worker function of a queue, and has added a job to that queue. With the promise of the job. */
+  nestedJobQueued: { lock: 'number', promise: 'promise' },
+  /** As `lockRequested`, if the release has no probe. With the promise of the call, unless it takes a callback. */
+  leaseRequested: { lock: 'number', promise: 'promise' },
+  /** Some request from the same site was granted. */
+  leaseGranted: { lock: 'number', promise: 'promise' },
+  /** The thread records no more uses of locks. */
+  lockLimitReached: {},
+  /** The `Atomics.wait` that follows has a timeout of at least a second. */
+  timedSleep: {},
+  /** The child process from the site has a full output buffer, and no reader. */
+  unreadOutput: { obstacle: 'number' },
+  /** The stdin of the child process from the site was written to, and is still open. */
+  openInput: { obstacle: 'number' },
+  /** Nothing reads the response to the request from the site, while other requests wait for a socket of its `http.Agent`. */
+  unreadResponse: { obstacle: 'number' },
+  /** undici has paused a connection until the response to the request from the site is read, and waits for no server. */
+  pausedResponse: { obstacle: 'number' },
+  /** The `write` or `transform` function at the site has not called its callback. */
+  unfinishedWrite: { obstacle: 'number' },
+  /** The stream with the `transform` function at the site is full, and has no reader. */
+  unreadTransform: { obstacle: 'number' },
+  /** The handler at the site was the last to receive a request that has no response. The first one did at `receivedNs`. */
+  unansweredRequest: { obstacle: 'number', receivedNs: 'time' },
+  /** The obstacle no longer exists. `isAbandoned`: because its victim gave up. */
+  obstacleCleared: { obstacle: 'number', isAbandoned: 'flag' },
+  /** The task has begun to wait for the event of the site, which had been emitted before without a listener. */
+  lateListener: { emitSource: 'site' },
+  /** A call such as `chokidar.watch(…)` has returned. */
+  watchRequested: {},
+  /** Requests that were answered since the last of these observations, but have no activity. */
+  omittedRequests: { count: 'number', failed: 'number' },
+} as const;
+
+export type ObservationKind = keyof typeof rows;
+export type FieldsOf<Kind extends ObservationKind> = Values<(typeof rows)[Kind]>;
+
+export type Observation<Kind extends ObservationKind = ObservationKind> = {
+  readonly [Each in Kind]: FieldsOf<Each> & {
+    readonly kind: Each;
+    readonly timeNs: Nanoseconds;
+    /** The task that was running; the thread's top-level code if none was. */
+    readonly task: TaskIndex;
+    readonly source: SourceIndex;
+  };
+}[Kind];
+
+export const observationKinds = Object.keys(rows) as readonly ObservationKind[];
+
+export const observationTypes = Object.fromEntries(
+  observationKinds.map((kind, code) => [kind, { code, fields: new Fields(rows[kind]) }]),
+) as Readonly<Record<ObservationKind, { readonly code: number; readonly fields: Fields }>>;
+
+/** The states of streams, requests and child processes that cause a hang if they last. */
+export const obstacleKinds: readonly ObstacleKind[] = observationKinds.filter(
+  (kind): kind is ObstacleKind => 'obstacle' in rows[kind] && kind !== 'obstacleCleared',
+);
+export type ObstacleKind = Exclude<Extract<Observation, { obstacle: number }>['kind'], 'obstacleCleared'>;

@@ -1,0 +1,103 @@
+// Sites: the places in user code that have a probe, with what the transformer knows about them. Only append to the lists.
+
+import type { StoredValue } from './fields.ts';
+import { Fields, type Values } from './fields.ts';
+
+export const siteKinds = [
+  'async function',
+  'async generator',
+  'await',
+  'for await',
+  'yield',
+  'call', // a call that creates a task, such as `setTimeout(…)`, or that has a probe for an observation
+  'error', // where an error was created, or another frame of a stack
+  'ignored line',
+  'ignored file',
+  'result', // a call that lacks an `await` if it returns a promise
+  'access', // an access of shared state, named after what it accesses
+  'lock', // a call that acquires a lock, named like `pool.acquire()`
+  'unused', // only in format 1, which stored some facts of a site as a further site
+] as const;
+/** The syntax at a site. */
+export type SiteKind = (typeof siteKinds)[number];
+
+export const siteUses = [
+  'dropped',
+  'dropped in try',
+  'used as value',
+  'destructured', // or iterated. No probe surrounds the call, because V8 quotes it in error messages
+  'predicate result', // a callback of `filter` or a similar method returns it
+  'not returned', // dropped at the end of a callback whose result is awaited
+  'returned in try', // from a `try` block with a `catch`
+  'returned before cleanup', // although the call needs what a `finally` block releases
+  'named callback', // the call ignores the results of a function that it gets by name, as `forEach(save)` does
+  'awaited callback API', // awaited, although the call seems to report its end by a callback or an event
+] as const;
+export type SiteUse = (typeof siteUses)[number];
+
+/** Awaits that could run at the same time. A `possible loop step` is a `loop step` if the called function turns out to await only steps. */
+export const awaitSteps = ['first step', 'next step', 'loop step', 'rest of step', 'possible loop step'] as const;
+export type AwaitStep = (typeof awaitSteps)[number];
+
+/** The functions of JavaScript and Node.js whose calls have a site. */
+export const builtins = [
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'queueMicrotask',
+  'nextTick',
+  'then',
+  'catch',
+  'finally',
+  'Promise',
+  'all',
+  'allSettled',
+  'any',
+  'race',
+  'Atomics',
+] as const;
+export type Builtin = (typeof builtins)[number];
+
+const types = {
+  /** Of a call: the function that it calls. */
+  builtin: builtins as typeof builtins,
+  /** Of a call, or of the `await` of one: what happens to its result. */
+  use: siteUses as typeof siteUses,
+  step: awaitSteps as typeof awaitSteps,
+  /** Of an `await` with a `step` or a `use`: the called function, as it is written. */
+  callee: 'text',
+  /** The event that an `await` or a promise waits for. Of a callback: the text that its call gets first, as in `on('data', …)`. */
+  event: 'text',
+  /** The function that a timer or an array method calls, as it is written. */
+  callback: 'text',
+  /** Of a callback, or of a call with a `named callback`: the function that gets it, as it is written, such as `items.filter`. */
+  passedTo: 'text',
+  /** Of a `destructured` call: the async function that contains it. */
+  caller: 'text',
+} as const;
+
+export type SiteFacts = Partial<Values<typeof types>>;
+export const siteFields: Fields = new Fields(types);
+
+/** Has only the facts that are set. */
+export function decodeSiteFacts(values: readonly StoredValue[]): SiteFacts {
+  return Object.fromEntries(Object.entries(siteFields.decode(values, { site: Number, promise: Number }, {})).filter(([, value]) => value));
+}
+
+export interface Site extends SiteFacts {
+  /** Code in {@link siteKinds}. */
+  readonly kind: number;
+  /** Name of the function, or of the function that contains the site. For a call, the callee as written in the source; empty for an error. */
+  readonly name: string;
+  /** Starts at 1. */
+  readonly line: number;
+  /** Starts at 1, in UTF-16 code units. */
+  readonly column: number;
+  /** At an `await` of a call: the last name of the callee. For the tracer; it is not recorded. */
+  readonly awaitedName?: string;
+}
+
+/** `filter` for the name `items.filter` of a function. */
+export function lastName(name: string): string {
+  return name.slice(name.lastIndexOf('.') + 1);
+}
