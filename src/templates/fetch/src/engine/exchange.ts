@@ -41,13 +41,14 @@ export class Exchange implements Dispatcher.DispatchHandler {
     this.#onAnswer = onAnswer;
   }
 
-  send({ entry, origin, path, body, spentMs }: Call, headers: Record<string, string>): void {
+  send({ entry, path, body, spentMs }: Call, headers: Record<string, string>): void {
     const { deadlineMs } = this.#settings;
     // A timeout for silence would not stop a server that sends one byte per second.
     this.#deadline = setTimeout(() => this.#abort('timeout', `not complete after ${deadlineMs} ms`), Math.max(1, deadlineMs - spentMs));
     this.#isHead = entry.method === 'HEAD';
     try {
-      this.#connection.client.dispatch({ origin, method: entry.method ?? 'GET', path, headers, body: body ?? null }, this);
+      const { client, origin } = this.#connection;
+      client.dispatch({ origin, method: entry.method ?? 'GET', path, headers, body: body ?? null }, this);
     } catch (error) {
       queueMicrotask(() => this.onResponseError(undefined, error as Error));
     }

@@ -6,8 +6,9 @@ import { ListError, peek, type Row, type Rows } from './rows.ts';
 const maxLineLength = 10_000_000;
 const { rawJSON, isRawJSON } = JSON as unknown as { rawJSON(text: string): unknown; isRawJSON(value: unknown): boolean };
 
-/** A number would round a long ID to another one. */
-const toNumber = (text: string): unknown => (text.length > 15 ? rawJSON(text) : Number(text));
+/** A number would turn a long ID, or the version 1.10, into another one. */
+const isFragile = /\d{15}|\.\d*[1-9]0+\b/;
+const toNumber = (text: string): unknown => (text.length > 15 || isFragile.test(text) ? rawJSON(text) : Number(text));
 
 type ToRow = (line: number, value: unknown) => Row;
 
@@ -58,7 +59,7 @@ async function* readLines(texts: AsyncIterable<string>, toRow: ToRow): AsyncGene
     line++;
     if (/^\s*(#|\/\/|```|$)/.test(text)) return [];
     try {
-      return toRow(line, JSON.parse(text, /\d{15}/.test(text) ? keepLong : undefined));
+      return toRow(line, JSON.parse(text, isFragile.test(text) ? keepLong : undefined));
     } catch {
       throw new ListError(line, 'this is not valid JSON. Expected one array, or one complete object on each line, as from jq -c.');
     }

@@ -26,13 +26,16 @@ export function readTable(start: string, texts: AsyncIterable<string>, options: 
 function parse(text: string, delimiter: string, firstLine: number, isComplete: boolean) {
   const parser = new Papa.Parser({ delimiter, newline: '\n' });
   const { data, errors, meta } = parser.parse(text, 0, !isComplete) as Papa.ParseResult<string[]>;
-  const hasQuotes = text.includes('"');
-  const lines = hasQuotes ? text.split('\n') : [];
-  let nextLine = firstLine;
+  let [nextLine, lineAt] = [firstLine, 0];
   const rows = data.map((cells): Row => {
-    const line = nextLine++;
-    if (hasQuotes) for (const cell of cells) if (cell.includes('\n')) nextLine += cell.split('\n').length - 1;
-    return { line, cells: cells.map(hasQuotes ? unquote : (cell) => cell.trim()), isQuoted: lines[line - firstLine]?.[0] === '"' };
+    const row = { line: nextLine, cells, isQuoted: text[lineAt] === '"' };
+    let lines = 1;
+    for (let index = 0; index < cells.length; index++) {
+      if (cells[index].includes('\n')) lines += cells[index].split('\n').length - 1;
+      cells[index] = unquote(cells[index]);
+    }
+    for (nextLine += lines; lines > 0; lines--) lineAt = text.indexOf('\n', lineAt) + 1;
+    return row;
   });
   const broken = errors.map(({ row }) => rows[row!]).find(Boolean);
   return { rows, broken, nextLine, rest: text.slice(meta.cursor) };
@@ -79,7 +82,7 @@ async function* readGroups(texts: AsyncIterable<string>, layout: Layout, options
     if (rest.length > maxRowLength) throw new ListError(line, 'the row does not end. Check its quotes.');
     const rows = parsed.rows.filter((row) => isData(row, layout, options, notes));
     for (const row of rows) checkWidth(row, layout.width, isComplete);
-    for (const [at, row] of rows.entries()) checkRow(row, rows[at - 1] ?? before, layout, options, notes);
+    for (let at = 0; at < rows.length; at++) checkRow(rows[at], at > 0 ? rows[at - 1] : before, layout, options, notes);
     before = rows.at(-1) ?? before;
     if (isComplete && rows.length > 0) notes.add('lines without a line end, which may be cut off', rows[0].line);
     return rows;
