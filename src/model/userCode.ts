@@ -1,4 +1,4 @@
-// Defines user code: the top-level code of a thread, and everything with a source location outside of `node_modules`.
+// Defines user code: the top-level code of a thread, and everything with a source location outside of installed packages.
 
 import type { SourceIndex, TaskIndex } from './trace/indexes.ts';
 import type { Lane, Trace } from './trace/trace.ts';
@@ -10,8 +10,15 @@ export const topLevelName = 'top-level code';
 const rootKind = codeOf(taskKinds, 'root');
 const ioKind = codeOf(taskKinds, 'io');
 
+const packageFolder = /(?:^|[\\/])(?:node_modules|\.yarn)(?:[\\/]|$)/;
+
+/** Whether a file or a folder, as a path or a URL, belongs to an installed package. The addon has the same test in `stacks.c`. */
+export function isInPackage(path: string): boolean {
+  return packageFolder.test(path);
+}
+
 export function isUserSource({ sources, strings }: Trace, source: SourceIndex): boolean {
-  return source > 0 && !/[\\/]node_modules[\\/]/.test(strings[sources.file[source]!]!);
+  return source > 0 && !isInPackage(strings[sources.file[source]!]!);
 }
 
 export function isUserTask(trace: Trace, task: TaskIndex): boolean {

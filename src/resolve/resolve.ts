@@ -5,6 +5,7 @@ import { isBuiltin } from 'node:module';
 import { dirname, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { createPathsMatcher } from 'get-tsconfig';
 import { type ImportTarget, isTypeScriptFile, type ModuleFormat } from '../model/source/typeScript.ts';
+import { isInPackage } from '../model/userCode.ts';
 import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
 import { configOf } from './project.ts';
 
@@ -52,7 +53,7 @@ export function packageTypeOf(folder: string): ModuleFormat | null {
 export function describeImport(specifier: string, folder: string): ImportTarget {
   if (isBuiltin(specifier)) return { kind: 'other' };
   const path = resolveAsTypeScript(specifier, folder);
-  if (path !== null && !/[\\/]node_modules[\\/]/.test(path))
+  if (path !== null && !isInPackage(path))
     return { kind: 'file', path: preferSource(path), isExact: preferSource(path) === resolve(folder, specifier) };
   const required = isPath(specifier) ? null : findPackageTargets(specifier, folder, 'require');
   if (required === null) return { kind: 'other' };

@@ -4,9 +4,10 @@ import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
 import { contractFileName, type SchedulerContract, schedulerVariable, unsupportedFileName } from '../model/schedule/contract.ts';
+import { isInPackage } from '../model/userCode.ts';
 import { Clocks } from './clocks.ts';
 import { type Internals, loadInternals } from './internals.ts';
-import { isEntryToUserCode, isPackage, Project } from './project.ts';
+import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { takeParent } from './sources/otherThreads.ts';
 import { startScheduling, type Thread } from './startScheduling.ts';
@@ -61,5 +62,5 @@ function isTool(project: Project, hasScheduledParent: boolean): boolean {
   if (!isMainThread) return !hasScheduledParent;
   if (process.execArgv.includes('--test')) return true;
   const entry = process.argv[1];
-  return entry !== undefined && existsSync(entry) && isPackage(project.pathOf(realpathSync(entry)));
+  return entry !== undefined && existsSync(entry) && isInPackage(project.pathOf(realpathSync(entry)));
 }

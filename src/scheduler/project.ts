@@ -2,8 +2,10 @@
 
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inPackages, testRunners } from '../model/testRunners.ts';
+import { isInPackage } from '../model/userCode.ts';
 
-const testRunners = /^node:internal\/test_runner\/|\/node_modules\/(vitest|@vitest|vite-node|jest[\w-]*|@jest|mocha)\//;
+const runnerFiles = inPackages(testRunners.flatMap(({ internals }) => internals));
 /** Tools load these before they run any test, and often in a process that runs none. */
 const configurations = /(\.config|\.workspace|rc)\.[cm]?[jt]s\b[^/]*$/;
 
@@ -29,15 +31,11 @@ export class Project {
 }
 
 /** All of these take the result of {@link Project.pathOf}. */
-export function isPackage(path: string): boolean {
-  return path.includes('/node_modules/') || path.includes('/.yarn/');
-}
-
 export function isTestRunner(path: string): boolean {
-  return testRunners.test(path);
+  return path.startsWith('node:internal/test_runner/') || runnerFiles.test(path);
 }
 
 /** Whether loading this file starts the program or the tests. */
 export function isEntryToUserCode(path: string): boolean {
-  return path.startsWith('./') && !isPackage(path) && !configurations.test(path);
+  return path.startsWith('./') && !isInPackage(path) && !configurations.test(path);
 }

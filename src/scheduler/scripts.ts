@@ -7,8 +7,9 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findVitestMap } from '../model/source/vitestSourceMap.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import { isInPackage } from '../model/userCode.ts';
 import { openSession, request } from './inspect.ts';
-import { isPackage, type Project } from './project.ts';
+import type { Project } from './project.ts';
 import { proxyMethod } from './proxyMethod.ts';
 
 interface MappedScript {
@@ -67,7 +68,7 @@ export class Scripts {
   #add({ url, sourceMapURL = '', startLine }: Debugger.ScriptParsedEventDataType, onScript: (path: string) => void): void {
     if (!url.startsWith('file:///') && !isAbsolute(url)) return;
     const path = this.#project.pathOf(url);
-    if (isPackage(path)) return;
+    if (isInPackage(path)) return;
     const ofVitest = findVitestMap(this.#newestContext?.deref(), toPath(url)) ?? findVitestMap(globalThis, toPath(url));
     const read = (): string => ofVitest ?? readMap(sourceMapURL, dirname(toPath(url)));
     if (sourceMapURL !== '' || ofVitest !== undefined) this.#mapped.set(path, { url, readMap: read, startLine });

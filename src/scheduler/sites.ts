@@ -4,8 +4,9 @@ import { basename, dirname, isAbsolute } from 'node:path';
 import { hashText } from '../model/schedule/random.ts';
 import type { OperationSite } from '../model/schedule/schedule.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import { isInPackage } from '../model/userCode.ts';
 import type { Internals } from './internals.ts';
-import { isPackage, isTestRunner, type Project } from './project.ts';
+import { isTestRunner, type Project } from './project.ts';
 import type { Scripts } from './scripts.ts';
 import type { ThreadLog } from './threadLog.ts';
 
@@ -152,7 +153,7 @@ function kindOf(path: string): ScriptKind {
   if (isTestRunner(path)) return 'runner';
   if (path === 'node:internal/modules/esm/load') return 'moduleLoader';
   if (path.startsWith('node:')) return 'node';
-  return isPackage(path) ? 'package' : 'user';
+  return isInPackage(path) ? 'package' : 'user';
 }
 
 /** `Object.readFile` is `readFile`. */

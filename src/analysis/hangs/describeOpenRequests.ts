@@ -8,11 +8,10 @@ import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
-import { threadHas } from '../coverage.ts';
 import { findingId } from '../findings/finding.ts';
 import { relatedAt } from '../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
-import { tasksAfterArrival } from '../requests/handlerCalls.ts';
+import { tasksOfActivity } from '../requests/taskActivities.ts';
 import { nameOfTask } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 
@@ -82,7 +81,7 @@ function explainGaps(gaps: readonly ThreadGap[]): TranslatableText {
 /** At level `watch`, other callbacks can run without a record. A call may then belong to other work, so only its time is stated. */
 function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitIndex[]): Pick<Found, 'name' | 'location' | 'related'> {
   const { spans, tasks, waits } = trace;
-  const isCertain = threadHas(trace, spans.thread[request], 'level full');
+  const isCertain = tasksOfActivity(trace, request)[0]?.basis === 'certain';
   const nameOf = (wait: WaitIndex): string => nameOfTask(trace, waits.task[wait]);
   const related = (wait: WaitIndex): Found['related'] => {
     const name = capitalizedFunctionName(nameOf(wait));
@@ -99,7 +98,7 @@ function describeWaits(trace: Trace, request: SpanIndex, chain: readonly WaitInd
 /** The long open wait of the first async function that was called for the request and has one; −1 if there is none. */
 export function waitOfHandler(trace: Trace, request: SpanIndex): WaitIndex {
   const isLong = (wait: WaitIndex): boolean => trace.header.durationNs - trace.waits.startNs.at(wait) >= longWaitNs;
-  const open = Array.from(tasksAfterArrival(trace, request), (task) => openWaitOf(trace, task));
+  const open = tasksOfActivity(trace, request).map(({ task }) => openWaitOf(trace, task));
   return open.find((wait) => isAwait(trace, wait) && isLong(wait)) ?? -1;
 }
 

@@ -1,12 +1,13 @@
 // Decides whether a wait at the end of a trace had lasted too long to be merely in progress.
 
+import { testRunners } from '../../model/testRunners.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { activitiesOf, activityAtCreation } from '../requests/adjacentWork.ts';
+import { activitiesOf, activityOfTask } from '../requests/taskActivities.ts';
 import { seenUntil } from '../traceEnd.ts';
 
 interface ThreadSpans {
@@ -17,9 +18,6 @@ interface ThreadSpans {
 }
 
 export const longWaitNs: Nanoseconds = 1e9;
-
-/** The messages of Vitest, `node:test`, Jest, Mocha and Playwright Test. */
-const testTimeout = /test timed out|exceeded timeout of|timeout of \d+ ?ms exceeded|resolution is still pending/i;
 
 const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {
   const { spans, threads } = trace;
@@ -48,7 +46,7 @@ export const withActiveChild: (trace: Trace) => ReadonlySet<ThreadIndex> = onceP
 
 /** Whether the task is the function of a test that timed out, or of a test or request that never ended. */
 export function hungActivityOf(trace: Trace, task: TaskIndex): 'timedOut' | 'unfinished' | null {
-  const span = activityAtCreation(trace, task);
+  const { span } = activityOfTask(trace, task);
   if (span < 0) return null;
   if (hasTimedOut(trace, span)) return 'timedOut';
   return activityOutcomes[trace.spans.outcome[span]] === 'unfinished' ? 'unfinished' : null;
@@ -61,5 +59,5 @@ export function unfinishedSince(trace: Trace, thread: ThreadIndex): Nanoseconds 
 }
 
 function hasTimedOut({ spans, strings }: Trace, span: SpanIndex): boolean {
-  return activityOutcomes[spans.outcome[span]] === 'failed' && testTimeout.test(strings[spans.detail[span]]);
+  return activityOutcomes[spans.outcome[span]] === 'failed' && testRunners.some(({ timeout }) => timeout.test(strings[spans.detail[span]]));
 }

@@ -1,14 +1,16 @@
-// Finds the calls that handled a request at level `watch`, where no record connects them. See docs/decisions/0034-level-watch.md.
+// Finds the calls that led to the response of a slow request at level `watch`, backwards from its end.
+// See docs/decisions/0034-level-watch.md.
 
 import type { EventIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { adjacentEvent, countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, spanKinds } from '../../model/vocabulary.ts';
 import { isThrottled } from '../coverage.ts';
-import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
+import { eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
 import { excludesChance, spanningCall } from './spanningCall.ts';
 import { statusOfEvent } from './statusOfEvent.ts';
+import { activitiesOf } from './taskActivities.ts';
 
 /** The part of a call that came before the response. */
 export interface HandlerCall {
@@ -19,8 +21,6 @@ export interface HandlerCall {
 
 /** Code without records, such as a framework, may take this long between two steps: a time, or a part of the request. */
 const maxBreak = { ns: 10e6, part: 1 / 10 };
-/** Between a request without a response and its call. A throttled thread has no records of most other work in between. */
-const maxDelayNs = { throttled: 300_000, other: 1e9 };
 const maxCalls = 32;
 
 /** Of an answered request: the last call first, then its callers and the hooks that ran before them. Empty if none fits. O(spans). */
@@ -28,18 +28,6 @@ export function handlerCalls(trace: Trace, request: SpanIndex): readonly Handler
   if (!isThrottled(trace, request)) return adjacentCalls(trace, request);
   const task = spanningCall(trace, request);
   return task < 0 ? [] : [{ task, untilNs: trace.spans.endNs.at(request), mayBeChance: !excludesChance(trace, request, task) }];
-}
-
-/** Of a request without a response: the tasks that were created after it arrived, before anything else arrived or resumed. */
-export function* tasksAfterArrival(trace: Trace, request: SpanIndex): Generator<TaskIndex> {
-  const { events, spans, tasks, threads } = trace;
-  const [thread, startNs] = [threads[spans.thread[request]], spans.startNs.at(request)];
-  const untilNs = startNs + maxDelayNs[isThrottled(trace, request) ? 'throttled' : 'other'];
-  for (const event of eventsFrom(trace, eventAt(thread, countEventsBefore(trace, thread, startNs) + 1), 1)) {
-    const [kind, task] = [eventKinds[events.kind[event]], events.task[event]];
-    if (kind === 'receive' || (kind === 'wake' && tasks.createdNs.at(task) < startNs) || events.timeNs.at(event) > untilNs) return;
-    if (kind === 'create' && activityAtCreation(trace, task) === request) yield task;
-  }
 }
 
 /** Empty unless the last call has sent the response, or the first one began with the request. */

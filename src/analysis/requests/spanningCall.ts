@@ -6,7 +6,8 @@ import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { isThrottled } from '../coverage.ts';
-import { activitiesOf, activityAtCreation, eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
+import { eventAtEnd, eventsFrom, isCall } from './adjacentWork.ts';
+import { activitiesOf, activityOfTask } from './taskActivities.ts';
 
 /** Between the last step of a handler and the end of its request. A longer time would match more calls of other work. */
 const maxTailNs = 500_000;
@@ -26,7 +27,7 @@ export function spanningCall(trace: Trace, request: SpanIndex): TaskIndex {
     const call = outermostCall(trace, events.task[event]);
     const delayNs = call < 0 ? -1 : tasks.createdNs.at(call) - spans.startNs.at(request);
     if (delayNs < 0 || delayNs > throttledCallNs) continue;
-    const nearest = activityAtCreation(trace, call);
+    const nearest = activityOfTask(trace, call).span;
     if (nearest < 0 || spans.name[nearest] === spans.name[request]) found.add(call);
   }
   const calls = [...found].sort((a, b) => tasks.createdNs.at(a) - tasks.createdNs.at(b));

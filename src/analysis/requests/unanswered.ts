@@ -10,7 +10,7 @@ import { hasLastingCall } from '../hangs/obstacleVictims.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Point, pointOfTask, pointOfThread } from '../path/blocks.ts';
 import { seenUntil } from '../traceEnd.ts';
-import { activitiesOf } from './adjacentWork.ts';
+import { activitiesOf } from './taskActivities.ts';
 
 export function isUnanswered({ spans }: Trace, span: SpanIndex): boolean {
   return spanKinds[spans.kind[span]] === 'request' && activityOutcomes[spans.outcome[span]] === 'unfinished' && spans.status[span] === 0;

@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { isAbsolute, join, sep } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { columnEditsExpression } from '../../model/contract/debugging.ts';
 import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import type * as Transformer from '../../transform/transform.ts';
 import { realPath } from '../workspacePath.ts';
 
@@ -40,7 +41,7 @@ export class FileEdits {
   }
 
   #isUserCode(path: string): boolean {
-    return isAbsolute(path) && !path.includes(`${sep}node_modules${sep}`) && !path.startsWith(this.#dist);
+    return isAbsolute(path) && !isInPackage(path) && !path.startsWith(this.#dist);
   }
 
   /** Breakpoints are set before their file is loaded. The real site ids may be longer, but V8 moves a breakpoint forward. */

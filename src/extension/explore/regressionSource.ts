@@ -1,7 +1,8 @@
 // The source code of a regression test, for each test runner and module system.
 
 import { schedulerVariable } from '../../model/schedule/contract.ts';
-import type { RunnerName } from '../tests/testCommand.ts';
+import type { RunnerName } from '../../model/testRunners.ts';
+import { runnerNamed } from '../../model/testRunners.ts';
 
 interface RegressionParts {
   readonly runner: RunnerName;
@@ -19,29 +20,18 @@ interface RegressionParts {
   readonly options: readonly string[];
 }
 
-interface Dialect {
-  /** Whether `test` or `it` is a global, instead of an export of the runner. */
-  readonly isGlobal: boolean;
-  readonly define: (title: string, body: string) => string;
-}
-
 const timeoutMs = 600_000;
 
-const dialects: Readonly<Record<RunnerName, Dialect>> = {
-  vitest: { isGlobal: false, define: (title, body) => `(isNested ? test.skip : test)(${title}, async () => {\n${body}\n}, ${timeoutMs});` },
-  jest: { isGlobal: true, define: (title, body) => `(isNested ? test.skip : test)(${title}, async () => {\n${body}\n}, ${timeoutMs});` },
-  mocha: {
-    isGlobal: true,
-    define: (title, body) => `(isNested ? it.skip : it)(${title}, async () => {\n${body}\n}).timeout(${timeoutMs});`,
-  },
-  '@playwright/test': {
-    isGlobal: false,
-    define: (title, body) => `test(${title}, async () => {\n  test.skip(isNested);\n  test.setTimeout(${timeoutMs});\n${body}\n});`,
-  },
-  'node:test': {
-    isGlobal: false,
-    define: (title, body) => `test(${title}, { skip: isNested, timeout: ${timeoutMs} }, async () => {\n${body}\n});`,
-  },
+type Define = (title: string, body: string) => string;
+
+const withLastTimeout: Define = (title, body) => `(isNested ? test.skip : test)(${title}, async () => {\n${body}\n}, ${timeoutMs});`;
+const definitions: Readonly<Record<RunnerName, Define>> = {
+  vitest: withLastTimeout,
+  jest: withLastTimeout,
+  mocha: (title, body) => `(isNested ? it.skip : it)(${title}, async () => {\n${body}\n}).timeout(${timeoutMs});`,
+  '@playwright/test': (title, body) =>
+    `test(${title}, async () => {\n  test.skip(isNested);\n  test.setTimeout(${timeoutMs});\n${body}\n});`,
+  'node:test': (title, body) => `test(${title}, { skip: isNested, timeout: ${timeoutMs} }, async () => {\n${body}\n});`,
 };
 
 export function regressionSource(parts: RegressionParts): string {
@@ -60,7 +50,7 @@ const command = [process.execPath, ...${list(parts.args)}];
 // The command may load this file too.
 const isNested = Boolean(process.env.TRACE_CONCURRENCY_REGRESSION || process.env.${schedulerVariable});
 
-${dialects[runner].define(quote(parts.title), body)}
+${definitions[runner](quote(parts.title), body)}
 
 function traceConcurrency(args${parts.isTyped ? ': string[]' : ''}) {
   const options = { cwd, env: { ...process.env, TRACE_CONCURRENCY_REGRESSION: '1' }, maxBuffer: Infinity };
@@ -88,7 +78,7 @@ function importsOf({ runner, hasImports, hasImportMeta }: RegressionParts): read
     ['createRequire', 'node:module'],
     ['dirname, join', 'node:path'],
     ...(hasImportMeta ? [['fileURLToPath', 'node:url']] : []),
-    ...(dialects[runner].isGlobal ? [] : [['test', runner]]),
+    ...(runnerNamed(runner).hasGlobals ? [] : [['test', runner]]),
   ];
   return imports.map(([names, module]) =>
     hasImports ? `import { ${names} } from '${module}';` : `const { ${names} } = require('${module}');`,

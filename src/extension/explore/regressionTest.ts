@@ -2,8 +2,8 @@
 
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { type ScheduleFile, scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import type { RunnerName } from '../../model/testRunners.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import type { RunnerName } from '../tests/testCommand.ts';
 import { portableSchedule } from './portableSchedule.ts';
 import { regressionSource } from './regressionSource.ts';
 

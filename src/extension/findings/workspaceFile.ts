@@ -3,6 +3,7 @@
 import { isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
+import { isInPackage } from '../../model/userCode.ts';
 import { findInWorkspace, realPath } from '../workspacePath.ts';
 
 const createdFolders = new Set<string>();
@@ -30,7 +31,7 @@ export function findWorkspaceFile(file: string): vscode.Uri | null {
 /** Like {@link findWorkspaceFile}, but returns null for files in `node_modules`. */
 export function workspaceFile(file: string): vscode.Uri | null {
   const uri = findWorkspaceFile(file);
-  return uri?.path.includes('/node_modules/') ? null : uri;
+  return uri !== null && isInPackage(uri.path) ? null : uri;
 }
 
 /** The path of the file, and its real path if they differ. */

@@ -2,6 +2,10 @@
 //
 // Assumes that top-level code is not indented, and that definitions start with a keyword.
 
+import { testRunners } from '../../model/testRunners.ts';
+
+/** A file for `node:test` also runs as a program. */
+const needsRunner = new Set([...testRunners.filter(({ script }) => script !== null).map(({ module }) => module), 'bun:test']);
 /** Patterns that identify a file as a program, from the most to the least reliable. */
 const guards = /^\s*(?:\}\s*else\s+)?if\s*\(.*(?:require\.main\s*===?\s*module|module\s*===?\s*require\.main|import\.meta\.main)\b/;
 const awaits = /^(?:(?:export\s+)?(?:const|let|var)\b[^=]*=\s*|[\w$.[\]]+\s*=\s*|void\s+)?await\b|^for\s+await\b/;
@@ -27,7 +31,7 @@ export function findEntry(text: string): number | null {
   const first = (isMatch: (line: string) => boolean): number => lines.findIndex((line, at) => isInside[at] === 0 && isMatch(line));
   const guard = first((line) => guards.test(line));
   if (guard >= 0) return guard;
-  const isOfTests = /\bfrom\s+['"](?:vitest|@jest\/globals|mocha|bun:test)['"]/.test(text);
+  const isOfTests = [...text.matchAll(/\bfrom\s+['"]([^'"]+)['"]/g)].some(([, module]) => needsRunner.has(module!));
   const effect = first(
     (line) => awaits.test(line) || invoked.test(line) || (calls.test(line) && !tests.test(line) && !registrations.test(line)),
   );

@@ -1,13 +1,14 @@
 // The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
 
 import * as vscode from 'vscode';
+import { isInPackage } from '../../model/userCode.ts';
 import { settingsSection } from '../settings.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { findEntry } from './findEntry.ts';
 import { isPackageTarget } from './packageTargets.ts';
 
 const languages = ['typescript', 'javascript', 'typescriptreact', 'javascriptreact'] as const;
-const notPrograms = /\.d\.[cm]?ts$|[\\/]node_modules[\\/]/;
+const declarations = /\.d\.[cm]?ts$/;
 /** Longer files are probably generated. */
 const maxTextLength = 500_000;
 
@@ -26,7 +27,7 @@ export function registerRunLenses(): vscode.Disposable {
 }
 
 function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
-  if (!vscode.workspace.isTrusted || notPrograms.test(document.uri.fsPath)) return [];
+  if (!vscode.workspace.isTrusted || declarations.test(document.uri.path) || isInPackage(document.uri.path)) return [];
   if (vscode.workspace.getConfiguration(settingsSection, document.uri).get('codeLens') === false) return [];
   const { uri } = document;
   const text = document.getText();

@@ -4,37 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { TestLocation } from '../../model/source/testLocation.ts';
-
-export type RunnerName = 'vitest' | 'jest' | 'mocha' | '@playwright/test' | 'node:test';
-
-interface Runner {
-  /** The name of its package. */
-  readonly name: RunnerName;
-  /** What its test files import. */
-  readonly module: string;
-  /** The script in its package; null if it is a part of Node.js. */
-  readonly script: string | null;
-  /** `file`: relative, with forward slashes. `test`: null for all tests of the file. */
-  args(file: string, test: TestLocation | null): readonly string[];
-}
-
-const runners: readonly Runner[] = [
-  { name: 'vitest', module: 'vitest', script: 'vitest.mjs', args: (file, test) => ['run', ...filter('--testNamePattern', test), file] },
-  {
-    name: 'jest',
-    module: '@jest/globals',
-    script: 'bin/jest.js',
-    args: (file, test) => [...filter('--testNamePattern', test), '--runTestsByPath', file],
-  },
-  { name: 'mocha', module: 'mocha', script: 'bin/mocha.js', args: (file, test) => [...filter('--grep', test), file] },
-  {
-    name: '@playwright/test',
-    module: '@playwright/test',
-    script: 'cli.js',
-    args: (file, test) => ['test', escapeRegExp(file.slice(1)) + (test === null ? '' : `:${test.line}`)],
-  },
-  { name: 'node:test', module: 'node:test', script: null, args: (file, test) => ['--test', ...filter('--test-name-pattern', test), file] },
-];
+import type { RunnerName, TestRunner } from '../../model/testRunners.ts';
+import { testRunners } from '../../model/testRunners.ts';
 
 export interface TestCommand {
   readonly args: readonly string[];
@@ -59,7 +30,7 @@ export function testCommand(file: string, source: string, test: TestLocation | n
   if (script !== null && installed.length === 0) return null;
   const nodeOptions = String(manifests[0]?.scripts?.test).match(/--experimental-(?:vm-modules|test-module-mocks)/g) ?? [];
   const path = `./${relative(cwd, file).replaceAll(sep, '/')}`;
-  return { args: ['node', ...nodeOptions, ...installed.slice(0, 1), ...runner.args(path, test)], cwd };
+  return { args: ['node', ...nodeOptions, ...installed.slice(0, 1), ...argumentsOf(runner, path, test)], cwd };
 }
 
 /** `runner` is null if it is unknown. */
@@ -74,7 +45,7 @@ function readProject(file: string, source: string) {
   const manifests = packages.map(
     (folder): Manifest => valueOrNull(() => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))) ?? {},
   );
-  const runner = runners.find(({ module }) => imports(source, module)) ?? manifests.map(runnerOf).find(Boolean);
+  const runner = testRunners.find(({ module }) => imports(source, module)) ?? manifests.map(runnerOf).find(Boolean);
   return { folders, packages, manifests, runner };
 }
 
@@ -82,14 +53,22 @@ function imports(source: string, module: string): boolean {
   return new RegExp(`(?:\\bfrom |\\brequire\\()['"]${module}['"]`).test(source);
 }
 
-function runnerOf({ scripts, dependencies, devDependencies }: Manifest): Runner | undefined {
+function runnerOf({ scripts, dependencies, devDependencies }: Manifest): TestRunner | undefined {
   const words = String(scripts?.test).split(/\W/);
-  return runners.find(({ name }) => words.includes(name)) ?? runners.find(({ name }) => name in { ...dependencies, ...devDependencies });
+  return (
+    testRunners.find(({ name }) => words.includes(name)) ?? testRunners.find(({ name }) => name in { ...dependencies, ...devDependencies })
+  );
 }
 
 function foldersAbove(path: string): readonly string[] {
   const parent = dirname(path);
   return parent === path ? [] : [parent, ...foldersAbove(parent)];
+}
+
+/** `file`: relative, with forward slashes. `test`: null for all tests of the file. */
+function argumentsOf({ args: [before, option, beforeFile] }: TestRunner, file: string, test: TestLocation | null): readonly string[] {
+  if (option !== null) return [...before, ...filter(option, test), ...beforeFile, file];
+  return [...before, escapeRegExp(file.slice(1)) + (test === null ? '' : `:${test.line}`)];
 }
 
 /** Runners match the pattern against all titles of a test, joined by a space or by ` > `. */

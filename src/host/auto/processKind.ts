@@ -1,5 +1,7 @@
 // Distinguishes the programs of a user from tools, which are not recorded.
 
+import { testRunners } from '../../model/testRunners.ts';
+
 /**
  * - `program`: a file outside of packages
  * - `runner`: a package that runs user code, such as a test runner or a development server
@@ -12,8 +14,8 @@ export type ProcessKind = 'program' | 'runner' | 'tool' | 'packageManager' | 'la
 const packageManagers =
   /\/(?:node_modules\/(?:npm|pnpm|yarn|corepack)|node\/corepack|\.yarn\/releases)\/|\/bin\/(?:np[mx]-cli|yarn|pnp[mx])\.[cm]?js$/;
 const launchers = /trace-concurrency[^/]*\/dist\/\w+\.cjs$/;
-const runners =
-  /^(?:vitest|jest|jest-cli|mocha|ava|tap|jasmine|playwright|@playwright\/test|tsx|ts-node|ts-node-dev|jiti|esno|@babel\/node|@swc-node\/[^/]+|vite-node|vite|next|nuxt|nuxi|@nuxt\/cli|@nestjs\/cli|fastify-cli|nodemon)$/;
+const otherRunners =
+  /^(?:ava|tap|jasmine|tsx|ts-node|ts-node-dev|jiti|esno|@babel\/node|@swc-node\/[^/]+|vite-node|vite|next|nuxt|nuxi|@nuxt\/cli|@nestjs\/cli|fastify-cli|nodemon)$/;
 
 /** @param script - real path of the main module; null if there is none */
 export function kindOfProcess(script: string | null, { execArgv, env }: Pick<NodeJS.Process, 'execArgv' | 'env'>): ProcessKind {
@@ -26,5 +28,6 @@ export function kindOfProcess(script: string | null, { execArgv, env }: Pick<Nod
   if (script === null || execArgv.some((option) => /^(?:-[cep]|-pe|--eval|--print|--check)(?:=|$)/.test(option))) return 'tool';
   const name = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1];
   if (name === undefined) return 'program';
-  return runners.test(name) ? 'runner' : 'tool';
+  const runsTests = testRunners.some((runner) => runner.name === name || runner.commands.includes(name));
+  return runsTests || otherRunners.test(name) ? 'runner' : 'tool';
 }

@@ -4,8 +4,8 @@ import type { Debugger, Session } from 'node:inspector';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { applyEdits } from '../../model/source/edits.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import type { Loading } from '../loading/installLoading.ts';
-import { isUserFile } from '../loading/sourceFiles.ts';
 import { type FunctionEdits, splitByFunction } from './functionEdits.ts';
 
 /** V8 searches the whole heap for each attempt, while the program waits. */
@@ -34,7 +34,7 @@ export function editLoadedFunctions(loading: Loading, bundles: string): readonly
     post(session, 'Debugger.enable', {});
     return scripts.flatMap((script) => {
       const path = script.url.startsWith('file:///') ? fileURLToPath(script.url) : script.url;
-      return path.startsWith('/') && isUserFile(path) && dirname(path) !== bundles ? editScript(script, path, editing) : [];
+      return path.startsWith('/') && !isInPackage(path) && dirname(path) !== bundles ? editScript(script, path, editing) : [];
     });
   } finally {
     session.disconnect();

@@ -2,9 +2,9 @@
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import type { Edit } from '../../model/source/edits.ts';
+import { isInPackage } from '../../model/userCode.ts';
 
-const libraryPath =
-  /[\\/](?:node_modules|\.next[\\/]dev|\.nuxt|\.svelte-kit[\\/]generated)[\\/]|^webpack-internal:|^turbopack:\/+\[(?!project)/;
+const generatedPath = /[\\/](?:\.next[\\/]dev|\.nuxt|\.svelte-kit[\\/]generated)[\\/]|^webpack-internal:|^turbopack:\/+\[(?!project)/;
 const libraryChunk = /[\\/]\.next[\\/](?:.*[\\/])?(?:vendor-chunks[\\/]|node_modules_|webpack-runtime)/;
 
 const webpackBanner = '/*\n * ATTENTION: An "eval-source-map" devtool has been used.';
@@ -14,7 +14,7 @@ const turbopackEval = /\(0, eval\)\((.*?)\)(?:\(require\))?;$/dgm;
 
 /** Whether a source of a bundle is a package, or code that a framework has generated. */
 export function isLibrarySource(path: string): boolean {
-  return libraryPath.test(path);
+  return isInPackage(path) || generatedPath.test(path);
 }
 
 /**
@@ -41,5 +41,5 @@ function wrapArguments(source: string, call: RegExp): readonly Edit[] {
 /** The script name of a module that a bundler evaluates; undefined if it has none, or belongs to a package. */
 export function findUserScriptName(code: string): string | undefined {
   const name = [...code.matchAll(/^\/\/# sourceURL=(.+)/gm)].at(-1)?.[1];
-  return name?.includes('/node_modules/') ? undefined : name;
+  return name === undefined || isInPackage(name) ? undefined : name;
 }

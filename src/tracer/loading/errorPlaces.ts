@@ -2,6 +2,7 @@
 
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isInPackage } from '../../model/userCode.ts';
 import { util } from '../patching/nodeUtil.ts';
 import type { CallSites } from './callSites.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -132,8 +133,4 @@ function isHelperFrame(name: string, isUnmapped: boolean): boolean {
 function simpleName(name: string): string {
   const last = name.replace(/ \[as .*$/, '').replace(/^.*[ .]/, '');
   return last === '<anonymous>' ? '' : last;
-}
-
-export function isInPackage(file: string): boolean {
-  return /[\\/]node_modules[\\/]/.test(file);
 }

@@ -3,6 +3,7 @@
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type { ColumnEdits } from '../../model/source/columnEdits.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { Module } from '../patching/nodeModules.ts';
 import { guarded, type RegisterPatch } from '../patching/patchMethod.ts';
 import type { EnableHook } from '../patching/programHooks.ts';
@@ -23,7 +24,6 @@ import { registerOutermostHooks } from './outermostHooks.ts';
 import { prepareSource } from './prepareSource.ts';
 import { installRequireResolution } from './resolution.ts';
 import { watchCoverage } from './skipInstrumentation.ts';
-import { isUserFile } from './sourceFiles.ts';
 import { type SourceDependencies, SourcePipeline } from './sourcePipeline.ts';
 import { noteEarlierCode } from './uninstrumented.ts';
 import { UnsettledAwaits } from './unsettledAwaits.ts';
@@ -80,7 +80,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);
   unsettled.watchHooks(registerPatch);
   const compileHook: CompileHook = new CompileHook(registerPatch, (loaded, path) =>
-    isUserFile(path) ? prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline) : undefined,
+    !isInPackage(path) ? prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline) : undefined,
   );
   const load = createLoadHook({
     replacesTool: dependencies.replacesTool === true,

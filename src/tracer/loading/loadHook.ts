@@ -4,9 +4,10 @@ import type { LoadFnOutput, LoadHookContext, LoadHookSync } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/source/typeScript.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import type { CompileHook } from './compileHook.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
-import { isUserFile, readSource, textOf } from './sourceFiles.ts';
+import { readSource, textOf } from './sourceFiles.ts';
 
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
@@ -32,7 +33,7 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     const path = pathOf(url);
     if (path !== undefined) options.compileHook.prepareFor(path);
     // Node.js refuses TypeScript in packages, and the tools run it.
-    const isPrepared = path !== undefined && (isUserFile(path) || (options.replacesTool && isTypeScriptFile(path)));
+    const isPrepared = path !== undefined && (!isInPackage(path) || (options.replacesTool && isTypeScriptFile(path)));
     if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
     // Such a file, as in require-from-string, compiles modules itself.

@@ -7,6 +7,7 @@ import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type Res
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { Module } from '../patching/nodeModules.ts';
 import { realpathSync, statSync } from '../patching/originalFs.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
@@ -28,7 +29,7 @@ export function installRequireResolution(
       const request = args[0];
       const paths = args[1];
       const folder = byNode === false && Array.isArray(paths) ? folderOf(paths[0]) : undefined;
-      const isUsers = typeof request === 'string' && folder !== undefined && !isPackage(folder);
+      const isUsers = typeof request === 'string' && folder !== undefined && !isInPackage(folder);
       const found = isUsers ? (attempt(() => realpathSync(resolveAsTypeScript(request, folder, 'require')!)) ?? byNode) : byNode;
       if (typeof found === 'string') guarded(() => onFound(found));
       return found;
@@ -115,8 +116,7 @@ export class ImportResolution {
       return redirect(found);
     }
     // `require` prefers x.js, x.json and x/index.js to x.ts.
-    const mayHideSource =
-      this.#typeScriptFiles.has(parent ?? '') && /\.(?:[cm]?js|json)$/.test(resolved.url) && !resolved.url.includes('/node_modules/');
+    const mayHideSource = this.#typeScriptFiles.has(parent ?? '') && /\.(?:[cm]?js|json)$/.test(resolved.url) && !isInPackage(resolved.url);
     const found = mayHideSource ? this.#find(specifier, parent, isImport) : undefined;
     return found !== undefined && isTypeScriptFile(found) ? redirect(found) : resolved;
   }
@@ -124,12 +124,12 @@ export class ImportResolution {
   /** Returns a URL. */
   #find(specifier: string, parent: string | undefined, isImport: boolean): string | undefined {
     // The imports of a file that the program's loader has compiled are left to that loader.
-    if (parent === undefined || ((isPackage(dirname(parent)) || isTypeScriptFile(parent)) && !this.#typeScriptFiles.has(parent)))
+    if (parent === undefined || ((isInPackage(dirname(parent)) || isTypeScriptFile(parent)) && !this.#typeScriptFiles.has(parent)))
       return undefined;
     return attempt(() => {
       const found = this.#resolve(pathOf(specifier) ?? specifier, dirname(parent), isImport ? 'import' : 'require');
       if (found === null) return undefined;
-      const preferred = this.#typeScriptFiles.has(parent) && !isPackage(found) ? this.#preferSource?.(found) : undefined;
+      const preferred = this.#typeScriptFiles.has(parent) && !isInPackage(found) ? this.#preferSource?.(found) : undefined;
       return pathToFileURL(realpathSync(preferred ?? found)).href;
     });
   }
@@ -161,10 +161,6 @@ function existsInParents(folder: string, name: string): boolean {
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-}
-
-function isPackage(folder: string): boolean {
-  return `${folder}${sep}`.includes(`${sep}node_modules${sep}`);
 }
 
 function attempt<T>(action: () => T): T | undefined {

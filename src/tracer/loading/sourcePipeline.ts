@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { util } from '../patching/nodeUtil.ts';
 import { cacheTransform, type Transform } from './editCache.ts';
 import {
@@ -22,7 +23,7 @@ import type { PrepareDependencies } from './prepareSource.ts';
 import { ImportResolution } from './resolution.ts';
 import { ResultCache } from './resultCache.ts';
 import { skipInstrumentation } from './skipInstrumentation.ts';
-import { isUserFile, readSource } from './sourceFiles.ts';
+import { readSource } from './sourceFiles.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
 import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { canNodeParse, createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
@@ -86,8 +87,8 @@ export class SourcePipeline implements PrepareDependencies {
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;
-    if (!isUserFile(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
-    if (!isUserFile(path) || this.#isScheduler(path)) return undefined;
+    if (isInPackage(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
+    if (isInPackage(path) || this.#isScheduler(path)) return undefined;
     this.#triggers.beforeUserCode(globalThis);
     const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
@@ -95,7 +96,7 @@ export class SourcePipeline implements PrepareDependencies {
   }
 
   planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
-    return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, isUserFile(path)));
+    return this.#attempt(path, () => this.#typeScript.plan(source, path, declared, !isInPackage(path)));
   }
 
   planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {

@@ -1,6 +1,7 @@
 // Corrects the call sites of a stack: maps them to the original source and removes those that exist only because of the tracer.
 
 import { lineStarts } from '../../model/source/lines.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { exceedsProgramLimit } from '../patching/stackTraceLimit.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
@@ -79,7 +80,7 @@ export class StackCorrector {
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
   locateInUserCode(site: object): Frame | undefined {
     const script = this.#scriptOf(site);
-    return typeof script !== 'string' || script.startsWith('node:') || script.includes('node_modules') || script === this.tracerFile
+    return typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || script === this.tracerFile
       ? undefined
       : this.locate(site);
   }

@@ -1,8 +1,9 @@
 // Notes the user code that runs without probes, so that no report takes the absence of findings for an all-clear.
 
 import { basename, sep } from 'node:path';
+import { isInPackage } from '../../model/userCode.ts';
 import { Module, vm } from '../patching/nodeModules.ts';
-import { isUserFile, readSource } from './sourceFiles.ts';
+import { readSource } from './sourceFiles.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
 const { compileFunction } = vm;
@@ -47,7 +48,7 @@ export function noteEarlierCode(bundles: string, note: NoteUninstrumented): void
   // The scripts of debuggers and package managers are elsewhere, or hidden.
   const isOfProject = (path: string): boolean => path.startsWith(process.cwd() + sep) && !basename(path).startsWith('.');
   for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) {
-    if (!path.startsWith(bundles + sep) && isUserFile(path) && isOfProject(path) && mayHaveAsyncFunctions(readSource(path)))
+    if (!path.startsWith(bundles + sep) && !isInPackage(path) && isOfProject(path) && mayHaveAsyncFunctions(readSource(path)))
       note(path, 'it was loaded before the tracer');
   }
 }

@@ -5,6 +5,7 @@
 import { readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
 import { maskUrls } from '../../model/texts/secrets.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { codeOf, markKinds } from '../../model/vocabulary.ts';
 import { guarded } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
@@ -132,7 +133,7 @@ export class FileAccessMarks {
   #userPath(path: unknown, isRead: boolean): string | undefined {
     if (typeof path !== 'string') return undefined;
     const file = resolve(path);
-    if ((isRead && isLoaderFile(file)) || file.includes('node_modules')) return undefined;
+    if ((isRead && isLoaderFile(file)) || isInPackage(file)) return undefined;
     for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return undefined;
     return file;
   }

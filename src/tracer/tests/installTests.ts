@@ -1,5 +1,6 @@
 // Records the tests of all supported runners, without a reporter or any other change to the user's project.
 
+import { inPackages, runnerNamed } from '../../model/testRunners.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import type { Recorder } from '../recorder.ts';
 import type { AsyncResources } from '../tasks/asyncResources.ts';
@@ -13,8 +14,10 @@ import { watchVitest } from './vitest.ts';
 export function installTests(recorder: Recorder, resources: AsyncResources, loading: Loading, recordsMessages: boolean): void {
   const { triggers } = loading;
   const tests = new TestRecorder(recorder, loading.placeOf, recordsMessages);
-  triggers.add(/\/node_modules\/vitest\//, () => triggers.onUserCode((globals) => watchVitest(globals, tests)));
-  triggers.add(/\/node_modules\/jest-runtime\//, () => triggers.onUserCode((globals) => watchJest(globals, tests)));
+  triggers.add(inPackages(runnerNamed('vitest').evaluators.slice(0, 1)), () =>
+    triggers.onUserCode((globals) => watchVitest(globals, tests)),
+  );
+  triggers.add(inPackages(runnerNamed('jest').evaluators.slice(0, 1)), () => triggers.onUserCode((globals) => watchJest(globals, tests)));
   watchNodeTest(resources, tests, loading.registerPatch);
   watchMocha(loading, tests);
   watchPlaywright(loading, tests);

@@ -1,8 +1,8 @@
 // Records the start and the end of tests as activities.
 
 import { maskUrls } from '../../model/texts/secrets.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import type { ActivityOutcome } from '../../model/vocabulary.ts';
-import { isInPackage } from '../loading/errorPlaces.ts';
 import type { Loading } from '../loading/installLoading.ts';
 import { ErrorSites } from '../marks/failureMarks.ts';
 import { util } from '../patching/nodeUtil.ts';

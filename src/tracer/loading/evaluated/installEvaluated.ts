@@ -5,6 +5,7 @@
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
+import { inPackages, testRunners } from '../../../model/testRunners.ts';
 import { vm } from '../../patching/nodeModules.ts';
 import { guarded, patchMethod, type RegisterPatch, replaceFunction } from '../../patching/patchMethod.ts';
 import type { InstrumentRequest } from '../instrument.ts';
@@ -28,7 +29,7 @@ export interface EvaluatedDependencies {
   hideInstrumentation(realm: Realm): void;
 }
 
-const usesVm = /\/node_modules\/(?:vitest|vite-node|jest-runtime|jiti)\//;
+const usesVm = inPackages([...testRunners.flatMap(({ evaluators }) => evaluators), 'jiti']);
 const usesAsyncFunction = /\/node_modules\/(?:rolldown-)?vite\//;
 
 export function installEvaluated(dependencies: EvaluatedDependencies): void {
