@@ -61,6 +61,12 @@ describe.each(nodes)('file marks under Node $version', ({ path, version }) => {
     },
   );
 
+  it('a file of an installed package has no mark, but one in a folder with a similar name has', async () => {
+    const write = "for (const to of ['clean-node_modules', 'node_modules']) fs.mkdirSync(to), fs.writeFileSync(to + '/a.txt', '')";
+    const traced = await record(['--', path, '-e', write], { node: path, cwd: makeFolder() });
+    expect(marksIn(exportLines(traced.trace)).map((mark) => mark.path)).toEqual([expect.stringMatching(/clean-node_modules.a\.txt$/)]);
+  });
+
   it('a thread records at most 10,000 file marks', async () => {
     const code = "for (let n = 0; n < 12_000; n++) require('node:fs').readFileSync('handOvers.mjs'.replace('mjs', 'txt'), 'utf8')";
     const script = `process.chdir(require('node:fs').mkdtempSync(require('node:os').tmpdir() + '/many-')); require('node:fs').writeFileSync('handOvers.txt', ''); ${code}`;

@@ -64,7 +64,7 @@ describe('readSegment', () => {
     expect(run.threads[0].frames.map(({ records }) => records)).toEqual([60_000, 60_000, 60_000, 60_000]);
   });
 
-  it('joins small frames of later files up to 2 MiB, and keeps a larger one', () => {
+  it('joins small frames of later files up to 1 MiB, and keeps a larger one', () => {
     const [large, small] = [3_000_000, 500_000].map((length) => new Uint8Array(length).map((_, index) => index));
     const folder = writeRunFolder([{ pid: 1, startNs: 0, fileIndex: 1, frames: [small, small, small, large, new Uint8Array([8])] }]);
     const { frames } = readRecordedRun(folder).threads[0];
@@ -106,7 +106,7 @@ describe('readRecordedRun', () => {
   it('rejects a folder of a newer format version', () => {
     const run = writeRunFolder([]);
     writeFileSync(join(run, 'run.json'), JSON.stringify({ ...manifest, version: 7 }));
-    expect(() => readRecordedRun(run)).toThrow(`${run}: format 7; this build reads up to 1`);
+    expect(() => readRecordedRun(run)).toThrow(`${run}: format 7; this build reads up to 2`);
   });
 
   it('rejects a manifest with an invalid field', () => {
