@@ -154,7 +154,7 @@ export function startTracing(launch: Launch, scope: ModuleScope): Recorder {
     streams?.onRequest(handle);
     stacks?.onRequest();
   };
-  const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, onRequest));
+  const requests: Requests | undefined = attempt('requests', () => new Requests(recorder, obstacles, onRequest));
   const streams = attempt('messages', () =>
     installMessages({
       recorder,

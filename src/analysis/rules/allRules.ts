@@ -1,8 +1,9 @@
-// The list of all rules. A new rule is a file in `rules/` and a line here.
+// The list of all rules. A new rule is a folder beside this file, and a line here.
 
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
 import { chattyMessages } from './chatty-messages/rule.ts';
+import { closeWaits } from './close-waits/rule.ts';
 import { closedByPeer } from './closed-by-peer/rule.ts';
 import { contextLost } from './context-lost/rule.ts';
 import { deadlock } from './deadlock/rule.ts';
@@ -47,6 +48,7 @@ export const rules: readonly Rule[] = [
   pendingPromisesGrow,
   unboundedConcurrency,
   eventLoopBlocked,
+  closeWaits,
   keepsProcessOpen,
   possibleDeadlock,
   // Advice.

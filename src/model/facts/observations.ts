@@ -81,6 +81,8 @@ const rows = {
   watchRequested: {},
   /** Requests that were answered since the last of these observations, but have no activity. */
   omittedRequests: { count: 'number', failed: 'number' },
+  /** An HTTP server is being closed, and has to wait for the request that it received at `requestNs`. The site is that of its last handler. */
+  serverClosing: { requestNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

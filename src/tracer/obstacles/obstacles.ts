@@ -64,6 +64,12 @@ export class Obstacles {
     }
   }
 
+  /** That of the last call of {@link watch} for a subject; 0 if there was none. */
+  siteOf(subject: object): number {
+    const known: Watch | undefined = apply(get, this.#bySubject, [subject]);
+    return typeof known?.site === 'number' ? known.site : 0;
+  }
+
   /** O(watches). */
   recordChanges(): void {
     const watches = this.#watches;

@@ -2,7 +2,9 @@
 
 import { statusOf } from '../../model/wire/responses.ts';
 import { subscribe } from '../messages/httpNames.ts';
+import { ownerOf } from '../messages/socketIdentity.ts';
 import { dataProperty } from '../messages/transferList.ts';
+import type { Obstacles } from '../obstacles/obstacles.ts';
 import type { Activity, ActivityResult, Recorder } from '../recorder.ts';
 import { Connection, type Exchange, type OpenRequest } from './connection.ts';
 import { FrameworkRoutes } from './frameworkRoutes.ts';
@@ -20,6 +22,7 @@ const intervalPerConnectionNs = 50_000;
 
 export class Requests {
   readonly #recorder: Recorder;
+  readonly #obstacles: Obstacles;
   readonly #routes = new FrameworkRoutes();
   readonly #budget = new RequestBudget(() =>
     this.#recorder.note('Under load, the lanes of routes show only slow or failed requests, and samples of the others.'),
@@ -35,9 +38,10 @@ export class Requests {
   #nextCheckNs = 0;
 
   /** @param onStart - called for each request with the handle of its socket, after a reading of the clock. Cheaper than more subscribers */
-  constructor(recorder: Recorder, onStart: (handle: object) => void) {
+  constructor(recorder: Recorder, obstacles: Obstacles, onStart: (handle: object) => void) {
     this.#onStart = onStart;
     this.#recorder = recorder;
+    this.#obstacles = obstacles;
     this.#omitted = new OmittedRequests(recorder);
     subscribe('http.server.request.start', (message) => this.#start(message as unknown as Exchange));
     subscribe('http.server.response.finish', (message) => this.#finish(message as unknown as Exchange));
@@ -50,9 +54,14 @@ export class Requests {
     Connection.forEachOldest((open) => this.#recordIfSlow(open, this.#recorder.clock.time - open.startNs));
   }
 
-  /** To be called when the handle of a socket is closed. */
+  /** To be called when the handle of a socket or a server is closed. */
   closing(handle: object): void {
     for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, false);
+    if (dataProperty(handle, 'onconnection') === undefined) return;
+    Connection.forEachOldest(({ exchange, activity, startNs }) => {
+      if (activity === undefined || exchange.server !== ownerOf(handle)) return;
+      this.#recorder.observe('serverClosing', this.#obstacles.siteOf(exchange.response), { requestNs: startNs });
+    });
   }
 
   /**
