@@ -5,11 +5,13 @@
 // Two changes of the state never overlap, even if the behavior awaits something in the middle. This replaces locks.
 
 import { ActorContext } from './actorContext.ts';
-import type { Context } from './context.ts';
+import type { Behavior, Context } from './context.ts';
 import { messageOf } from './errors.ts';
 import { yieldToEventLoop } from './eventLoop.ts';
-import { type Environment, type Life, lifeOf } from './life.ts';
+import { type Actor, lifeOf } from './life.ts';
 import { isExpired } from './reply.ts';
+
+export type { Actor, Behavior };
 
 export interface Definition<State, Message> {
   /** Returns the first state. Runs again after each crash, because the old state may be what caused it. */
@@ -18,17 +20,6 @@ export interface Definition<State, Message> {
   readonly receive: Behavior<State, Message>;
   /** Releases what `start` acquired. Also runs after a crash, with the last state. */
   readonly stop?: (state: State) => void | Promise<void>;
-}
-
-/** Handles one message and returns the next state. If it returns a promise, the next message waits until that is settled. */
-export type Behavior<State, Message> = (state: State, message: Message, context: Context<State, Message>) => State | Promise<State>;
-
-/** A definition as others see it: with the type of the messages, but not of the state. */
-export interface Actor<Message> {
-  /** Begins a life of the actor. Rejects if `start` throws. */
-  readonly begin: (environment: Environment) => Promise<Life>;
-  /** Never set: it only carries the type. */
-  readonly messages?: Message;
 }
 
 /** If `start` uses the context, TypeScript can't infer the types: write `actor<State, Message>({ … })`. */

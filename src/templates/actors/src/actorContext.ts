@@ -1,10 +1,9 @@
 // The context of one life of an actor. Timers, children and stashed messages end with it.
 
-import type { Actor, Behavior } from './actor.ts';
 import { within } from './clock.ts';
-import type { Context } from './context.ts';
+import type { Behavior, Context } from './context.ts';
 import { messageOf } from './errors.ts';
-import type { End, Environment, Life } from './life.ts';
+import type { Actor, End, Environment, Life } from './life.ts';
 import type { Mailbox } from './mailbox.ts';
 import { checkName } from './names.ts';
 import type { SpawnOptions } from './options.ts';

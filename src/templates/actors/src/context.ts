@@ -1,8 +1,11 @@
 // What an actor can do besides changing its state.
 
-import type { Actor, Behavior } from './actor.ts';
+import type { Actor } from './life.ts';
 import type { SpawnOptions } from './options.ts';
 import type { Reference } from './reference.ts';
+
+/** Handles one message and returns the next state. If it returns a promise, the next message waits until that is settled. */
+export type Behavior<State, Message> = (state: State, message: Message, context: Context<State, Message>) => State | Promise<State>;
 
 /** Valid for one life of the actor: from a start to the next stop or crash. */
 export interface Context<State, Message> {

@@ -1,7 +1,5 @@
 // One life of an actor or supervisor, from a start to the next stop or crash.
 
-import type { Actor } from './actor.ts';
-import type { ActorContext } from './actorContext.ts';
 import { type Clock, within } from './clock.ts';
 import { toError } from './errors.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -21,6 +19,14 @@ export interface Life {
   readonly stop: (end: End) => Promise<void>;
 }
 
+/** A definition as others see it: with the type of the messages, but not of the state. */
+export interface Actor<Message> {
+  /** Begins a life of the actor. Rejects if `start` throws. */
+  readonly begin: (environment: Environment) => Promise<Life>;
+  /** Never set: it only carries the type. */
+  readonly messages?: Message;
+}
+
 /** What stays the same for all lives of an actor. */
 export interface Environment {
   readonly self: Reference<unknown>;
@@ -32,7 +38,10 @@ export interface Environment {
   readonly spawn: (child: Actor<unknown>, options: SpawnOptions) => Promise<Life>;
 }
 
-type Stoppable = Pick<ActorContext<unknown, unknown>, 'leave' | 'end'>;
+interface Stoppable {
+  leave(end: End): void;
+  end(): Promise<void>;
+}
 
 export function lifeOf(context: Stoppable, over: Promise<void>, { clock, stopTimeoutMs }: Environment): Life {
   let wasStopped = false;

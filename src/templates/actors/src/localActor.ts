@@ -2,8 +2,9 @@
 
 import type { Environment, Life } from './life.ts';
 import { defaultMailbox, Mailbox } from './mailbox.ts';
-import type { ActorSpec, RestartType } from './options.ts';
+import type { RestartType } from './options.ts';
 import type { Inbox, Registry } from './registry.ts';
+import type { ActorSpec } from './specs.ts';
 import type { Child } from './supervisor.ts';
 
 export class LocalActor implements Child, Inbox {

@@ -6,7 +6,7 @@ import { watchersOf } from './names.ts';
 import { PendingRequests } from './pendingRequests.ts';
 import type { AskOptions, Reference } from './reference.ts';
 import { type Outcome, type Reply, type ReplyAddress, replyOf } from './reply.ts';
-import type { SystemEvent } from './system.ts';
+import type { SupervisorEvent } from './supervisor.ts';
 
 export interface Inbox {
   /** If the sender has to wait for room, returns a promise. */
@@ -26,6 +26,8 @@ export interface DeadLetter {
   readonly to: string;
   readonly reason: Failure['code'];
 }
+
+export type SystemEvent = SupervisorEvent | DeadLetter;
 
 export class Registry {
   readonly #requests: PendingRequests;

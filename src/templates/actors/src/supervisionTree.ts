@@ -3,8 +3,9 @@
 import type { Actor } from './actor.ts';
 import type { Life } from './life.ts';
 import { LocalActor } from './localActor.ts';
-import type { ActorSpec, SpawnOptions, SupervisorSpec } from './options.ts';
+import type { SpawnOptions } from './options.ts';
 import type { Registry } from './registry.ts';
+import type { ActorSpec, SupervisorSpec } from './specs.ts';
 import { type Child, startSupervisor } from './supervisor.ts';
 
 export class SupervisionTree {

@@ -4,8 +4,9 @@
 import type { Clock } from './clock.ts';
 import { toError } from './errors.ts';
 import type { End, ExitReason, Life } from './life.ts';
-import type { RestartLimit, RestartType, Strategy } from './options.ts';
+import type { RestartLimit, RestartType } from './options.ts';
 import { RestartCounter } from './restartCounter.ts';
+import type { Strategy } from './specs.ts';
 
 export interface Child {
   readonly name: string;

@@ -3,14 +3,15 @@
 import type { Actor } from './actor.ts';
 import { type Clock, systemClock } from './clock.ts';
 import { checkName } from './names.ts';
-import type { ChildSpecs, References, SpawnOptions, SupervisorSpec } from './options.ts';
+import type { SpawnOptions } from './options.ts';
 import type { Reference } from './reference.ts';
-import { type DeadLetter, Registry } from './registry.ts';
+import { Registry, type SystemEvent } from './registry.ts';
+import type { ChildSpecs, References, SupervisorSpec } from './specs.ts';
 import { SupervisionTree } from './supervisionTree.ts';
-import type { SupervisorEvent } from './supervisor.ts';
-import { Workers, type WorkersOptions } from './workers/workers.ts';
+import type { WorkersOptions } from './workers/worker.ts';
+import { Workers } from './workers/workers.ts';
 
-export type SystemEvent = SupervisorEvent | DeadLetter;
+export type { SystemEvent };
 
 export interface SystemOptions {
   /** Workers for the actors that are started `on: 'worker'`. Default: none; then these actors live in this thread, too. */

@@ -5,13 +5,14 @@ import { isMember, type RaftState } from './core/state.ts';
 import type { Request } from './core/step.ts';
 import type { FailureCode } from './errors.ts';
 import type { Replica } from './replica.ts';
-import type { Reply } from './requests.ts';
 
 export type ClusterChange = Extract<Request, { readonly kind: 'addServer' | 'removeServer' | 'transferLeadership' }>;
 
+type Outcome = { readonly kind: 'changed' } | { readonly kind: 'failed'; readonly code: FailureCode };
+
 const pollMs = 20;
 
-export async function changeCluster(replica: Replica, change: ClusterChange, timeoutMs = 5000): Promise<Reply> {
+export async function changeCluster(replica: Replica, change: ClusterChange, timeoutMs = 5000): Promise<Outcome> {
   const { node } = replica;
   if (node.role.kind !== 'leader') return { kind: 'failed', code: 'noLeader' };
   const refusal = refuse(node, change);

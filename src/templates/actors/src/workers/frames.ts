@@ -2,8 +2,8 @@
 
 import type { End } from '../life.ts';
 import type { ActorOptions } from '../options.ts';
+import type { SystemEvent } from '../registry.ts';
 import type { Outcome, ReplyAddress } from '../reply.ts';
-import type { SystemEvent } from '../system.ts';
 
 export type Frame =
   | { readonly kind: 'messages'; readonly to: string; readonly messages: unknown[] }

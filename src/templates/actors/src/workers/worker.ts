@@ -3,10 +3,19 @@
 import { within } from '../clock.ts';
 import { ActorError } from '../errors.ts';
 import type { Registry } from '../registry.ts';
-import { type Channel, openChannel } from './channel.ts';
+import { type Channel, openChannel, type WorkerKind } from './channel.ts';
 import { Connection } from './connection.ts';
 import { type Frame, type WorkerRequest, workerInbox } from './frames.ts';
-import type { WorkersOptions } from './workers.ts';
+
+export interface WorkersOptions {
+  readonly count: number;
+  /** URL of the module that exports the actors. A worker imports it, because functions can't be sent. */
+  readonly actors: string;
+  /** Default: threads. Processes crash alone even if native code fails, but cost more memory. */
+  readonly kind?: WorkerKind;
+  /** A worker whose event loop has stopped for this long is killed: nothing else ends an endless loop. Default: 10,000. */
+  readonly maxStallMs?: number;
+}
 
 /** 0 is the main thread. */
 let lastThread = 0;

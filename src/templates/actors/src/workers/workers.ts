@@ -1,23 +1,12 @@
 // The workers of a system. The main thread spreads the actors over them and passes on what they send to each other.
 
 import { rootOf } from '../names.ts';
-import type { ActorSpec } from '../options.ts';
 import type { Inbox, Registry, Transport } from '../registry.ts';
 import type { Outcome, ReplyAddress } from '../reply.ts';
+import type { ActorSpec } from '../specs.ts';
 import type { Child } from '../supervisor.ts';
-import type { WorkerKind } from './channel.ts';
 import { RemoteActor } from './remoteActor.ts';
-import { Worker } from './worker.ts';
-
-export interface WorkersOptions {
-  readonly count: number;
-  /** URL of the module that exports the actors. A worker imports it, because functions can't be sent. */
-  readonly actors: string;
-  /** Default: threads. Processes crash alone even if native code fails, but cost more memory. */
-  readonly kind?: WorkerKind;
-  /** A worker whose event loop has stopped for this long is killed: nothing else ends an endless loop. Default: 10,000. */
-  readonly maxStallMs?: number;
-}
+import { Worker, type WorkersOptions } from './worker.ts';
 
 export class Workers implements Transport {
   readonly #registry: Registry;

@@ -1,7 +1,7 @@
 // Runs a scenario of test/otp/restarts.txt and returns what the supervisor did, in the notation of that file.
 
 import { actor } from '../../src/actor.ts';
-import type { ActorSpec, Strategy, SupervisorSpec } from '../../src/options.ts';
+import type { ActorSpec, Strategy, SupervisorSpec } from '../../src/specs.ts';
 import { createSystem } from '../../src/system.ts';
 import { idle } from './idle.ts';
 
