@@ -1,8 +1,8 @@
-// Checks of the whole repository: lint, types, unused code, and the documentation that every component and dependency needs.
+// Checks of the whole repository: lint, types, unused code, and the documentation with its paths and links.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
@@ -25,6 +25,33 @@ interface Package {
 
 const components = [...readdirSync(join(root, 'src')).map((name) => `src/${name}`), 'webview'];
 
+/** Documents about the code name files relative to their folder. The manual also names the files of its examples. */
+const codeDocuments = ['ARCHITECTURE.md', ...components.map((component) => `${component}/README.md`)];
+const documents = ['README.md', 'CHANGELOG.md', ...codeDocuments, ...filesIn('docs', 'media').filter((path) => path.endsWith('.md'))];
+
+/** Returns the first group of each match outside of code blocks. */
+function findIn(document: string, pattern: RegExp): readonly string[] {
+  const prose = read(document).replaceAll(/^ *```.*?^ *```/gms, '');
+  return Array.from(prose.matchAll(pattern), ([, found = '']) => found);
+}
+
+function isBrokenLink(document: string, link: string): boolean {
+  const [path, anchor] = link.split('#');
+  const target = path ? join(dirname(document), path) : document;
+  if (!existsSync(join(root, target))) return true;
+  const toAnchor = (heading: string): string =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-');
+  return (
+    anchor !== undefined &&
+    !findIn(target, /^#+ (.*)/gm)
+      .map(toAnchor)
+      .includes(anchor)
+  );
+}
+
 describe('static checks', () => {
   it('Biome reports no formatting or lint errors', () => {
     expect(run('@biomejs/biome/bin/biome', ['check', '--error-on-warnings', '.'])).toBe('');
@@ -45,6 +72,30 @@ describe('documentation', () => {
   it.each(components)('ARCHITECTURE.md mentions %s, which has a README', (component) => {
     expect(read('ARCHITECTURE.md')).toContain(`\`${component}\``);
     expect(existsSync(join(root, component, 'README.md'))).toBe(true);
+  });
+
+  it('the README has at most 90 lines', () => {
+    expect(read('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(90);
+  });
+
+  it('every source path in backticks exists', () => {
+    const fromRoot = /`((?:src|webview|test|scripts|tools|docs)\/[\w./-]*)`/g;
+    const fromFolder = /`((?!dist\/)\w[\w./-]*(?:\.ts|\.mjs|\.c|\/))`/g;
+    const missing = documents.flatMap((document) =>
+      [...findIn(document, fromRoot), ...(codeDocuments.includes(document) ? findIn(document, fromFolder) : [])]
+        .filter((path) => !existsSync(join(root, path)) && !existsSync(join(root, dirname(document), path)))
+        .map((path) => `${document}: ${path}`),
+    );
+    expect(missing).toEqual([]);
+  });
+
+  it('every relative link leads to a file, and to a heading if it names one', () => {
+    const broken = documents.flatMap((document) =>
+      findIn(document, /\]\((?![a-z]+:)([^)\s]+)\)/g)
+        .filter((link) => isBrokenLink(document, link))
+        .map((link) => `${document}: ${link}`),
+    );
+    expect(broken).toEqual([]);
   });
 
   it('every dependency is pinned, has a permissive license and is mentioned in a decision record', () => {
