@@ -10,10 +10,10 @@ import { button, element, replaceChildren } from './dom/element.ts';
 import { progressState } from './panels/states.ts';
 import { followAppearance } from './theme/appearance.ts';
 import type { ViewHost } from './view/host.ts';
+import { type PersistedState, readStoredView } from './view/savedView.ts';
 import { showMarks } from './view/showMarks.ts';
 import { showCompleteExcerpt } from './view/showTrace.ts';
 import { startView } from './view/startView.ts';
-import { type PersistedState, readStoredView } from './view/storedView.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
 interface EditorApi {

@@ -9,11 +9,12 @@ import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
-import type { ViewState } from '../state/viewState.ts';
+import type { ViewSnapshot } from '../state/viewState.ts';
 import { showCompleteExcerpt, showNewLanes, type ViewParts } from '../view/showTrace.ts';
 import { currentViewHeight } from '../view/viewHeight.ts';
 
-interface SharedView extends Pick<ViewState, 'window' | 'scrollTop'> {
+/** A {@link ViewSnapshot} with bookmarks instead of indexes. */
+interface SharedView extends Pick<ViewSnapshot, 'window' | 'scrollTop'> {
   readonly range: TimeWindow | null;
   /** The rows of the selected area, as the `toggled` ones; null for all rows. */
   readonly areaRows: RowsBookmark | null;
@@ -57,7 +58,7 @@ export async function captureSharedView({ context: { store, source }, trace }: V
     reference: reference && (await source.bookmark(reference)),
     rows: await source.bookmarkRows(rowOptions),
     notes: notebook.get().notes.slice(0, maxNotes),
-  } satisfies SharedView);
+  } satisfies SharedView & Record<keyof ViewSnapshot, unknown>);
 }
 
 /** Rejects, and changes nothing, unless `json` is a valid view of this run. */

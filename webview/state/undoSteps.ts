@@ -2,9 +2,9 @@
 
 import { createHistory } from './history.ts';
 import type { TimeWindow } from './timeWindow.ts';
-import { nothingSelected, type Store, type ViewState } from './viewState.ts';
+import { noIndexes, nothingSelected, type Store, snapshotOf, type ViewSnapshot, type ViewState } from './viewState.ts';
 
-export interface UndoStep extends Pick<ViewState, 'window' | 'scrollTop' | 'selection' | 'reference' | 'range'> {
+export interface UndoStep extends ViewSnapshot {
   /** Counts the calls of {@link UndoSteps.forgetSelections}. */
   readonly numbering: number;
 }
@@ -25,14 +25,7 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
   const history = createHistory<UndoStep>(mergeMs);
   let numbering = 0;
   let isRestoring = false;
-  const stepOf = ({ scrollTop, selection, reference, range }: ViewState): UndoStep => ({
-    window: target(),
-    scrollTop,
-    selection,
-    reference,
-    range,
-    numbering,
-  });
+  const stepOf = (state: ViewState): UndoStep => ({ ...snapshotOf(state), window: target(), numbering });
   store.subscribe((now, before) => {
     const isNew = !isSameItem(now.selection, before.selection) || (now.range === null) !== (before.range === null);
     if (isRestoring || (!isNew && now.range === before.range)) return;
@@ -46,10 +39,10 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
     restore(direction) {
       const found = history[direction](stepOf(store.get()));
       if (found === null) return null;
-      const step = found.numbering === numbering ? found : { ...found, selection: null, reference: null, range: null };
-      const { scrollTop, selection, reference, range } = step;
+      const step = found.numbering === numbering ? found : { ...found, ...noIndexes };
+      const { window: _, ...snapshot } = snapshotOf(step);
       isRestoring = true;
-      store.update({ scrollTop, selection, reference, range, ...(selection === null ? nothingSelected : {}) });
+      store.update({ ...snapshot, ...(step.selection === null ? nothingSelected : {}) });
       isRestoring = false;
       return step;
     },

@@ -40,6 +40,16 @@ export interface ViewState {
   readonly cursorNs: Nanoseconds | null;
 }
 
+/** Where the user is, and what is selected. Undo, the saved view of a tab and a shared view all keep this. */
+export type ViewSnapshot = Pick<ViewState, 'window' | 'scrollTop' | 'selection' | 'reference' | 'range'>;
+
+export function snapshotOf({ window, scrollTop, selection, reference, range }: ViewSnapshot): ViewSnapshot {
+  return { window, scrollTop, selection, reference, range };
+}
+
+/** Replaces the parts of a snapshot that contain indexes, which are valid only in one numbering of a trace. */
+export const noIndexes: Omit<ViewSnapshot, 'window' | 'scrollTop'> = { selection: null, reference: null, range: null };
+
 /** −1 if nothing is selected, or if its row is hidden. */
 export function selectedRowOf({ position }: ViewState): number {
   return position?.row ?? -1;

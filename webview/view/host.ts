@@ -1,24 +1,10 @@
 // The interface between a view and the page or editor that embeds it.
 
-import type { RowOptions } from '../../src/layout/rows.ts';
 import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
-import type { Overview, Selection } from '../../src/protocol/timelineSource.ts';
 import type { KeyBindings } from '../input/commands.ts';
-import type { TimeWindow } from '../state/timeWindow.ts';
-
-/** The state of a view, saved to restore it later. */
-export interface SavedView extends Pick<Overview, 'numbering'> {
-  /** Identifies the run. Null if the first release has saved the view; it then belongs to the run of its tab. */
-  readonly startedAt: string | null;
-  readonly window: TimeWindow;
-  readonly scrollTop: number;
-  readonly rowOptions: RowOptions;
-  readonly selection: Selection | null;
-  /** Whether the time range followed the latest events. */
-  readonly following: boolean;
-}
+import type { SavedView } from './savedView.ts';
 
 /** Each `view` is a `SharedView` as JSON. */
 export interface Sharing {

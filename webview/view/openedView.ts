@@ -5,8 +5,8 @@ import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { Minimap, Overview, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { fitInterval, windowFrom } from '../state/timeWindow.ts';
 import { nothingSelected, type ViewState } from '../state/viewState.ts';
-import type { SavedView, ViewHost } from './host.ts';
-import { restoreView } from './savedView.ts';
+import type { ViewHost } from './host.ts';
+import { restoreView, type SavedView } from './savedView.ts';
 import { currentViewHeight } from './viewHeight.ts';
 
 const minimapColumns = 1200;
@@ -83,10 +83,11 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     rows: list.rows,
     generation: list.generation,
     ...nothingSelected,
+    reference: savedView?.reference ?? null,
     story: null,
     visitedFinding: null,
     highlightedAction: null,
-    range: null,
+    range: savedView?.range ?? null,
     cursorNs: null,
   };
 }

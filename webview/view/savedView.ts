@@ -1,15 +1,47 @@
 // Saves the state of a view and restores it after its tab was hidden or the window reloaded.
 
-import { defaultRowOptions } from '../../src/layout/rows.ts';
+import { defaultRowOptions, type RowOptions } from '../../src/layout/rows.ts';
+import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { createFollowing, type Following } from '../state/following.ts';
 import type { TimeWindow } from '../state/timeWindow.ts';
-import type { ViewState } from '../state/viewState.ts';
-import type { SavedView } from './host.ts';
+import { noIndexes, snapshotOf, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
+
+/** The state of a view, saved to restore it later. */
+export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {
+  readonly version: number;
+  /** Identifies the run. Null if the first release has saved the view; it then belongs to the run of its tab. */
+  readonly startedAt: string | null;
+  readonly rowOptions: RowOptions;
+  /** Whether the time range followed the latest events. */
+  readonly following: boolean;
+}
+
+/** State that VS Code keeps while the tab is hidden, and across reloads and updates. */
+export interface PersistedState {
+  readonly savedView: SavedView;
+}
+
+interface FirstReleaseState {
+  readonly standpoint: Pick<SavedView, 'window' | 'scrollTop' | 'following'> & { readonly folding: { readonly hideIdle: boolean } };
+}
+
+const version = storedVersions.savedView;
 
 export function captureView(state: ViewState, { startedAt, numbering }: Overview, following: Following): SavedView {
-  const { window, scrollTop, rowOptions, selection } = state;
-  return { window, scrollTop, rowOptions, selection, startedAt, numbering, following: following.isActive };
+  return { ...snapshotOf(state), version, rowOptions: state.rowOptions, startedAt, numbering, following: following.isActive };
+}
+
+/** Reads the state that any release has left for a tab. Null if there is none, or if the release is a later one. */
+export function readStoredView(state: unknown): SavedView | null {
+  const { savedView, standpoint } = (state ?? {}) as Partial<PersistedState & FirstReleaseState>;
+  // Version 1 has no `range` and no `reference`.
+  if (savedView !== undefined) return isOfLaterVersion(savedView, 'savedView') ? null : { ...noIndexes, ...savedView, version };
+  if (standpoint === undefined) return null;
+  // Its selection and folded rows are indexes, which only the reader of that release can interpret.
+  const { window, scrollTop, following, folding } = standpoint;
+  const rowOptions = { ...defaultRowOptions, hideIdle: folding.hideIdle };
+  return { ...noIndexes, version, window, scrollTop, following, rowOptions, startedAt: null, numbering: '' };
 }
 
 /** The part of the saved state that is still valid; null if it belongs to another run. */
@@ -18,7 +50,7 @@ export function restoreView(saved: SavedView, { startedAt, numbering }: Overview
   // An earlier version may have saved fewer options.
   const rowOptions = { ...defaultRowOptions, ...saved.rowOptions };
   if (saved.numbering === numbering) return { ...saved, rowOptions };
-  return { ...saved, rowOptions: { ...rowOptions, toggled: [], oneTaskPerRow: [], pinned: [] }, selection: null };
+  return { ...saved, ...noIndexes, rowOptions: { ...rowOptions, toggled: [], oneTaskPerRow: [], pinned: [] } };
 }
 
 /** A new view of a live trace follows the latest events; a restored one does so only if it did before. */

@@ -125,7 +125,7 @@ const layouts: readonly (readonly [name: string, version: number, describeLayout
   ['trace', formatVersion, describeTrace],
   ['schedule', scheduleFileVersion, () => typeIn('src/model/schedule/scheduleFile.ts', 'ScheduleFile')],
   ['notes', storedVersions.notes, () => withItemKinds(typeIn('src/protocol/notes.ts', 'RunNotes'))],
-  ['savedView', storedVersions.savedView, () => withItemKinds(typeIn('webview/view/storedView.ts', 'PersistedState'))],
+  ['savedView', storedVersions.savedView, () => withItemKinds(typeIn('webview/view/savedView.ts', 'PersistedState'))],
   ['sharedView', storedVersions.sharedView, () => withItemKinds(typeIn('webview/share/sharedView.ts', 'SharedView'))],
 ];
 

@@ -10,8 +10,7 @@ import { storedVersions } from '../../../src/protocol/storedVersions.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { parseSharedView } from '../../../webview/share/sharedView.ts';
-import { restoreView } from '../../../webview/view/savedView.ts';
-import { type PersistedState, readStoredView } from '../../../webview/view/storedView.ts';
+import { type PersistedState, readStoredView, restoreView } from '../../../webview/view/savedView.ts';
 import { firstRelease, readJson, secondRelease } from '../../support/releases.ts';
 
 const open = (release: string): TimelineSource => openRun(readRecordedRun(join(release, 'full.ctrace')), async () => {})();
@@ -53,13 +52,26 @@ describe('a released view', () => {
 
   it('of a tab is restored whole', async () => {
     const state = readJson<PersistedState>(secondRelease, 'savedView.json');
-    expect(restoreView(readStoredView(state)!, await open(secondRelease).overview())).toEqual(state.savedView);
+    expect(restoreView(readStoredView(state)!, await open(secondRelease).overview())).toEqual({
+      ...state.savedView,
+      version: storedVersions.savedView,
+      range: null,
+      reference: null,
+    });
   });
 
   it('of a tab of the first release keeps its position, and drops its indexes', async () => {
     const view = restoreView(readStoredView(readJson(firstRelease, 'savedView.json'))!, await open(firstRelease).overview());
     const position = { window: { fromNs: 2e8, toNs: 5e8 }, scrollTop: 24, following: false };
     expect(view).toMatchObject({ ...position, selection: null, rowOptions: { hideIdle: true, toggled: [] } });
+  });
+
+  it('of a tab keeps its area and its item A only as long as the run has the same numbering', async () => {
+    const [stored, overview] = [readStoredView(readJson(secondRelease, 'savedView.json'))!, await open(secondRelease).overview()];
+    const selected = { range: { fromNs: 1, toNs: 2, rows: [3] }, reference: { kind: 'task', index: 1 } } as const;
+    const view = readStoredView({ savedView: { ...stored, ...selected } })!;
+    expect(restoreView(view, overview)).toMatchObject(selected);
+    expect(restoreView(view, { ...overview, numbering: 'other' })).toMatchObject({ range: null, reference: null });
   });
 
   it('of a later version is not shown', () => {

@@ -68,7 +68,6 @@ function summaryOf(overview: Overview): Child[] {
     ...(overview.gaps.length > 0 && !overview.isPartial ? [t('incomplete trace')] : []),
     ...(overview.level === 'watch' ? [t('recording level: watch')] : []),
     ...(overview.level === 'mixed' ? [t('only partly in full detail')] : []),
-    ...(overview.level === 'mixed' ? [t('partly at level watch')] : []),
     // The counts of a part would be mistaken for those of the run.
     ...(overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview)),
   ];
