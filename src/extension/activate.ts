@@ -25,7 +25,10 @@ import { RunsView } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
 
-/** Called once by VS Code, on the first use of a command, a view or a `.ctrace` file. */
+/**
+ * Called once by VS Code: on the first use of a command, a view or a `.ctrace` file, but also for a terminal, a JavaScript or TypeScript
+ * file, and a Node.js debug session. It therefore runs in most windows, and must be fast.
+ */
 export function activate(context: vscode.ExtensionContext): void {
   const { texts, language } = displayLanguage();
   setLocale(texts, language);

@@ -4,7 +4,6 @@ import { tracesFolderName } from '../model/contract/launch.ts';
 import { defaultLevel, type LevelOption } from '../model/contract/levels.ts';
 import { parseLevel } from '../model/deprecatedNames.ts';
 import { defaultRuns } from '../model/schedule/report.ts';
-import type { LimitTexts } from './runs/limitArguments.ts';
 
 export interface Settings {
   /** Path to the Node.js executable; empty if not set. */
@@ -23,7 +22,8 @@ export interface Settings {
   /** Rules whose findings the Problems panel hides. */
   readonly ignoredRules: readonly string[];
   readonly level: LevelOption;
-  readonly limits: LimitTexts;
+  /** As the user has written them, such as `30s`; empty if not set. */
+  readonly limits: Readonly<Record<'keep' | 'limit' | 'rate', string>>;
   /** Whether runs start with recording paused. */
   readonly startPaused: boolean;
   /** Whether to record what programs print. */

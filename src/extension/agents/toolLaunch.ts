@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import type { ToolLaunch } from '../../host/callTool.ts';
 import { findNode } from '../programs/findNode.ts';
-import { limitArguments } from '../runs/limitArguments.ts';
+import { recordingOf } from '../runs/recordingSettings.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 
 /** The folder in which the tools run; undefined if they must not run. */
@@ -16,7 +16,8 @@ export function toolFolder(): vscode.WorkspaceFolder | undefined {
 export async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
-  const { node: configured, environment, level, limits, recordOutput, ignoredRules } = readSettings(folder.uri);
+  const settings = readSettings(folder.uri);
+  const { node: configured, environment, ignoredRules } = settings;
   const node = await findNode(configured, folder.uri.fsPath);
   if ('tried' in node)
     throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
@@ -26,11 +27,9 @@ export async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
     options: [
       '--traces',
       tracesFolderOf(folder),
-      '--level',
-      level,
-      ...limitArguments(limits).args,
+      // An agent can't resume a recording.
+      ...recordingOf({ ...settings, startPaused: false }).args,
       ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),
-      ...(recordOutput ? [] : ['--no-output']),
     ],
     cwd: folder.uri.fsPath,
     environment,

@@ -11,7 +11,7 @@ import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 import { AdoptedRun } from './adoptedRun.ts';
-import { parseLimits } from './limitArguments.ts';
+import { recordingOf } from './recordingSettings.ts';
 import { type RunDependencies, trackRun } from './startRun.ts';
 
 export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged' | 'replacesTool'> {
@@ -56,20 +56,9 @@ export class AutoRuns implements vscode.Disposable {
   prepare({ folder, tag, isDebugged, replacesTool = false }: AutoRunRequest): AutoRecording {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
-    const { level, limits, startPaused, recordOutput: recordsOutput } = readSettings(folder?.uri);
+    const { options } = recordingOf(readSettings(folder?.uri));
     const traces = folder === undefined ? (storageUri ?? globalStorageUri).fsPath : tracesFolderOf(folder);
-    return {
-      dist: this.#dist,
-      inbox: this.#inbox,
-      traces,
-      tag,
-      isDebugged,
-      replacesTool,
-      level,
-      limits: parseLimits(limits),
-      startPaused,
-      recordsOutput,
-    };
+    return { dist: this.#dist, inbox: this.#inbox, traces, tag, isDebugged, replacesTool, ...options };
   }
 
   dispose(): void {

@@ -9,13 +9,13 @@ import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndRe
 import { isRunning } from '../../host/runFolder/writers.ts';
 import { signalProcess } from '../../host/system/processes.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
-import { defaultLevel, type LevelOption } from '../../model/contract/levels.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
 import { keyOf } from '../findings/watchFindings.ts';
 import type { Program } from '../programs/program.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
 import { readsInput } from './readsInput.ts';
+import type { Recording } from './recordingSettings.ts';
 
 const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */
@@ -31,11 +31,7 @@ export interface LaunchOptions {
   /** Path of the `.ctrace` file that the run will create. */
   readonly file: string;
   readonly environment: Readonly<Record<string, string>>;
-  readonly level: LevelOption;
-  /** Command line options that limit the recording, such as `--keep 30s`. */
-  readonly limits: readonly string[];
-  readonly startPaused: boolean;
-  readonly recordOutput: boolean;
+  readonly recording: Recording;
   /** The folder with the built bundles. */
   readonly dist: string;
 }
@@ -56,7 +52,7 @@ export class LaunchedRun implements ActiveRun {
     const { program, file } = options;
     this.program = program;
     this.file = file;
-    this.#isPaused = options.startPaused;
+    this.#isPaused = options.recording.options.startPaused;
     // Only the owner can write to this folder, because the report determines which process `stop` signals.
     this.#report = join(mkdtempSync(join(tmpdir(), 'trace-concurrency-')), 'report.json');
     this.#terminal = vscode.window.createTerminal(terminalOptions(options, this.#report));
@@ -144,10 +140,7 @@ async function waitForFile(file: string): Promise<true> {
   return true;
 }
 
-function terminalOptions(
-  { program, node, file, environment, level, limits, startPaused, recordOutput, dist }: LaunchOptions,
-  report: string,
-): vscode.TerminalOptions {
+function terminalOptions({ program, node, file, environment, recording, dist }: LaunchOptions, report: string): vscode.TerminalOptions {
   const run: TerminalRun = {
     parentPid: process.pid,
     report,
@@ -156,10 +149,7 @@ function terminalOptions(
       // The summary of the command line is long enough to push the program's last output, such as its error, out of view.
       ...(program.kind === 'process' ? ['attach'] : ['run', '--quiet', '--node', node.path]),
       ...['--out', file],
-      ...(level === defaultLevel ? [] : ['--level', level]),
-      ...limits,
-      ...(startPaused ? ['--paused'] : []),
-      ...(recordOutput ? [] : ['--no-output']),
+      ...recording.args,
       ...(program.kind === 'command' ? ['--'] : []),
       ...program.args,
     ],

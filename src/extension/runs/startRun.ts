@@ -19,9 +19,9 @@ import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { findingsText } from './findingsText.ts';
 import { LaunchedRun } from './launchedRun.ts';
-import { type LimitTexts, limitArguments } from './limitArguments.ts';
 import { deleteOldTraces, newTracePath } from './newTracePath.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
+import { recordingOf } from './recordingSettings.ts';
 import type { RunFindings } from './runFindings.ts';
 
 export interface RunDependencies {
@@ -41,10 +41,9 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   if (node === null) return;
   const file = chooseTracePath(program, context);
   const dist = join(context.extensionPath, 'dist');
-  const { environment, level, startPaused, recordOutput } = settings;
-  const { args, invalid } = limitArguments(settings.limits);
-  for (const name of invalid) void showInvalidLimit(name, settings.limits[name]);
-  const activeRun = new LaunchedRun({ program, node, file, environment, level, limits: args, startPaused, recordOutput, dist });
+  const recording = recordingOf(settings);
+  for (const name of recording.invalid) void showInvalidLimit(name, settings.limits[name]);
+  const activeRun = new LaunchedRun({ program, node, file, environment: settings.environment, recording, dist });
   log().info(`${program.name}: Node ${node.version} (${node.path}), trace ${file}`);
   Promise.all([trackRun(activeRun, settings, dependencies), activeRun.ended])
     .then(([findings]) => findings.filter(({ rule }) => !settings.ignoredRules.includes(rule)))
@@ -76,7 +75,7 @@ export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies:
 }
 
 /** Shows a warning for an invalid limit. The program still runs, without this limit. */
-async function showInvalidLimit(name: keyof LimitTexts, text: string): Promise<void> {
+async function showInvalidLimit(name: keyof Settings['limits'], text: string): Promise<void> {
   const setting = `${settingsSection}.${name}`;
   const open = vscode.l10n.t('Open Settings');
   const answer = await vscode.window.showWarningMessage(

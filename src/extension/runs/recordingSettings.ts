@@ -1,0 +1,37 @@
+// Converts the settings of a recording to its options, as values and as command line arguments.
+
+import type { AutoRecording } from '../../host/auto/autoRecording.ts';
+import { defaultLimits } from '../../model/contract/launch.ts';
+import { defaultLevel } from '../../model/contract/levels.ts';
+import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
+import type { Settings } from '../parseSettings.ts';
+
+type RecordingSettings = Pick<Settings, 'level' | 'limits' | 'startPaused' | 'recordOutput'>;
+
+export interface Recording {
+  readonly options: Pick<AutoRecording, 'level' | 'limits' | 'startPaused' | 'recordsOutput'>;
+  /** The same for the command line, for example `['--keep', '30s', '--paused']`. */
+  readonly args: readonly string[];
+  /** The limits with invalid values, which are ignored. */
+  readonly invalid: readonly (keyof Settings['limits'])[];
+}
+
+export function recordingOf({ level, limits, startPaused, recordOutput }: RecordingSettings): Recording {
+  const parsed = { keep: parseDuration(limits.keep), limit: parseSize(limits.limit), rate: parseCount(limits.rate) };
+  const given = (['keep', 'limit', 'rate'] as const).filter((name) => limits[name] !== '');
+  return {
+    options: {
+      level,
+      limits: { keepNs: parsed.keep, bytes: parsed.limit ?? defaultLimits.bytes, recordsPerSecond: parsed.rate },
+      startPaused,
+      recordsOutput: recordOutput,
+    },
+    args: [
+      ...(level === defaultLevel ? [] : ['--level', level]),
+      ...given.flatMap((name) => (parsed[name] === null ? [] : [`--${name}`, limits[name]])),
+      ...(startPaused ? ['--paused'] : []),
+      ...(recordOutput ? [] : ['--no-output']),
+    ],
+    invalid: given.filter((name) => parsed[name] === null),
+  };
+}

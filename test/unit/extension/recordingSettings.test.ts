@@ -1,0 +1,34 @@
+// The options and command line arguments for the recording settings.
+
+import { describe, expect, it } from 'vitest';
+import { parseOptions } from '../../../src/cli/arguments/options.ts';
+import { readRecordingOptions, recordingOptions } from '../../../src/cli/arguments/recordingOptions.ts';
+import { parseSettings } from '../../../src/extension/parseSettings.ts';
+import { type Recording, recordingOf } from '../../../src/extension/runs/recordingSettings.ts';
+
+const recordingFor = (values: Readonly<Record<string, unknown>>): Recording => recordingOf(parseSettings((name) => values[name]));
+const all = { level: 'watch', keep: '1.5m', limit: '500 MB', rate: '200k', startPaused: true, recordOutput: false };
+
+describe('recordingOf', () => {
+  it('returns no arguments when nothing is set', () => {
+    expect(recordingFor({})).toMatchObject({ args: [], invalid: [] });
+  });
+
+  it('returns an option for each setting', () => {
+    const args = ['--level', 'watch', '--keep', '1.5m', '--limit', '500 MB', '--rate', '200k', '--paused', '--no-output'];
+    expect(recordingFor(all)).toMatchObject({ args, invalid: [] });
+  });
+
+  it('reports invalid limits and returns options for the valid ones', () => {
+    expect(recordingFor({ keep: '30', limit: '0MB', rate: '5' })).toMatchObject({ args: ['--rate', '5'], invalid: ['keep', 'limit'] });
+    expect(recordingFor({ keep: '--out', rate: 'many' })).toMatchObject({ args: [], invalid: ['keep', 'rate'] });
+  });
+
+  it.each([{}, all, { keep: '30', limit: '0MB', rate: '5' }])(
+    'has the options that the command line reads from its arguments: %j',
+    (values) => {
+      const { args, options } = recordingFor(values);
+      expect(readRecordingOptions(parseOptions(args, recordingOptions, false))).toEqual(options);
+    },
+  );
+});
