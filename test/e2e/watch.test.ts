@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { countActivities, countRequests } from '../../src/viewmodel/run/activityCounts.ts';
+import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
 import { nodes } from '../support/nodes.ts';
 import { isThorough, onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';

@@ -1,4 +1,4 @@
-// Findings: problems that a trace proves, with their source location and the rows of the trace that show them.
+// Findings: problems in a run, with their source location and the rows of the trace that show them.
 
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';

@@ -18,9 +18,25 @@ export interface Rule {
   readonly suggestion: TranslatableText | null;
   /** Set if the rule concludes from what a trace lacks, or from counts. Its findings are then limited to the threads that have this. */
   readonly needs?: Coverage;
+  /** What a finding is the cause of: an error that ends the program, or a wait that keeps it from finishing. */
+  readonly causes?: 'error' | 'hang';
+  /** How a finding describes the whole run. Null if it doesn't. */
+  readonly headlines?: { readonly [Key in Occasion]?: (finding: Finding, trace: Trace) => TranslatableText | null };
+  /** The row of evidence that has the time of the problem. The first one by default. */
+  readonly timedRow?: (evidence: readonly Evidence[]) => Evidence;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }
+
+/**
+ * When a finding is the headline of the timeline, in the order of precedence.
+ * - `abort`: even if there is an uncaught error.
+ * - `hang`: unless the run has failed with one.
+ * - `stop`: if the run was stopped, and the finding is at least a warning.
+ * - `wait`: if the run was stopped, and has answered no request.
+ * - `result`: if the run has ended well without tests, and the finding is at least a warning.
+ */
+export type Occasion = 'abort' | 'hang' | 'stop' | 'wait' | 'result';
 
 /** A finding as its rule returns it. */
 export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {

@@ -1,4 +1,4 @@
-// Sums up the steps of a critical path for reports.
+// Sums up the steps of a critical path, for the command line and the timeline.
 
 import type { Nanoseconds } from '../../model/units.ts';
 import type { PathStep } from './pathSteps.ts';
@@ -9,8 +9,34 @@ export interface PathPart extends Pick<PathStep, 'what' | 'name' | 'location'> {
   readonly ns: Nanoseconds;
 }
 
-/** By code, in the order of the first parts. */
-type Sums = Map<string, PathPart>;
+interface Timed {
+  readonly ns: Nanoseconds;
+}
+
+/** Adds up the times of the parts with the same key. A sum has the other fields of its longest part. */
+export class PartSums<Part extends Timed> {
+  readonly #sums = new Map<string, { ns: Nanoseconds; longest: Part }>();
+
+  add(key: string, part: Part): void {
+    const sum = this.#sums.get(key) ?? { ns: 0, longest: part };
+    this.#sums.set(key, sum);
+    sum.ns += part.ns;
+    if (part.ns > sum.longest.ns) sum.longest = part;
+  }
+
+  /** In the order of the first parts. */
+  list(): Part[] {
+    return Array.from(this.#sums.values(), ({ ns, longest }) => ({ ...longest, ns }));
+  }
+
+  longestFirst(): Part[] {
+    return this.list().sort((a, b) => b.ns - a.ns);
+  }
+}
+
+export function totalTime(parts: readonly Timed[]): Nanoseconds {
+  return parts.reduce((sum, { ns }) => sum + ns, 0);
+}
 
 /** As a fraction of the path. */
 const minPart = 1 / 1000;
@@ -18,31 +44,27 @@ const minPart = 1 / 1000;
 /** In order of time. Combines the short steps between two long ones by their code, and drops what is still short. */
 export function condensePath(path: StepList): readonly PathPart[] {
   const minNs = path.durationNs * minPart;
+  const isLong = ({ ns }: PathPart): boolean => ns >= minNs;
   const parts: PathPart[] = [];
-  let short: Sums = new Map();
+  let short = new PartSums<PathPart>();
   for (const { what, name, location, startNs, endNs } of path) {
     const part = { what, name, location, ns: endNs - startNs };
-    if (part.ns < minNs) addPart(short, part);
+    if (part.ns < minNs) short.add(keyOf(part), part);
     else {
-      parts.push(...longParts(short, minNs), part);
-      short = new Map();
+      parts.push(...short.list().filter(isLong), part);
+      short = new PartSums();
     }
   }
-  return parts.concat(longParts(short, minNs));
+  return parts.concat(short.list().filter(isLong));
 }
 
 /** Summed up over the whole path, the longest first. */
 export function longestParts(parts: readonly PathPart[]): readonly PathPart[] {
-  const sums: Sums = new Map();
-  for (const part of parts) addPart(sums, part);
-  return [...sums.values()].sort((a, b) => b.ns - a.ns);
+  const sums = new PartSums<PathPart>();
+  for (const part of parts) sums.add(keyOf(part), part);
+  return sums.longestFirst();
 }
 
-function addPart(sums: Sums, { what, name, location, ns }: PathPart): void {
-  const key = `${what} ${name} ${location?.file}:${location?.line}:${location?.column}`;
-  sums.set(key, { what, name, location, ns: ns + (sums.get(key)?.ns ?? 0) });
-}
-
-function longParts(sums: Sums, minNs: Nanoseconds): readonly PathPart[] {
-  return [...sums.values()].filter(({ ns }) => ns >= minNs);
+function keyOf({ what, name, location }: PathPart): string {
+  return `${what} ${name} ${location?.file}:${location?.line}:${location?.column}`;
 }

@@ -1,4 +1,4 @@
-// The list of all rules. A new rule is a file in `rules/` and a line here.
+// The list of all rules. A new rule is a folder in `rules/` and a line here.
 
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
@@ -55,3 +55,9 @@ export const rules: readonly Rule[] = [
   slowAwait,
   chattyMessages,
 ];
+
+const rulesByName: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.name, rule]));
+
+export function ruleOf(finding: { readonly rule: string }): Rule {
+  return rulesByName.get(finding.rule)!;
+}

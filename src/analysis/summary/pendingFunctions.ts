@@ -3,6 +3,7 @@
 import type { PendingTotals, RunTotals } from '../../model/trace/runTotals.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
+import { threadHas } from '../coverage.ts';
 
 export interface NeverSettled {
   readonly name: string;
@@ -29,9 +30,9 @@ interface PendingFunction {
 export function pendingFunctions(totals: RunTotals): readonly NeverSettled[] {
   const rows = new Map<number, PendingFunction>();
   for (const { group, name, source, wait } of totals.pending) {
-    const thread = totals.threads[totals.lanes[group].thread];
+    const { thread } = totals.lanes[group];
     // If records are missing, the task may have ended in them.
-    if (!thread.isFinished || !thread.complete) continue;
+    if (!totals.threads[thread].isFinished || !threadHas(totals, thread, 'whole life')) continue;
     const row: PendingFunction = rows.get(group) ?? {
       name: totals.strings[name],
       source: sourceLocation(totals, source),

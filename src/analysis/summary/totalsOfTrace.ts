@@ -18,7 +18,7 @@ export function totalsOfTrace(trace: Trace): RunTotals {
     strings,
     sources,
     lanes,
-    threads: threads.map(({ eventRanges: _, ...thread }) => thread),
+    threads: threads.map((thread) => ({ ...thread, eventRanges: [] })),
     counters,
     counts: { tasks: trace.tasks.count, slices: trace.slices.count, waits: trace.waits.count, events: trace.events.count },
     runningNs: runningOf(trace),
@@ -29,10 +29,12 @@ export function totalsOfTrace(trace: Trace): RunTotals {
   };
 }
 
-function runningOf({ threads, slices, tasks }: Trace): Float64Array {
+function runningOf({ header, threads, slices, tasks }: Trace): Float64Array {
+  const fromNs = header.excerpt?.fromNs ?? 0;
   const running = new Float64Array(threads.length);
   for (let slice = 0; slice < slices.count; slice++) {
-    if (slices.depth[slice] === 0) running[tasks.thread[slices.task[slice]]] += slices.endNs.at(slice) - slices.startNs.at(slice);
+    if (slices.depth[slice] > 0) continue;
+    running[tasks.thread[slices.task[slice]]] += Math.max(0, slices.endNs.at(slice) - Math.max(slices.startNs.at(slice), fromNs));
   }
   return running;
 }

@@ -11,15 +11,15 @@ import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { type FailedRequests, findFailedRequests } from '../../analysis/requests/failedRequests.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
-import type { OlderLayout, RunExcerpt } from '../../model/contract/launch.ts';
+import type { RunExcerpt } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { missingFromAnalysis } from '../../report/missing.ts';
+import { describeOutcome } from '../../report/outcome.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
-import { missingTexts } from '../summary/summaryText.ts';
-import { describeOutcome } from './outcome.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport {
@@ -78,10 +78,6 @@ export interface ReportedStep {
 
 const maxEvidence = 100;
 
-const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
-  first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
-};
-
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
 export function withoutFindings({ missing, waiting, failedRequests }: CheckReport): string {
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
@@ -109,12 +105,7 @@ export function createCheckReport(trace: Trace, damage: string | null, checkedFr
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     criticalPath: path.map(({ what, name, location, ns }) => ({ what, name, place: location, ns: Math.round(ns) })),
     whatIf: predictLongestWaits(trace, path),
-    missing: [
-      ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
-      ...(trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
-      ...missingTexts(trace.header),
-      ...(trace.header.convertedFrom === undefined ? [] : [olderLayoutTexts[trace.header.convertedFrom]]),
-    ],
+    missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
   };
 }
 

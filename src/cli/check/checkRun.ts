@@ -5,7 +5,7 @@ import { type FailedRequests, findFailedRequests } from '../../analysis/requests
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { missingTexts } from '../summary/summaryText.ts';
+import { missingTexts } from '../../report/missing.ts';
 import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 
 /** Excerpts share the sections that overlap them. This limits the average number of reads per record, because a trace is untrusted. */
@@ -20,7 +20,7 @@ export function checkRun(
   const parts = chooseParts(run, maxRecords);
   const earlier = parts.slice(0, -1).map((part) => {
     const trace = load(part);
-    return { findings: reportFindings(trace), missing: missingTexts(trace.header), failedRequests: findFailedRequests(trace) };
+    return { findings: reportFindings(trace), missing: missingTexts(trace), failedRequests: findFailedRequests(trace) };
   });
   const trace = load(parts.at(-1)!);
   const last = createCheckReport(trace, run.damage, parts[0]!.manifest.excerpt?.fromNs);

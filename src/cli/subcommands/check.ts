@@ -1,4 +1,4 @@
-// `trace-concurrency check`: reports the problems that a trace proves, as text or for other tools.
+// `trace-concurrency check`: reports the problems that a trace shows, as text or for other tools.
 
 import { pathToFileURL } from 'node:url';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';

@@ -4,9 +4,9 @@ import { type Summary, summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
-import { formatVersion } from '../../model/stored/container.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
+import { missingTexts } from '../../report/missing.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import type { ParsedOptions } from '../arguments/options.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
@@ -14,7 +14,7 @@ import { infoHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { machineText, processTexts } from '../summary/machineText.ts';
 import { summaryJson } from '../summary/summaryJson.ts';
-import { summaryLines } from '../summary/summaryText.ts';
+import { missingSection, summaryLines } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage } from '../terminal/warnings.ts';
@@ -23,10 +23,12 @@ export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'fl
 
 function info(parsed: ParsedOptions): void {
   const path = traceArgument(parsed.positionals);
-  const { totals, damage } = loadTotals(path, totalsOfTrace);
+  const { totals, format, damage } = loadTotals(path, totalsOfTrace);
   warnOfDamage(path, damage);
   const summary = summarize(totals);
-  const text = parsed.flags.has('json') ? summaryJson(infoFields(path, totals, summary)) : infoLines(totals, summary).join('\n');
+  const text = parsed.flags.has('json')
+    ? summaryJson({ format, ...infoFields(path, totals, summary) })
+    : infoLines(format, totals, summary).join('\n');
   process.stdout.write(`${text}\n`);
 }
 
@@ -42,7 +44,6 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
   const { runId, startedAt, clockErrorNs, bytes, command, cwd, machine, processes, sampler } = totals.header;
   const lanes = Object.fromEntries(laneKinds.map((kind) => [kind, totals.lanes.filter((lane) => lane.kind === kind).length]));
   return {
-    format: formatVersion,
     trace: path,
     runId,
     startedAt,
@@ -60,16 +61,17 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
   };
 }
 
-function infoLines(totals: RunTotals, summary: Summary): readonly string[] {
+function infoLines(format: number, totals: RunTotals, summary: Summary): readonly string[] {
   const { header } = totals;
   const { hostname, platform, architecture } = header.machine;
   const style = styleFor(process.stdout);
   return [
     style.colors.heading(printable(header.command.join(' '))),
-    `format ${formatVersion}, level ${header.level}, ${writeModeText(totals)}, ${formatQuantity(header.records, 'record')} in ${formatBytes(header.bytes)}, clock accuracy ±${formatDuration(header.clockErrorNs)}`,
+    `format ${format}, level ${header.level}, ${writeModeText(totals)}, ${formatQuantity(header.records, 'record')} in ${formatBytes(header.bytes)}, clock accuracy ±${formatDuration(header.clockErrorNs)}`,
     `recorded ${printable(header.startedAt)} on ${printable(hostname)} (${printable(`${platform} ${architecture}`)})`,
     machineText(header.machine),
     ...processTexts(header.processes),
     ...summaryLines(summary, style),
+    ...missingSection(missingTexts(totals), style),
   ];
 }

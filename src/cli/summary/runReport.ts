@@ -4,21 +4,21 @@ import { statSync } from 'node:fs';
 import { summarize } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
-import { loadTotals, loadTrace } from '../../host/traces/loadTrace.ts';
-import { isDetached } from '../../model/contract/launch.ts';
+import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
+import { hasEndedWell } from '../../report/ending.ts';
+import { missingTexts } from '../../report/missing.ts';
+import { endOf } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
 import { failedRequestLines } from '../check/checkText.ts';
 import { findingLines } from '../check/findingLines.ts';
-import { endOf } from '../check/outcome.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { summaryJson } from './summaryJson.ts';
-import { missingTexts } from './summaryText.ts';
 
 /** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
 const maxRecords = 1_000_000;
@@ -56,7 +56,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     const fields = {
       trace: result.trace,
       html: page,
-      ...summarize(loadTotals(result.trace, totalsOfTrace, choosePart).totals),
+      ...summarize(totalsOfTrace(trace)),
       level: levelInJson(header, level),
       gaps,
       headline: report.headline,
@@ -74,7 +74,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
     ...failedRequestLines(report, maxFailedRoutes, style),
-    ...missingSection(missingTexts({ ...header, gaps }), showPath(result.trace), style),
+    ...missingSection(missingTexts({ ...trace, header: { ...header, gaps } }), showPath(result.trace), style),
     ...fileLines(result, page, style),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
@@ -83,7 +83,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
 function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
   const [first, ...more] = wrap(printable(report.outcome), width);
   const end = endOf(header.ended);
-  return [`${colors[header.ended?.code === 0 || isDetached(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
+  return [`${colors[hasEndedWell(header.ended) ? 'good' : 'bad'](end)}${first!.slice(end.length)}`, ...more];
 }
 
 function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextStyle): readonly string[] {

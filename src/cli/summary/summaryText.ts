@@ -1,22 +1,15 @@
 // Formats the summary of a run for a terminal.
 
 import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
-import { isDetached } from '../../model/contract/launch.ts';
-import type { TraceLevel } from '../../model/contract/levels.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
+import { hasEndedWell } from '../../report/ending.ts';
+import { describeSave, endOf } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration, formatPercent, formatQuantity } from '../../text/format.ts';
-import { describeSave, endOf } from '../check/outcome.ts';
 import type { Colors } from '../terminal/colors.ts';
 import { printable } from '../terminal/printable.ts';
 import { fillLines, formatLocation, indent, type TextStyle, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
 import { warningTexts } from './machineText.ts';
-
-const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
-  full: [],
-  watch: ['Level watch omits short calls and waits, so some problems are found only with --level full.'],
-  mixed: ['Only part of the run has full detail, so some problems are found only with --level full.'],
-};
 
 const maxThreadRows = 8;
 const maxFunctions = 12;
@@ -40,7 +33,6 @@ export function summaryLines(summary: Summary, style: TextStyle): readonly strin
     ...messageSection(summary.transports, style),
     ...stallSection(summary.stalls, style),
     ...pendingSection(summary.neverSettled, style),
-    ...missingSection(missingTexts(summary), style),
   ];
 }
 
@@ -74,7 +66,7 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
 function exitText({ ended, durationNs }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
-  return `${colors[ended.code === 0 || isDetached(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
+  return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(endOf(ended)))} after ${duration}`;
 }
 
 function threadSection({ threads, level }: Summary, style: TextStyle): readonly string[] {
@@ -194,22 +186,10 @@ function pendingSection(pending: readonly NeverSettled[], style: TextStyle): rea
   return section(columns, rows, maxPending, style);
 }
 
-/** `texts`: see {@link missingTexts}. */
 export function missingSection(texts: readonly string[], { colors, width }: TextStyle): readonly string[] {
   if (texts.length === 0) return [];
   const lines = texts.flatMap((text) => wrap(printable(text), width - indent.length));
   return ['', colors.bad(`${indent}Missing from the trace`), ...lines.map((line) => indent + line)];
-}
-
-/** What is missing from a trace, one text each. */
-export function missingTexts({
-  level,
-  gaps,
-  lost,
-  lostAtMost,
-}: Pick<Summary, 'level' | 'gaps' | 'lost' | 'lostAtMost'>): readonly string[] {
-  // If the number is exact, the gaps contain it.
-  return [...gaps, ...(lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`]), ...levelTexts[level]];
 }
 
 function section(

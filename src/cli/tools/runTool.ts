@@ -8,6 +8,7 @@ import { TraceIndex } from '../../layout/traceIndex.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ToolInputs, ToolName } from '../../protocol/agentTools.ts';
+import { missingFromAnalysis } from '../../report/missing.ts';
 import { formatDuration } from '../../text/format.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { withFindings } from '../check/checkReport.ts';
@@ -16,7 +17,6 @@ import { checkMarkdown, missingList } from '../check/markdown.ts';
 import { createDiffReport } from '../diff/diffReport.ts';
 import { diffMarkdown } from '../diff/diffText.ts';
 import { joinBlocks, markdownCode, section } from '../output/markdownText.ts';
-import { missingTexts } from '../summary/summaryText.ts';
 import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
 import { exploreProgram } from './exploreProgram.ts';
@@ -65,11 +65,11 @@ function listFindings(path: string, offset: number, { ignoredRules }: ToolOption
 function ask(path: string, answer: (index: TraceIndex) => string): string {
   const { trace, damage } = loadTrace(path, (run) => endOfRun(run, maxLoadedRecords));
   const { excerpt } = trace.header;
-  const missing = [
-    ...(damage === null ? [] : [`The trace is damaged: ${damage}`]),
-    ...(excerpt === null ? [] : [`The first ${formatDuration(excerpt.fromNs)} were not loaded.`]),
-    ...missingTexts(trace.header),
-  ];
+  const missing = missingFromAnalysis(
+    trace,
+    damage,
+    excerpt === null ? [] : [`The first ${formatDuration(excerpt.fromNs)} were not loaded.`],
+  );
   return joinBlocks(traceLine(path), answer(new TraceIndex(trace)), missingList(missing));
 }
 

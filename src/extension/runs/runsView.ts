@@ -4,8 +4,8 @@ import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { liveWriters } from '../../host/runFolder/writers.ts';
 import { timePrefix } from '../../host/traces/tracesFolder.ts';
-import { isDetached, type RunManifest, unknownSignal } from '../../model/contract/launch.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
+import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { runFolderOf } from '../editor/traceOnDisk.ts';
@@ -114,9 +114,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     const ended = run.manifest?.ended;
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
     if (ended === undefined) return run.manifest?.trigger === undefined ? 'unfinished' : 'stopped';
-    // In a terminal, the unknown signal is usually that of Ctrl+C.
-    if (isDetached(ended) || [unknownSignal, 'SIGINT', 'SIGTERM'].includes(ended.signal ?? '')) return 'stopped';
-    return ended.signal === null && ended.code === 0 ? 'ended' : 'failed';
+    const ending = endingOf(ended);
+    return ending === 'succeeded' ? 'ended' : ending === 'failed' ? 'failed' : 'stopped';
   }
 
   /** Called when the view is first shown, because the watchers are not needed before. */
@@ -236,12 +235,7 @@ function describe({ manifest }: ListedRun, state: RunState, durationNs: number |
 function tooltipOf({ manifest, file, bytes }: ListedRun, state: RunState): string {
   const ended = manifest?.ended;
   const unended = manifest?.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
-  const how = ended === undefined ? unended : endText(ended);
+  const how = ended === undefined ? unended : describeStatus(ended);
   const lines = [manifest?.command.join(' '), manifest?.cwd, how, bytes > 0 ? formatBytes(bytes) : undefined, file];
   return lines.filter((line) => line !== undefined).join('\n');
-}
-
-function endText({ code, signal }: NonNullable<RunManifest['ended']>): string {
-  if (signal !== null) return signal === unknownSignal ? vscode.l10n.t('stopped by a signal') : signal;
-  return code === null ? vscode.l10n.t('detached') : vscode.l10n.t('exit code {0}', code);
 }

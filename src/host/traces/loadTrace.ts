@@ -3,12 +3,14 @@
 import { statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { readVersion } from '../../model/stored/decodeContainer.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { replay } from '../../replay/replay.ts';
 import { totalsOf } from '../../replay/totals/runTotals.ts';
+import { openSource } from '../files/fileBytes.ts';
 import { liveWriters } from '../runFolder/writers.ts';
 import { readRecordedRun } from './readRecordedRun.ts';
 
@@ -45,6 +47,8 @@ const maxThreadsInSmallHeap = 1000;
 
 interface OpenedTotals {
   readonly totals: RunTotals;
+  /** The version of the format in which the run is stored. */
+  readonly format: number;
   /** Like {@link OpenedTrace.damage}. */
   readonly damage: string | null;
 }
@@ -54,11 +58,13 @@ interface OpenedTotals {
  * more than 100 MB for new objects, for the rest of the process, which makes other work a little slower.
  * @param ofTrace - for a run that a debugger has stopped, which is loaded as a trace
  */
-export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals, choosePart: ChoosePart = (run) => run): OpenedTotals {
-  const run = choosePart(readRecordedRun(path));
+export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals): OpenedTotals {
+  const run = readRecordedRun(path);
   if (run.threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
   const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest) });
-  return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, damage: run.damage };
+  // A file that was packed from the folder of an earlier release has a later version than its manifest.
+  const format = statSync(path).isDirectory() ? run.manifest.version : readVersion(openSource(path));
+  return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, format, damage: run.damage };
 }
 
 function isLive(path: string, { ended }: RunManifest): boolean {

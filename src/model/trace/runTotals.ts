@@ -1,11 +1,10 @@
 // The totals of a run, from which a summary is built without loading the whole trace.
 
 import type { Nanoseconds } from '../units.ts';
-import type { MessageTable, Thread, Trace } from './trace.ts';
+import type { MessageTable, Trace } from './trace.ts';
 
-/** Indexes of strings, sources, lanes and threads are the same as in the {@link Trace} of the same run. */
-export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' | 'lanes' | 'counters'> {
-  readonly threads: readonly Omit<Thread, 'eventRanges'>[];
+/** Indexes of strings, sources, lanes and threads are the same as in the {@link Trace} of the same run. `eventRanges` are empty. */
+export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' | 'lanes' | 'threads' | 'counters'> {
   readonly counts: {
     readonly tasks: number;
     readonly slices: number;

@@ -57,7 +57,7 @@ export function totalsOf(
     header,
     sources: texts.sourceTable(),
     lanes: lanes.list.lanes,
-    threads: metadata.threads.map(({ eventRanges: _, ...thread }) => thread),
+    threads: metadata.threads.map((thread) => ({ ...thread, eventRanges: [] })),
     counts: {
       tasks: sumOf(threads, ({ tasks, removed }) => tasks.length + removed.count),
       slices: sumOf(threads, ({ slices }) => slices.count),

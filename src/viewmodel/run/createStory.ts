@@ -1,8 +1,10 @@
 // Computes the story of a run once, and that of any time range from it.
 
+import { runHas } from '../../analysis/coverage.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
+import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
@@ -10,17 +12,17 @@ import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
+import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
+import { gotStuck, hasFailed, headlineOf } from '../../report/headline.ts';
+import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { formatInstant } from '../../text/format.ts';
-import { t, translateCount } from '../../text/translate.ts';
-import { hasRunFailed } from '../overview.ts';
+import { t } from '../../text/translate.ts';
 import { allTime } from '../statistics/laneTimes.ts';
-import { countActivities, describeFailedRequests } from './activityCounts.ts';
 import { describeCpuWait } from './cpuWait.ts';
 import { criticalSteps } from './criticalSteps.ts';
-import { gotStuck, hasPassedOnStop, headlineOf } from './headline.ts';
 import { isOnLanes, numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
-import { type ActionStep, binSteps, totalsByAction, totalTime } from './steps.ts';
+import { type ActionStep, binSteps, totalsByAction } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
@@ -63,7 +65,7 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
     missing: trace.threads.length === 0 ? [] : trace.header.gaps.slice(0, maxMissing),
-    isAllClear: failure === null && isWhole(trace.header),
+    isAllClear: failure === null && isWhole(trace),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
     waiting: findLongWaits(trace),
     program: binSteps(programSteps(index), binNs),
@@ -73,32 +75,18 @@ export function* createStory(index: TraceIndex, findings: readonly Finding[]): P
 }
 
 function describeUnexplainedFailure(trace: Trace): string | null {
-  if (hasRunFailed(trace.header.ended) && !hasPassedOnStop(trace))
-    return t('The cause of the failure was not found. See the output of the program.');
+  if (hasFailed(trace)) return t('The cause of the failure was not found. See the output of the program.');
   const requests = describeFailedRequests(trace);
   return requests === null ? null : t('{0}. No other problems found.', requests);
 }
 
 function noteOnTime(trace: Trace, path: readonly ActionStep[]): string | undefined {
-  const level = trace.header.level !== 'full' && t('At the watch level, a wait includes the code that it waited for.');
+  const level = !runHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
   const guess = path.findLast(({ presumesTimer }) => presumesTimer);
   const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
   return [level, doubt, loading, describeCpuWait(trace)].filter(Boolean).join(' ') || undefined;
-}
-
-/** A program that was stopped may have been hanging. */
-function isWhole({ ended, excerpt, dropped, level, gaps }: Trace['header']): boolean {
-  return ended?.code === 0 && excerpt === null && dropped === 0 && level === 'full' && gaps.length === 0;
-}
-
-function describeNoFindings({ header, tasks }: Trace): string {
-  if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
-  if (header.level !== 'full') return t('No problems found. Some can be found only at the recording level "full".');
-  if (header.gaps.length > 0) return t('No problems found in what was recorded');
-  if (header.ended === null) return t('No problems found so far');
-  return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }
 
 const outputKinds: ReadonlySet<string> = new Set(['console', 'stdout', 'stderr']);

@@ -2,6 +2,7 @@
 
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
+import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { rowKey } from '../../layout/rows/rowKey.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Column, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -31,16 +32,15 @@ export function numberFindings(
         ...finding,
         evidence,
         number: at + 1,
-        flag: { ...flaggedTime(trace, finding.rule, evidence), rowKeys: rowKeysOf(trace, evidence[0]) },
+        flag: { ...flaggedTime(trace, ruleOf(finding).timedRow?.(evidence) ?? evidence[0]), rowKeys: rowKeysOf(trace, evidence[0]) },
       },
     ];
   });
   return { findings: inRange.slice(0, maxFindings), findingCount: inRange.length };
 }
 
-/** The problem of a rejected task is at its end, and that of a callback at the error that it threw. */
-function flaggedTime(trace: Trace, rule: Finding['rule'], [row, next]: readonly Evidence[]): TimeRange {
-  if (rule === 'uncaught-exception' && row.kind === 'task' && next?.kind === 'event') return rangeOf(trace, next);
+/** The problem of a rejected task is at its end. */
+function flaggedTime(trace: Trace, row: Evidence): TimeRange {
   const range = rangeOf(trace, row);
   return row.kind === 'task' && outcomes[trace.tasks.outcome[row.index]] === 'rejected' ? { ...range, fromNs: range.toNs } : range;
 }

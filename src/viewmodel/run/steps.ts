@@ -1,5 +1,6 @@
 // Sums up consecutive steps: by action, and into the segments of a band.
 
+import { PartSums, totalTime } from '../../analysis/path/pathParts.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
@@ -22,22 +23,14 @@ export function totalsByAction(
   { fromNs, toNs }: TimeRange,
   counts?: (step: ActionStep) => boolean,
 ): ActionTotal[] {
-  const totals = new Map<string, { ns: Nanoseconds; longestNs: Nanoseconds; longest: ActionStep }>();
+  const sums = new PartSums<ActionTotal>();
   for (let at = countBefore(steps.length, (each) => steps[each].toNs <= fromNs); at < steps.length && steps[at].fromNs < toNs; at++) {
     const step = steps[at];
     if (counts?.(step) === false) continue;
-    const ns = Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs);
-    const total = totals.get(step.action.id) ?? { ns: 0, longestNs: 0, longest: step };
-    if (ns > total.longestNs) totals.set(step.action.id, { ns: total.ns + ns, longestNs: ns, longest: step });
-    else total.ns += ns;
+    const { action, hue, select } = step;
+    sums.add(action.id, { action, ns: Math.min(toNs, step.toNs) - Math.max(fromNs, step.fromNs), hue, select });
   }
-  return Array.from(totals.values(), ({ ns, longest: { action, hue, select } }) => ({ action, ns, hue, select })).sort(
-    (a, b) => b.ns - a.ns,
-  );
-}
-
-export function totalTime(totals: readonly ActionTotal[]): Nanoseconds {
-  return totals.reduce((sum, { ns }) => sum + ns, 0);
+  return sums.longestFirst();
 }
 
 /** Combines the steps that fit into `binNs` together, so there are at most two segments per `binNs`. Steps must have a length. */

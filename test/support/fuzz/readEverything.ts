@@ -15,6 +15,7 @@ import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { Selection, TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
+import { missingTexts } from '../../../src/report/missing.ts';
 import { openBytes } from '../../../src/viewmodel/openBytes.ts';
 import { runOfWorkers } from '../generatedRuns.ts';
 
@@ -95,7 +96,8 @@ async function select(source: TimelineSource, selection: Selection): Promise<voi
 export const readers: Readonly<Record<string, (bytes: Uint8Array) => unknown>> = {
   info(bytes) {
     const run = readRun(bytes);
-    return summaryLines(summarize(totalsOf(run.manifest, run.threads)), styleFor(process.stdout));
+    const totals = totalsOf(run.manifest, run.threads);
+    return [...summaryLines(summarize(totals), styleFor(process.stdout)), ...missingTexts(totals)];
   },
   check(bytes) {
     const trace = load(bytes);

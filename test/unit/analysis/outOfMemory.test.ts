@@ -7,7 +7,7 @@ import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { headlineOf } from '../../../src/viewmodel/run/headline.ts';
+import { headlineOf } from '../../../src/report/headline.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 
 function traceOf(signal: string, heapBytes: number, isBlocked: boolean, collection = 'minor'): Trace {

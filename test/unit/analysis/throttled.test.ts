@@ -11,9 +11,9 @@ import { type ActivityOutcome, activityOutcomes, codeOf, spanKinds } from '../..
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { describeFailedRequests } from '../../../src/report/activityCounts.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { describeSpan } from '../../../src/viewmodel/detail/describeSpan.ts';
-import { describeFailedRequests } from '../../../src/viewmodel/run/activityCounts.ts';
 import { findMatches } from '../../../src/viewmodel/search/findMatches.ts';
 import { parseQuery, type Query } from '../../../src/viewmodel/search/parseQuery.ts';
 import { caveatOf } from '../../../src/viewmodel/statistics/scope.ts';

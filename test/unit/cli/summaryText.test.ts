@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../src/analysis/summary/summary.ts';
-import { missingTexts, summaryLines } from '../../../src/cli/summary/summaryText.ts';
+import { missingSection, summaryLines } from '../../../src/cli/summary/summaryText.ts';
 import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import type { TextStyle } from '../../../src/cli/terminal/style.ts';
@@ -54,7 +54,8 @@ describe('summaryLines', () => {
   });
 
   it('prints every section in 80 columns', () => {
-    expect(summaryLines(summary, style).join('\n')).toMatchInlineSnapshot(`
+    const missing = missingSection(['Thread 2 ended early.', 'up to 70 records lost'], style);
+    expect([...summaryLines(summary, style), ...missing].join('\n')).toMatchInlineSnapshot(`
       "Exit code 3 after 1.46 s
       1 machine · 2 processes · 1 thread · 1,318 tasks · 12,043 events · 412 messages
 
@@ -89,11 +90,6 @@ describe('summaryLines', () => {
     `);
   });
 
-  it('does not repeat the number of lost records if a gap contains it', () => {
-    const gaps = ['Thread 2: 70 records were lost because the disk was full.'];
-    expect(missingTexts({ level: 'full', gaps, lost: 70, lostAtMost: 70 })).toEqual(gaps);
-  });
-
   it('omits empty sections', () => {
     const bare = {
       ...summary,
@@ -107,12 +103,6 @@ describe('summaryLines', () => {
       gaps: [],
     };
     expect(summaryLines(bare, style)).toHaveLength(2);
-  });
-
-  it('names the watch recording level', () => {
-    const lines = summaryLines({ ...summary, level: 'watch' }, style);
-    expect(lines[1]).toBe('1 machine · 2 processes · 1 thread · 1,318 tasks · 12,043 events · 412 messages');
-    expect(lines.join('\n')).toContain('  Level watch omits short calls and waits');
   });
 
   it('omits the size of messages when it is unknown', () => {

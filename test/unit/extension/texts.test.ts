@@ -21,6 +21,7 @@ const components = [
   'src/explore',
   'src/model/schedule',
   'src/extension',
+  'src/report',
   'src/viewmodel',
   'src/layout',
   'src/text',

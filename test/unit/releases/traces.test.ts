@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/findings/collectFindings.ts';
 import { summarize } from '../../../src/analysis/summary/summary.ts';
+import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { type RunUpdate, tailRun } from '../../../src/host/runFolder/tailRun.ts';
-import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { loadTotals, loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
@@ -18,7 +19,6 @@ import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, gapReasons } from '../../../src/model/vocabulary.ts';
 import { op } from '../../../src/model/wire/opcodes.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import {
   type Fields,
   firstRelease,
@@ -81,10 +81,10 @@ describe.each(releasedRuns)('%s', (name) => {
   });
 
   it('has the totals that its release printed', () => {
-    const [{ manifest, threads }, info] = [read(), releasedInfo(name)];
-    const totals = totalsOf(manifest, threads);
+    const info = releasedInfo(name);
+    const { totals, format } = loadTotals(join(releasesFolder, name), totalsOfTrace);
     const { waits: _, events: __, ...counts } = summarize(totals).counts;
-    expect(info).toMatchObject({ counts, [isFirst ? 'run' : 'runId']: totals.header.runId });
+    expect(info).toMatchObject({ format, counts, [isFirst ? 'run' : 'runId']: totals.header.runId });
     expect(totals.header.dropped).toBe(info.leftOut ?? info.dropped);
     expect(totals.threads.map(({ writeMode }) => writeMode)).toEqual(totals.threads.map(() => 'mapped'));
   });

@@ -118,6 +118,20 @@ describe('totalsOf', () => {
     expectSame([segment, sampler], 'full');
   });
 
+  it('equals the totals of the trace for an excerpt, whose running time starts with its range', () => {
+    const segment = segmentOf({}, (records) => {
+      records.turnEnd(0);
+      records.string('Immediate');
+      records.asyncInit(0, 2, 1, 1);
+      records.asyncBefore(100, 2);
+      records.asyncAfter(500, 2);
+      records.end(600, 0, 0);
+    });
+    const manifest = { ...testManifest, excerpt: { fromNs: 400, toNs: 600, runNs: 600 } };
+    const both = [totalsOf(manifest, [segment]), totalsOfTrace(replay(manifest, [segment]))];
+    expect(both.map(({ runningNs }) => runningNs[0])).toEqual([100, 100]);
+  });
+
   it('property: equals the totals of the trace for a truncated stream', () => {
     fc.assert(
       fc.property(unstoppedRecords, fc.nat(), (random, place) => {

@@ -18,6 +18,7 @@ export const exitedEarly: Rule = {
     'Without a top-level `await`, the exit code is 0, and `never-settled` reports the wait. A deadlock or a leaked lock is reported by its own rule.',
   ].join('\n\n'),
   severity: 'error',
+  causes: 'hang',
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
   find(trace) {
     const waits = findUnsettled(trace).flatMap((each) =>

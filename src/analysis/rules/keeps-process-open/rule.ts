@@ -22,6 +22,7 @@ export const keepsProcessOpen: Rule = {
     'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
+  headlines: { stop: (_, { header }) => translatableText('Did not exit, and was stopped after {0}', { ns: header.durationNs }) },
   needs: 'level full',
   suggestion,
   find(trace) {

@@ -24,6 +24,10 @@ export const neverSettled: Rule = {
     'In a trace that was saved while the program ran, the rule reports the requests that had been without a response for at least a second. A long poll may be meant to stay open.',
   ].join('\n\n'),
   severity: 'warning',
+  headlines: {
+    wait: ({ name }, { header }) =>
+      name === '' ? null : translatableText('Stopped after {0}, while {1} was still waiting', { ns: header.durationNs }, name),
+  },
   suggestion: translatableText('Make sure that the wait always ends, also after an error, or add a timeout.'),
   find(trace) {
     const waits = findUnsettled(trace).flatMap((each) =>

@@ -1,13 +1,14 @@
 // The rule `out-of-memory`: a process that aborted while its heap was nearly full.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import { runDuration } from '../../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserSource } from '../../../model/userCode.ts';
 import { threadHas } from '../../coverage.ts';
-import { type FullHeap, findFullHeaps } from '../../failures/fullHeaps.ts';
+import { type FullHeap, findFullHeaps, mayHaveAborted } from '../../failures/fullHeaps.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -24,6 +25,10 @@ export const outOfMemory: Rule = {
     'A worker that runs out of memory does not abort: it emits an error, which is [reported if nothing handles it](uncaught-exception.md).',
   ].join('\n\n'),
   severity: 'error',
+  headlines: {
+    abort: (_, trace) =>
+      mayHaveAborted(trace) ? translatableText('Ended after {0} with its heap near the limit', { ns: runDuration(trace.header) }) : null,
+  },
   suggestion: translatableText('Find what keeps the memory, for example with a heap snapshot, or raise --max-old-space-size.'),
   find(trace) {
     const heaps = findFullHeaps(trace).filter(({ thread }) => !isProvokedByTest(trace, trace.threads[thread].endNs));

@@ -13,6 +13,9 @@ export const uncaughtException: Rule = {
     'The finding is only a warning if the run succeeded anyway. It is information if the error ended a worker whose creator listens for `error`, or happened during a passing test in a successful run.',
   ].join('\n\n'),
   severity: 'error',
+  causes: 'error',
+  // The problem of a callback is at the error that it threw.
+  timedRow: ([row, next]) => (row.kind === 'task' && next?.kind === 'event' ? next : row),
   suggestion: null,
   find: (trace) =>
     findFailures(trace, 'uncaughtException').map((found) => ({

@@ -13,6 +13,7 @@ export const unhandledRejection: Rule = {
     'The finding is only a warning if the run succeeded anyway. It is information if the error ended a worker whose creator listens for `error`, or happened during a passing test in a successful run.',
   ].join('\n\n'),
   severity: 'error',
+  causes: 'error',
   suggestion: translatableText('Await the promise in a try block, or add a catch handler.'),
   find: (trace) =>
     findFailures(trace, 'unhandledRejection').map((found) => ({

@@ -12,8 +12,8 @@ import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
+import { headlineOf } from '../../../../src/report/headline.ts';
 import { createStory } from '../../../../src/viewmodel/run/createStory.ts';
-import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 

@@ -12,9 +12,9 @@ import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, type GapReason, gapReasons, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
+import { headlineOf } from '../../../../src/report/headline.ts';
 import { translateText } from '../../../../src/text/translate.ts';
 import { describeLane } from '../../../../src/viewmodel/detail/describeLane.ts';
-import { headlineOf } from '../../../../src/viewmodel/run/headline.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 
 const second = 1e9;

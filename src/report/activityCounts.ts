@@ -1,12 +1,12 @@
 // Counts the tests and requests of a run.
 
-import { runHas, threadHas } from '../../analysis/coverage.ts';
-import { omittedRequests } from '../../analysis/requests/omittedRequests.ts';
-import { recordedTime } from '../../analysis/time/recordedTime.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
-import { t, translateCount } from '../../text/translate.ts';
+import { runHas, threadHas } from '../analysis/coverage.ts';
+import { omittedRequests } from '../analysis/requests/omittedRequests.ts';
+import { recordedTime } from '../analysis/time/recordedTime.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../model/vocabulary.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translateCount } from '../text/translate.ts';
 
 /** Null unless more than `minShare` of the requests failed. */
 export function describeFailedRequests(trace: Trace, minShare = 0): string | null {

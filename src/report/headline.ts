@@ -1,24 +1,23 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
-import { mayHaveAborted } from '../../analysis/failures/fullHeaps.ts';
-import type { Finding } from '../../analysis/findings/finding.ts';
-import { isStop } from '../../analysis/handles/stoppedProcesses.ts';
-import { isIdleServer } from '../../analysis/path/endsArbitrarily.ts';
-import { isDetached, unsettledExitCode } from '../../model/contract/launch.ts';
-import { runDuration } from '../../model/trace/excerpt.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, eventKinds, markKinds } from '../../model/vocabulary.ts';
-import type { ActionTotal } from '../../protocol/runStory.ts';
-import { describeTrigger } from '../../text/describeTrigger.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
-import { t, translateCount } from '../../text/translate.ts';
-import { describeEnd, hasRunFailed, uncaughtError, wasStopped } from '../overview.ts';
+import type { Finding } from '../analysis/findings/finding.ts';
+import type { Occasion } from '../analysis/findings/rule.ts';
+import { isStop } from '../analysis/handles/stoppedProcesses.ts';
+import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
+import { totalTime } from '../analysis/path/pathParts.ts';
+import { ruleOf } from '../analysis/rules/allRules.ts';
+import { isDetached, unsettledExitCode } from '../model/contract/launch.ts';
+import { shortLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
+import type { ActionTotal } from '../protocol/runStory.ts';
+import { describeTrigger } from '../text/describeTrigger.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translateCount, translateText } from '../text/translate.ts';
 import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
-import { totalTime } from './steps.ts';
+import { endingOf } from './ending.ts';
+import { describeEnd, uncaughtError } from './outcome.ts';
 
-const errorRules = ['uncaught-exception', 'unhandled-rejection'];
-const hangRules = ['exited-early', 'resource-exhausted', 'deadlock'];
 const maxErrorLength = 140;
 /** A smaller part of the run does not explain its duration. */
 const minShare = 0.1;
@@ -36,12 +35,13 @@ export function headlineOf(trace: Trace, findings: readonly Finding[], parts: re
   if (ended === null && excerpt === null) return describeProgress(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   const duration = formatDuration(durationNs);
-  if (wasStopped(ended) || hasPassedOnStop(trace))
+  if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace))
     return describeStop(trace, findings) ?? explainDuration(t('Stopped after {0}', duration), durationNs, parts);
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
-  return describeBug(findings, duration) ?? requests ?? explainDuration(duration, durationNs, parts);
+  // A wrong result matters more than where the time went.
+  return headlineFor('result', trace, findings.filter(needsAction)) ?? requests ?? explainDuration(duration, durationNs, parts);
 }
 
 function describePassed(trace: Trace, tests: string): string {
@@ -50,16 +50,27 @@ function describePassed(trace: Trace, tests: string): string {
   return counted.isExact ? t('{0} in the {1} that were recorded', tests, counted.time) : t('At least {0} in {1}', tests, counted.time);
 }
 
-/** A wrong result matters more than where the time went. */
-function describeBug(findings: readonly Finding[], duration: string): string | null {
-  const has = (name: string): boolean => findings.some(({ rule, severity }) => rule === name && severity !== 'information');
-  if (has('read-await-write')) return t('Ran for {0}, with a race condition', duration);
-  return has('not-awaited') ? t('Ran for {0}, with a call that was not awaited', duration) : null;
+/** The text of the most important finding whose rule has one for the occasion. */
+function headlineFor(occasion: Occasion, trace: Trace, findings: readonly Finding[]): string | null {
+  for (const finding of findings) {
+    const text = ruleOf(finding).headlines?.[occasion]?.(finding, trace);
+    if (text) return translateText(text);
+  }
+  return null;
+}
+
+function needsAction({ severity }: Finding): boolean {
+  return severity !== 'information';
+}
+
+/** Whether the program failed. A launcher that passes on the signal to stop has not. */
+export function hasFailed(trace: Trace): boolean {
+  return endingOf(trace.header.ended) === 'failed' && !hasPassedOnStop(trace);
 }
 
 /** Whether a top-level `await` never ended. The finding rules out that the program has set the same exit code itself. */
 export function gotStuck({ header }: Trace, findings: readonly Finding[]): boolean {
-  return header.ended?.code === unsettledExitCode && findings.some(({ rule }) => hangRules.includes(rule));
+  return header.ended?.code === unsettledExitCode && findings.some((finding) => ruleOf(finding).causes === 'hang');
 }
 
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
@@ -69,14 +80,15 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
     const total = countActivities(trace, 'test', ['failed', 'succeeded', 'unfinished', 'unknown']);
     return t('{0} of {1} failed', formatCount(failed), translateCount(total, 'test', 'tests'));
   }
-  if (mayHaveAborted(trace) && findings.some(({ rule }) => rule === 'out-of-memory'))
-    return t('Ended after {0} with its heap near the limit', formatDuration(runDuration(trace.header)));
-  const isFatal = findings.some(({ rule, severity }) => severity === 'error' && errorRules.includes(rule));
-  const error = hasRunFailed(ended) && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
+  const abort = headlineFor('abort', trace, findings);
+  if (abort !== null) return abort;
+  const isFatal = findings.some((finding) => finding.severity === 'error' && ruleOf(finding).causes === 'error');
+  const error = endingOf(ended) === 'failed' && isFatal ? uncaughtError(trace)?.split('\n')[0] : undefined;
   if (error !== undefined) return t('Failed with {0}', error.length > maxErrorLength ? `${error.slice(0, maxErrorLength)}…` : error);
-  if (findings.some(({ rule }) => rule === 'deadlock')) return t('The program ran into a deadlock');
+  const hang = headlineFor('hang', trace, findings);
+  if (hang !== null) return hang;
   if (gotStuck(trace, findings)) return t('Got stuck at an await, and exited after {0}', formatDuration(durationNs));
-  return hasRunFailed(ended) && !hasPassedOnStop(trace) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
+  return hasFailed(trace) ? t('Failed after {0}: {1}', formatDuration(durationNs), describeEnd(trace)) : null;
 }
 
 /** Has no duration, which would be outdated until the next analysis. */
@@ -92,12 +104,11 @@ function describeProgress(trace: Trace): string {
 /** The critical path of a server or a hang leads to an arbitrary moment. */
 function describeStop(trace: Trace, findings: readonly Finding[]): string | null {
   const duration = formatDuration(trace.header.durationNs);
-  if (findings.some(({ rule, severity }) => rule === 'keeps-process-open' && severity === 'warning'))
-    return t('Did not exit, and was stopped after {0}', duration);
-  const waiting = findings.find(({ rule, name }) => rule === 'never-settled' && name !== '');
-  const hang = waiting === undefined ? null : t('Stopped after {0}, while {1} was still waiting', duration, waiting.name);
   return (
-    describeRequests(trace) ?? hang ?? (isIdleServer(trace) ? t('Listened without a request, and was stopped after {0}', duration) : null)
+    headlineFor('stop', trace, findings.filter(needsAction)) ??
+    describeRequests(trace) ??
+    headlineFor('wait', trace, findings) ??
+    (isIdleServer(trace) ? t('Listened without a request, and was stopped after {0}', duration) : null)
   );
 }
 
@@ -115,7 +126,7 @@ function describeHandled(trace: Trace, requests: string): string {
 }
 
 /** A launcher handles the signal to stop, and exits with the code that a shell would report for it. */
-export function hasPassedOnStop(trace: Trace): boolean {
+function hasPassedOnStop(trace: Trace): boolean {
   return trace.header.ended !== null && isStop(trace.header.ended) && typeof trace.header.ended.code === 'number' && wasInterrupted(trace);
 }
 

@@ -1,0 +1,82 @@
+// Says what a trace lacks, and which threads were therefore not fully checked.
+
+import { runHas, threadHas } from '../analysis/coverage.ts';
+import { threadName } from '../analysis/threadNames.ts';
+import type { OlderLayout } from '../model/contract/launch.ts';
+import type { TraceLevel } from '../model/contract/levels.ts';
+import type { RunTotals } from '../model/trace/runTotals.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { formatCount, formatQuantity } from '../text/format.ts';
+import { t, translateCount } from '../text/translate.ts';
+import { endingOf } from './ending.ts';
+
+type Run = Pick<RunTotals, 'header' | 'lanes' | 'threads'>;
+
+const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
+  full: [],
+  watch: ['Level watch omits short calls and waits, so some problems are found only with --level full.'],
+  mixed: ['Only part of the run has full detail, so some problems are found only with --level full.'],
+};
+
+const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
+  first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
+};
+
+const maxNamedThreads = 5;
+
+/** What was not recorded, one text each. */
+export function missingTexts(run: Run): readonly string[] {
+  const { level, gaps, lost, lostAtMost } = run.header;
+  // If the number is exact, the gaps contain it.
+  const losses = lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`];
+  return [...gaps, ...losses, ...levelTexts[level].map((text) => withThreadNames(text, run))];
+}
+
+/**
+ * What an analysis of the trace could not see, one text each.
+ * @param damage - why a part of the trace could not be read; null if all of it was
+ * @param skipped - texts for the parts of a long run that were not loaded
+ */
+export function missingFromAnalysis(trace: Trace, damage: string | null, skipped: readonly string[]): readonly string[] {
+  const { convertedFrom } = trace.header;
+  return [
+    ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
+    ...skipped,
+    ...missingTexts(trace),
+    ...(convertedFrom === undefined ? [] : [olderLayoutTexts[convertedFrom]]),
+  ];
+}
+
+/** Whether the lack of findings speaks for the whole run. A program that was stopped may have been hanging. */
+export function isWhole(trace: Trace): boolean {
+  const { ended, excerpt, gaps } = trace.header;
+  return endingOf(ended) === 'succeeded' && excerpt === null && runHas(trace, 'all records') && gaps.length === 0;
+}
+
+export function describeNoFindings(trace: Trace): string {
+  const { header, tasks } = trace;
+  if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
+  if (!runHas(trace, 'level full'))
+    return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
+  if (!runHas(trace, 'no gaps') || header.gaps.length > 0) return t('No problems found in what was recorded');
+  if (header.ended === null) return t('No problems found so far');
+  return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
+}
+
+/** Adds the threads that lack full detail, unless all do. Rules that need it have skipped them. */
+function withThreadNames(text: string, run: Run): string {
+  const lacking = [...run.threads.keys()].filter((thread) => !threadHas(run, thread, 'level full'));
+  if (lacking.length === run.threads.length) return text;
+  const names = lacking
+    .slice(0, maxNamedThreads)
+    .map((thread) => nameOf(run, thread))
+    .join(', ');
+  const rest = lacking.length - maxNamedThreads;
+  return `${text} ${t('Threads without full detail: {0}.', rest > 0 ? t('{0} and {1} more', names, formatCount(rest)) : names)}`;
+}
+
+/** Threads of the same file are numbered within an excerpt, so its names would not identify them. */
+function nameOf(run: Run, thread: number): string {
+  const { pid, threadId } = run.threads[thread];
+  return run.header.excerpt === null ? threadName(run, thread) : `thread ${threadId} of process ${pid}`;
+}

@@ -1,0 +1,78 @@
+// Describes how a run ended, how long it took, and where most of the time went.
+
+import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
+import type { Trigger } from '../model/contract/triggers.ts';
+import { shortLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace, TraceHeader } from '../model/trace/trace.ts';
+import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
+import { describeTrigger } from '../text/describeTrigger.ts';
+import { formatDuration } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import { describeStatus, endingOf } from './ending.ts';
+
+/** Smaller parts of a run don't explain its duration. */
+const minPart = 1 / 10;
+
+/** `path`: the critical path, empty if unknown. */
+export function describeOutcome(header: TraceHeader, path: readonly PathPart[]): string {
+  const { ended, durationNs, trigger } = header;
+  if (ended === null && trigger !== undefined) return `${describeSave(trigger)}.`;
+  if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
+  const part = longestParts(path).at(0);
+  // A part without a location is in Node.js or a library, and says little about the program.
+  const isUseful = part !== undefined && part.location !== null && part.ns >= durationNs * minPart;
+  const where = isUseful ? `, of which ${describePart(part)}` : '';
+  return `${endOf(ended)} after ${formatDuration(durationNs)}${where}.`;
+}
+
+/** `Saved because GET /cart took 812 ms, 41 s after the start of the run` */
+export function describeSave(trigger: Trigger): string {
+  return `${describeTrigger(trigger)}, ${formatDuration(trigger.atNs)} after the start of the run`;
+}
+
+/** `Exit code 1` */
+export function endOf(ended: TraceHeader['ended']): string {
+  if (ended === null) return 'No exit status';
+  const status = describeStatus(ended);
+  return status[0].toUpperCase() + status.slice(1);
+}
+
+/** `exit code 1: TypeError: …` */
+export function describeEnd(trace: Trace): string {
+  const { ended } = trace.header;
+  if (ended === null) return t('end not recorded');
+  if (endingOf(ended) === 'succeeded') return t('ended normally');
+  const error = ended.code === null ? null : uncaughtError(trace);
+  return error === null ? describeStatus(ended) : `${describeStatus(ended)}: ${error}`;
+}
+
+/** The last uncaught error or unhandled rejection in the trace; null if there is none. */
+export function uncaughtError(trace: Trace): string | null {
+  const { events, strings } = trace;
+  const mark = codeOf(eventKinds, 'mark');
+  const uncaught = codeOf(markKinds, 'uncaughtException');
+  const rejection = codeOf(markKinds, 'unhandledRejection');
+  let last = -1;
+  for (let event = 0; event < events.count; event++) {
+    if (events.kind[event] !== mark || (events.detail[event] !== uncaught && events.detail[event] !== rejection)) continue;
+    if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
+  }
+  return last < 0 ? null : strings[events.name[last]];
+}
+
+function describePart({ what, name, location, ns }: PathPart): string {
+  const subject = location === null ? name : `${name} (${shortLocation(location)})`;
+  const duration = formatDuration(ns);
+  switch (what) {
+    case 'ran':
+      return `${subject} ran for ${duration}`;
+    case 'waited':
+      return `${subject} waited for ${duration}`;
+    case 'ready':
+      return `${subject} was ready for ${duration}, but its thread was busy`;
+    case 'started':
+      return `starting ${subject} took ${duration}`;
+    case 'message':
+      return `the message ${subject} took ${duration}`;
+  }
+}
