@@ -10,7 +10,7 @@ import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.t
 import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
-import { missingTexts } from '../../report/missing.ts';
+import { describeEmptyRun, missingTexts } from '../../report/missing.ts';
 import { endOf } from '../../report/outcome.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
@@ -47,7 +47,7 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
   const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxRecords ? run : endOfRun(run, maxEndRecords));
   const { trace, damage } = loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage);
-  const { header, threads } = trace;
+  const { header } = trace;
   const gaps = [
     ...header.gaps,
     ...result.stillRunning.map((pid) => `Process ${pid} was still running when the trace was written. Its later records are missing.`),
@@ -66,11 +66,10 @@ export function reportRun(result: RunWithTrace, page: string | null, json: boole
     return;
   }
   const style = styleFor(stream);
+  const empty = describeEmptyRun(trace);
   const lines = [
     ...outcomeLines(header, report, style),
-    ...(threads.length === 0 && header.dropped === 0
-      ? ['Nothing was recorded. The command did not start a supported Node.js, or it removed NODE_OPTIONS.']
-      : []),
+    ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
     ...failedRequestLines(report, maxFailedRoutes, style),

@@ -8,7 +8,7 @@ import { TraceIndex } from '../../layout/traceIndex.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ToolInputs, ToolName } from '../../protocol/agentTools.ts';
-import { missingFromAnalysis } from '../../report/missing.ts';
+import { describeEmptyRun, missingFromAnalysis } from '../../report/missing.ts';
 import { formatDuration } from '../../text/format.ts';
 import { UsageError } from '../arguments/usageError.ts';
 import { withFindings } from '../check/checkReport.ts';
@@ -47,7 +47,7 @@ async function record(input: ToolInputs['record'], options: ToolOptions): Promis
   const { text, trace } = listFindings(path, 0, options);
   return joinBlocks(
     isTimedOut ? 'The program was stopped at the time limit. If it only needs more time, increase timeoutSeconds.' : '',
-    trace.threads.length === 0 ? 'Nothing was recorded. The command did not start a supported Node.js, or it removed NODE_OPTIONS.' : '',
+    describeEmptyRun(trace) ?? '',
     stillRunning.length === 0 ? '' : `The program left processes running: ${stillRunning.join(', ')}.`,
     text,
     isTimedOut ? section('Waiting when it was stopped', listOpenWaits(new TraceIndex(trace))) : '',
