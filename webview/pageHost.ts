@@ -1,8 +1,9 @@
 // View host for a plain HTML page. Without an editor, it copies source locations to the clipboard.
 
 import { applyNoteChange, storedNotes } from '../src/protocol/notes.ts';
-import { createPageSharing } from './share/pageSharing.ts';
-import type { ViewHost } from './view/host.ts';
+import { viewElement } from '../src/protocol/pageElements.ts';
+import { element } from './dom/element.ts';
+import type { Sharing, ViewHost } from './view/host.ts';
 
 const notesKey = 'traceConcurrency.notes';
 
@@ -54,4 +55,26 @@ async function copyText(text: string): Promise<void> {
     field.remove();
     if (!copied) throw new Error(`The browser denied access to the clipboard. Text to copy: ${text}`);
   }
+}
+
+/**
+ * A link has the view in its fragment, and a file is a copy of the page.
+ * @param page - returns the HTML of this page with its trace
+ */
+function createPageSharing(page: () => BlobPart[]): Sharing {
+  const linked = (): string | null => new URLSearchParams(location.hash.slice(1)).get('view');
+  return {
+    linkTo: (view) => new URL(`#${new URLSearchParams({ view })}`, location.href).href,
+    saveFile(view) {
+      const href = URL.createObjectURL(new Blob([...page(), viewElement(view)], { type: 'text/html' }));
+      const name = /([\w.-]+?)(-shared)?\.html$/.exec(location.pathname.replaceAll('%20', '-'))?.[1] ?? 'timeline';
+      element('a', { href, download: `${name}-shared.html` }).click();
+      URL.revokeObjectURL(href);
+    },
+    onView(show) {
+      const showIfPresent = (view: string | null): void => void (view !== null && show(view));
+      showIfPresent(linked() ?? document.getElementById('view')?.textContent ?? null);
+      addEventListener('hashchange', () => showIfPresent(linked()));
+    },
+  };
 }

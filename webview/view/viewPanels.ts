@@ -6,11 +6,11 @@ import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
 import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
 import { createLegend } from '../panels/legend/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimap/minimapPanel.ts';
-import type { SearchBox } from '../panels/search/searchBox.ts';
+import { SearchBox } from '../panels/search/searchBox.ts';
+import type { RowControl } from '../state/rowControl.ts';
 import { type Summaries, showSummaries } from '../statistics/summaries.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { type CommandDependencies, createRunCommand } from './commands/runCommand.ts';
-import { connectSearch } from './connectSearch.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
 import { createSidePanel, type SidePanel } from './sidePanel.ts';
 import type { ViewContext } from './viewContext.ts';
@@ -73,4 +73,26 @@ export function createViewPanels(
       if (legend.dialog.open) legend.paint(theme.colors);
     },
   };
+}
+
+/** Connects the search box to the filter of the timeline, in both directions. */
+function connectSearch(
+  { source, store, rowControl, links, announcer, onError }: ViewContext,
+  { lanes, tiles }: Pick<TimelineArea, 'lanes' | 'tiles'>,
+): SearchBox {
+  const change = (options: Parameters<RowControl['setFilter']>[0]): Promise<void> =>
+    rowControl.setFilter(options, (list) => tiles.prepare(lanes.viewport(list)));
+  const box = new SearchBox({
+    search: (query, limit) => source.search(query, limit),
+    filter: (filter) => change({ filter }),
+    toggleRows: () => void change({ hideUnmatched: !store.get().rowOptions.hideUnmatched }).catch(onError),
+    select: links.select,
+    announce: announcer.announce,
+    leave: () => lanes.timeline.focus(),
+    onError,
+  });
+  store.subscribe(({ rowOptions }, before) => {
+    if (rowOptions !== before.rowOptions) box.show(rowOptions);
+  });
+  return box;
 }

@@ -1,6 +1,9 @@
 // `trace-concurrency check`: reports the problems that a trace shows, as text or for other tools.
 
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { type Prediction, predictLine } from '../../analysis/path/predictions.ts';
+import { canPredict } from '../../analysis/path/whatIf.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { excerptOf, maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -11,7 +14,6 @@ import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { parseTimeRange, timeRangeOptions } from '../arguments/timeRange.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { UsageError } from '../arguments/usageError.ts';
-import { predictOption } from '../arguments/whatIfOption.ts';
 import { type CheckReport, withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
 import { checkLines } from '../check/checkText.ts';
@@ -21,7 +23,7 @@ import { exitCodes } from '../exitCodes.ts';
 import { checkHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { printableJson } from '../terminal/printable.ts';
+import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
@@ -73,4 +75,24 @@ function sarifOf(report: CheckReport, { header, sources, strings }: Trace, versi
   const file = sources.count > 1 ? strings[sources.file[1]!]! : header.command[0]!;
   const rootUrl = pathToFileURL(root).href.replace(/\/?$/, '/');
   return sarifLog(report, { version, root: rootUrl, uriOf: (each) => uriOf(each, root), program: { file, line: 1, column: 1 } });
+}
+
+/** @throws UsageError if the option names no line with waits, or the trace allows no prediction */
+function predictOption(trace: Trace, option: string): Prediction {
+  const [, name, line] = /^(.+?):(\d+)(?::\d+)?$/.exec(option) ?? [];
+  if (name === undefined) throw new UsageError(`--what-if expects FILE:LINE, such as app.ts:12, found ${JSON.stringify(option)}`);
+  if (!canPredict(trace))
+    throw new UsageError('--what-if needs the whole trace of a program that exited, at level full, without gaps or pauses in a debugger');
+  const [file, ...more] = filesNamed(trace, name);
+  if (more.length > 0) throw new UsageError(printable(`--what-if: ${name} can be ${file} or ${more[0]}; use a longer path`));
+  const prediction = file === undefined ? null : predictLine(trace, { file, line: Number(line) });
+  if (prediction === null) throw new UsageError(`--what-if: no wait ended at ${option}; use the line of an await or a timer`);
+  return prediction;
+}
+
+/** The end of a path is enough, because the trace may be from another machine. */
+function filesNamed({ sources, strings }: Trace, name: string): readonly string[] {
+  const files = new Set(Array.from(sources.file, (file) => strings[file]!));
+  const withSlashes = (path: string): string => `/${path.replaceAll('\\', '/')}`;
+  return files.has(resolve(name)) ? [resolve(name)] : [...files].filter((file) => withSlashes(file).endsWith(withSlashes(name)));
 }

@@ -1,5 +1,6 @@
 // The command Compare Traces…, and those of the rows of its result.
 
+import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
 import type { CommandHandler } from '../commandHandler.ts';
@@ -7,10 +8,11 @@ import { revealSource } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import type { RunNode, RunsView } from '../runs/runsView.ts';
-import { compareInWorker } from './compareInWorker.ts';
+import { readSettings } from '../settings.ts';
 import { ComparisonRow, comparisonRows } from './comparisonTree.ts';
 import { ComparisonView } from './comparisonView.ts';
 import { pickRuns } from './pickRuns.ts';
+import type { ComparedFiles, CompareMessage, CompareRequest, ShownComparison } from './shownComparison.ts';
 
 export function compareCommands(
   context: vscode.ExtensionContext,
@@ -50,4 +52,23 @@ async function showEvidence(timelines: Timelines, row: unknown): Promise<void> {
     void vscode.window.showInformationMessage(
       vscode.l10n.t('The timeline shows another part of this run. Go to its start, then try again.'),
     );
+}
+
+/** Resolves to null if the user cancels. Rejects if a trace can't be read. */
+async function compareInWorker(script: string, files: ComparedFiles): Promise<ShownComparison | null> {
+  const options = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Comparing traces'), cancellable: true };
+  return vscode.window.withProgress(options, (progress, token) => {
+    const { ignoredRules } = readSettings(vscode.Uri.file(files.B));
+    const worker = new Worker(script, { name: 'compare', workerData: { files, ignoredRules } satisfies CompareRequest });
+    token.onCancellationRequested(() => void worker.terminate());
+    return new Promise<ShownComparison | null>((resolve, reject) => {
+      worker.on('message', (message: CompareMessage) => {
+        if (message.kind === 'done') resolve(message.comparison);
+        else if (message.kind === 'reading') progress.report({ message: vscode.l10n.t('reading run {0}', message.run) });
+        else progress.report({ message: vscode.l10n.t('aligning the runs') });
+      });
+      worker.on('error', reject);
+      worker.on('exit', () => resolve(null));
+    });
+  });
 }

@@ -5,7 +5,6 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { readSettings, settingsSection } from '../settings.ts';
-import { followEdits } from './followEdits.ts';
 import { showHeadline } from './headlineItem.ts';
 import { type Problem, problemOf } from './problem.ts';
 
@@ -125,4 +124,13 @@ function isShown({ uri, finding: { rule }, diagnostic }: Problem): boolean {
   if (readSettings(uri).ignoredRules.includes(rule)) return false;
   const text = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString())?.getText() ?? '';
   return !createIgnoreCheck(findIgnoreComments(text))(rule, diagnostic.range.start.line + 1);
+}
+
+/** Keeps a diagnostic on its line while the file is edited. */
+function followEdits(diagnostic: vscode.Diagnostic, changes: readonly vscode.TextDocumentContentChangeEvent[]): void {
+  for (const { range, text } of changes) {
+    if (range.end.isAfter(diagnostic.range.start)) continue;
+    const moved = diagnostic.range.start.translate(text.split('\n').length - 1 - (range.end.line - range.start.line));
+    diagnostic.range = diagnostic.range.with(moved, moved);
+  }
 }

@@ -3,13 +3,46 @@
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
+import { GrowableColumns } from '../rows/growableColumns.ts';
 import type { TypedArray } from '../rows/growColumn.ts';
-import { MessageRows } from '../rows/messageRows.ts';
+import { empty, growColumn } from '../rows/growColumn.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';
 import { pairMessages } from './pairMessages.ts';
 import type { TraceTexts } from './traceTexts.ts';
+
+/** The messages of a run while they are matched. */
+class MessageRows extends GrowableColumns {
+  transport: Uint8Array = empty.uint8;
+  send: Int32Array = empty.int32;
+  receive: Int32Array = empty.int32;
+  bytes: Float64Array = empty.float64;
+  name: Uint32Array = empty.uint32;
+  status: Uint16Array = empty.uint16;
+  reason: Uint8Array = empty.uint8;
+  peer: Uint32Array = empty.uint32;
+  serverPort: Uint32Array = empty.uint32;
+
+  add(send: number, receive: number): number {
+    const row = this.nextRow();
+    this.send[row] = send;
+    this.receive[row] = receive;
+    return row;
+  }
+
+  protected override resizeColumns(capacity: number): void {
+    this.transport = growColumn(this.transport, new Uint8Array(capacity));
+    this.send = growColumn(this.send, new Int32Array(capacity));
+    this.receive = growColumn(this.receive, new Int32Array(capacity));
+    this.bytes = growColumn(this.bytes, new Float64Array(capacity));
+    this.name = growColumn(this.name, new Uint32Array(capacity));
+    this.status = growColumn(this.status, new Uint16Array(capacity));
+    this.reason = growColumn(this.reason, new Uint8Array(capacity));
+    this.peer = growColumn(this.peer, new Uint32Array(capacity));
+    this.serverPort = growColumn(this.serverPort, new Uint32Array(capacity));
+  }
+}
 
 type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'status' | 'reason' | 'peer' | 'serverPort'>;
 

@@ -1,12 +1,14 @@
 // Computes the totals of a run from its records, without creating a trace.
 
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
 import { LaneList } from '../assemble/laneList.ts';
 import { TraceTexts } from '../assemble/traceTexts.ts';
 import { assembleCounters } from '../counters/assembleCounters.ts';
+import type { Activity } from '../counters/derivedCounters.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
 import { RowBudget } from '../rows/rowBudget.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
@@ -14,7 +16,6 @@ import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';
 import { stallTotals } from './stallTotals.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
-import { activityOf } from './totalsActivity.ts';
 
 interface TotalsOptions extends ReplayOptions {
   readonly limitFor?: RowLimit;
@@ -87,4 +88,26 @@ function endThread({ replay, endNs }: ThreadPart, { waits, timers }: ThreadTotal
   waits.addOpen(durationNs, (task, row) => {
     if (state.tasks.openWait[task] === row) state.fillReady(task, row);
   });
+}
+
+/** The activity from which counters are derived. */
+function activityOf(threads: readonly ThreadTotals[], durationNs: number): Activity {
+  return {
+    durationNs,
+    eachRequest(visit) {
+      for (const [thread, { replay, tasks, removed }] of threads.entries()) {
+        const groups = replay.state.groups.list;
+        for (let task = 0; task < tasks.length; task++) {
+          if (!isPoolWork(groups[tasks.group[task]].resource)) continue;
+          visit(thread, tasks.createdNs[task], tasks.endOfRequest(task));
+        }
+        for (let at = 0; at < removed.requests.length; at += 2) visit(thread, removed.requests[at], removed.requests[at + 1]);
+      }
+    },
+    eachWait(visit) {
+      for (const [thread, { waits }] of threads.entries()) {
+        for (let at = 0; at < waits.delays.length; at += 2) visit(thread, waits.delays[at], waits.delays[at + 1]);
+      }
+    },
+  };
 }

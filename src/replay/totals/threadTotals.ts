@@ -2,15 +2,17 @@
 
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+import { codeOf, httpMarks, spanKinds } from '../../model/vocabulary.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
+import { endsHttp } from '../matching/httpConversation.ts';
+import type { HttpName } from '../matching/messageOperations.ts';
+import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
 import type { SegmentInput } from '../replay.ts';
+import { EventRows } from '../rows/eventRows.ts';
 import type { RowBudget } from '../rows/rowBudget.ts';
 import { replayFrames } from '../thread/replayUntilDamage.ts';
 import { ThreadReplay } from '../thread/threadReplay.ts';
-import { CountedEvents } from './countedEvents.ts';
-import { CountedMessages } from './countedMessages.ts';
 import { PendingTimers } from './pendingTimers.ts';
 import { RemovedTasks } from './removedTasks.ts';
 import { type RowLimit, SettledRows } from './settledRows.ts';
@@ -18,6 +20,36 @@ import { SummedSlices, type Window } from './summedSlices.ts';
 import { SummedWaits } from './summedWaits.ts';
 import { TaskSums } from './taskSums.ts';
 import type { ThreadSums } from './threadSums.ts';
+
+/** The messages of one thread without the names of HTTP messages. */
+class CountedMessages extends MessageOperationsBuilder {
+  /** Keeps only the last message of each kind, and upgrades: they determine which part of a stream is HTTP. */
+  protected override addHttp(to: HttpName[], name: HttpName): void {
+    const recent = Math.max(0, to.length - httpMarks.length);
+    const previous = to.findIndex((each, at) => at >= recent && each.mark === name.mark && !endsHttp(each));
+    if (previous >= 0) to.splice(previous, 1);
+    to.push(name);
+  }
+}
+
+/** Returns the same indexes as {@link EventRows}. Causes are not stored, because totals don't need them. */
+class CountedEvents extends EventRows {
+  override add(): number {
+    return this.length++;
+  }
+
+  override causeOf(): number {
+    return -1;
+  }
+
+  override setCause(): void {}
+
+  override setKind(): void {}
+
+  override areOfOneTask(): boolean {
+    return false;
+  }
+}
 
 export type ThreadTotals = ThreadInput & ThreadSums;
 

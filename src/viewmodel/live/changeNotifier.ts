@@ -1,7 +1,11 @@
 // Notifies views of changes to a live trace, rarely enough that their updates leave time for other work.
 
 import type { TraceChange } from '../../protocol/liveSource.ts';
-import { paceChanges } from './paceChanges.ts';
+
+/** A view that is behind, or paused, needs changes only for its status bar. */
+const delayMs = 1000;
+
+type Listener = (change: TraceChange) => void;
 
 export interface Timing {
   nowMs(): number;
@@ -101,4 +105,28 @@ export class ChangeNotifier {
       for (const listener of this.#listeners) listener(change);
     });
   }
+}
+
+/**
+ * Delays and combines changes while the view has not loaded the last one that it was notified of. Otherwise, they pile up on the way to a
+ * slow view, and its responses arrive later and later.
+ */
+function paceChanges(
+  listener: Listener,
+  loadedGeneration: () => number,
+  timing: { later(delayMs: number, work: () => void): void },
+): Listener {
+  let notified = 0;
+  let delayed: TraceChange | null = null;
+  const notify = (change: TraceChange): void => {
+    delayed = null;
+    notified = change.generation;
+    listener(change);
+  };
+  return (change) => {
+    if (!change.live || loadedGeneration() >= notified) return notify(change);
+    const hasTimer = delayed !== null;
+    delayed = change;
+    if (!hasTimer) timing.later(delayMs, () => delayed !== null && notify(delayed));
+  };
 }

@@ -2,14 +2,17 @@
 
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
-import type { MessageIndex } from '../../model/trace/indexes.ts';
+import type { LaneIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
-import { functionStatistics } from './functionStatistics.ts';
-import { sumOf } from './rankings.ts';
+import { laneTimes } from './laneTimes.ts';
+import { functionKey, lanePhrase, sumOf } from './rankings.ts';
 import { caveatOf, type Scope, threadsOf } from './scope.ts';
 import { visitOverlapping } from './visitOverlapping.ts';
+
+const maxFunctions = 100;
 
 /** O(tasks and messages of the scope's lanes + slices and waits near its time range). */
 export function statisticsOf(index: TraceIndex, scope: Scope): Statistics {
@@ -63,4 +66,23 @@ function transportStatistics(index: TraceIndex, messages: readonly MessageIndex[
     bytes: own.some((message) => bytes[message] >= 0) ? sumOf(own, (message) => Math.max(0, bytes[message])) : -1,
     unmatched: sumOf(own, (message) => Number(send[message] < 0 || receive[message] < 0)),
   })).sort((a, b) => b.messages - a.messages);
+}
+
+/** Merges the same function in several threads. Counts the calls that overlap the time range. */
+function functionStatistics(index: TraceIndex, scope: Scope): Pick<Statistics, 'functions' | 'functionCount'> {
+  const { trace } = index;
+  const { runningNs, sites } = laneTimes(index, scope);
+  const waitingNs = new Float64Array(trace.lanes.length);
+  for (const { lane, ns } of sites) waitingNs[lane] += ns;
+  const overlaps = (task: TaskIndex): boolean => trace.tasks.createdNs.at(task) <= scope.toNs && taskEnd(trace, task) >= scope.fromNs;
+  const callsOf = (lane: LaneIndex): number => sumOf(index.groups.get(lane)?.tasks ?? [], (task) => Number(overlaps(task)));
+  const active = [...scope.lanes].filter((lane) => runningNs[lane] + waitingNs[lane] > 0).sort((a, b) => runningNs[b] - runningNs[a]);
+  const functions = Array.from(Map.groupBy(active, (lane) => functionKey(trace, lane)).values(), (lanes) => ({
+    name: lanePhrase(trace, lanes[0]),
+    calls: sumOf(lanes, callsOf),
+    runningNs: sumOf(lanes, (lane) => runningNs[lane]),
+    waitingNs: sumOf(lanes, (lane) => waitingNs[lane]),
+  }));
+  functions.sort((a, b) => b.runningNs - a.runningNs || b.waitingNs - a.waitingNs);
+  return { functions: functions.slice(0, maxFunctions), functionCount: functions.length };
 }

@@ -1,12 +1,14 @@
 // Runs a command, no matter if it came from a key or a button.
 
+import type { Area } from '../../../src/protocol/statistics.ts';
 import { t, translatable } from '../../../src/text/translate.ts';
 import type { CommandId } from '../../input/commands.ts';
+import { initialArea, moveAreaBottom, moveAreaEnd } from '../../state/area.ts';
 import type { Navigation } from '../../state/navigation.ts';
 import type { ViewState } from '../../state/viewState.ts';
 import { type Appearance, themeChoices } from '../../theme/appearance.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
-import { areaCommands } from './areaCommands.ts';
+import type { ViewContext } from '../viewContext.ts';
 import { rowCommands } from './rowCommands.ts';
 import { selectionCommands } from './selectionCommands.ts';
 
@@ -97,4 +99,19 @@ function fitSelection({ range, position }: ViewState, navigation: Navigation): v
 /** Loads the details of the selection that undo or redo has restored. */
 function restore({ selecting, onError }: CommandDependencies, step: ReturnType<Navigation['undo']>): void {
   if (step?.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
+}
+
+/** The commands that select and resize an area without a pointer. */
+function areaCommands({ store, selecting }: ViewContext): Record<Extract<CommandId, `area${string}`>, () => void> {
+  const select = (range: Area): void => {
+    if (store.get().selection !== null) selecting.clear();
+    store.update({ range });
+  };
+  return {
+    area: () => select(initialArea(store.get())),
+    areaLeft: () => select(moveAreaEnd(store.get(), -1)),
+    areaRight: () => select(moveAreaEnd(store.get(), 1)),
+    areaUp: () => select(moveAreaBottom(store.get(), -1)),
+    areaDown: () => select(moveAreaBottom(store.get(), 1)),
+  };
 }
