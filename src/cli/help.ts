@@ -132,7 +132,7 @@ ${explainTrace}
 
 export const checkHelp: string = `Usage: trace-concurrency check TRACE|PID [--json|--sarif|--markdown]
 
-Reports the problems that the trace proves, the most important first: errors,
+Reports the problems that the trace shows, the most important first: errors,
 deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).
 Also shows the critical path: the steps that determined how long the run took.
 

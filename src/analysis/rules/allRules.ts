@@ -57,3 +57,9 @@ export const rules: readonly Rule[] = [
   slowAwait,
   chattyMessages,
 ];
+
+const rulesByName: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.name, rule]));
+
+export function ruleOf(finding: { readonly rule: string }): Rule {
+  return rulesByName.get(finding.rule)!;
+}

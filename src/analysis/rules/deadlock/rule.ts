@@ -32,6 +32,8 @@ export const deadlock: Rule = {
     'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
   ].join('\n\n'),
   severity: 'error',
+  causes: 'hang',
+  headlines: { hang: () => translatableText('The program ran into a deadlock') },
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
   find(trace) {
     const graph = waitGraphOf(trace);

@@ -19,6 +19,7 @@ export const notAwaited: Rule = {
     'That a call outlives its caller is reported only for array callbacks, for names that suggest a change (such as `save`), if the caller prints that it is done or fails before a setup (such as `connect`) has finished, and for functions that are awaited elsewhere. The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
+  headlines: { result: (_, { header }) => translatableText('Ran for {0}, with a call that was not awaited', { ns: header.durationNs }) },
   needs: 'level full',
   suggestion: translatableText('Add await, or void if the call is meant to run in the background.'),
   find: (trace) =>

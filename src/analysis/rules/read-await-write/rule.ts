@@ -18,6 +18,7 @@ export const readAwaitWrite: Rule = {
     'The rule reports only calls that overlapped in this run. It is silent if the function checks shared state again after the `await`. It needs both accesses in one function, its callbacks, or a short helper or middleware of the same file. Of SQL, it sees only a `SELECT` by one key, followed by an `UPDATE` or `INSERT`. It does not see objects behind getters and proxies.',
   ].join('\n\n'),
   severity: 'warning',
+  headlines: { result: (_, { header }) => translatableText('Ran for {0}, with a race condition', { ns: header.durationNs }) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
   find: (trace) => accessFindings(trace, 'readAwaitWrite', [...betweenThreads(trace), ...withinThreads(trace)]),
 };

@@ -33,6 +33,7 @@ export const resourceExhausted: Rule = {
     'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it. It is silent about a leak as long as no call has to wait.',
   ].join('\n\n'),
   severity: 'error',
+  causes: 'hang',
   suggestion: translatableText('Release it in a finally block, so that no path can skip the release.'),
   find(trace) {
     const graph = waitGraphOf(trace);
