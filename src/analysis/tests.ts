@@ -1,11 +1,12 @@
 // Relates the tests of a trace to what else happened on their threads.
 
+import { spanCode } from '../model/codes.ts';
 import { countBefore } from '../model/columns/binarySearch.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { codeOf, spanKinds, taskCodesOf } from '../model/vocabulary.ts';
+import { taskCodesOf } from '../model/vocabulary.ts';
 
 export interface OpenWait {
   /** Of the function that waits. */
@@ -13,14 +14,13 @@ export interface OpenWait {
   readonly location: SourceLocation;
 }
 
-const testKind = codeOf(spanKinds, 'test');
 const functionCodes = taskCodesOf('function');
 const maxWaitsPerTest = 5;
 
 /** By start. O(spans + tests log tests). */
 export function testsOf({ spans }: Trace): readonly SpanIndex[] {
   const tests: SpanIndex[] = [];
-  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === testKind) tests.push(span);
+  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.test) tests.push(span);
   return tests.sort((a, b) => spans.startNs.at(a) - spans.startNs.at(b));
 }
 

@@ -3,6 +3,7 @@
 import { globSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import ts from 'typescript6';
+import { attempt } from '../model/attempt.ts';
 import type { Compiled, CompileRequest } from '../model/source/typeScript.ts';
 
 interface Compilation {
@@ -91,11 +92,3 @@ const files = {
   readFile: (path: string): string | undefined => attempt(() => readFileSync(path, 'utf8')),
   realpath: (path: string): string => attempt(() => realpathSync(path)) ?? path,
 };
-
-function attempt<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
-}

@@ -1,5 +1,6 @@
 // Builds a trace from segments, and takes snapshots of it while it grows.
 
+import { eventCode } from '../model/codes.ts';
 import type { RunManifest } from '../model/contract/launch.ts';
 import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -10,7 +11,6 @@ import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
 import { assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
 import { LaneList } from './assemble/laneList.ts';
-import { eventCode } from './codes.ts';
 import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';

@@ -1,11 +1,11 @@
 // Finds out why a task waited: the chain of events and tasks that made it ready, from the latest to the earliest.
 
+import { eventCode, taskCode, transportCode } from '../../model/codes.ts';
 import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, eventKinds, taskKinds, transports } from '../../model/vocabulary.ts';
 
 export type CauseHop =
   /**
@@ -35,14 +35,6 @@ const maxHops = 64;
 
 /** Maximum number of events to search for the message that started a slice. */
 const maxSearchedEvents = 10_000;
-
-const abortKind = codeOf(eventKinds, 'abort');
-const blockKind = codeOf(eventKinds, 'block');
-const createKind = codeOf(eventKinds, 'create');
-const wakeKind = codeOf(eventKinds, 'wake');
-const receiveKind = codeOf(eventKinds, 'receive');
-const atomics = codeOf(transports, 'atomics');
-const promiseKind = codeOf(taskKinds, 'promise');
 
 /**
  * The causes of a wait, latest first. The chain ends at the first cause that precedes the wait or is unknown. Empty if the
@@ -85,7 +77,7 @@ export function findWaitCauses(trace: Trace, wait: WaitIndex): readonly CauseHop
 /** The task that performed an event. For the creation of a task, that is its parent. */
 export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
   const task = trace.events.task[event];
-  return task >= 0 && trace.events.kind[event] === createKind ? trace.tasks.parent[task] : task;
+  return task >= 0 && trace.events.kind[event] === eventCode.create ? trace.tasks.parent[task] : task;
 }
 
 /**
@@ -101,8 +93,8 @@ function receivedBefore(trace: Trace, event: EventIndex, actor: number): EventIn
     at = adjacentEvent(trace, at, -1), searched++
   ) {
     if (events.task[at] !== actor) continue;
-    if (events.kind[at] === receiveKind) return at;
-    if (events.kind[at] === wakeKind) return -1;
+    if (events.kind[at] === eventCode.receive) return at;
+    if (events.kind[at] === eventCode.wake) return -1;
   }
   return -1;
 }
@@ -117,7 +109,7 @@ export function wakerOf(trace: Trace, wait: WaitIndex): EventIndex {
     const task = trace.events.task[event];
     const cause = trace.events.cause[event];
     if (task >= 0 && !isInternalStep(trace, event, task) && !isAtomicsWake(trace, event))
-      return cause >= 0 && trace.events.kind[cause] === abortKind ? cause : event;
+      return cause >= 0 && trace.events.kind[cause] === eventCode.abort ? cause : event;
     if (cause < 0) return -1;
     event = cause;
   }
@@ -126,7 +118,7 @@ export function wakerOf(trace: Trace, wait: WaitIndex): EventIndex {
 
 /** Whether the event is the end of an `Atomics.wait`. It belongs to the task that slept; the waker is its cause. */
 function isAtomicsWake({ events }: Trace, event: EventIndex): boolean {
-  return events.kind[event] === receiveKind && events.detail[event] === atomics;
+  return events.kind[event] === eventCode.receive && events.detail[event] === transportCode.atomics;
 }
 
 /**
@@ -135,6 +127,6 @@ function isAtomicsWake({ events }: Trace, event: EventIndex): boolean {
  */
 function isInternalStep(trace: Trace, event: EventIndex, task: TaskIndex): boolean {
   const { kind, source, settleEvent } = trace.tasks;
-  if (kind[task] !== promiseKind) return false;
-  return source[task] === 0 || settleEvent[task] === event || trace.events.kind[event] === blockKind;
+  if (kind[task] !== taskCode.promise) return false;
+  return source[task] === 0 || settleEvent[task] === event || trace.events.kind[event] === eventCode.block;
 }

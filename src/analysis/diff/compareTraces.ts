@@ -1,12 +1,14 @@
 // Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
 
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { runHas } from '../coverage.ts';
+import { collectFindings, compareRank } from '../findings/collectFindings.ts';
+import type { Finding } from '../findings/finding.ts';
 import { type ChangedTest, findChangedTests } from './changedTests.ts';
 import { collectSteps, maxSteps } from './collectSteps.ts';
-import { compareFindings } from './compareFindings.ts';
 import { findLongerWaits } from './compareWaits.ts';
-import type { Comparison } from './difference.ts';
+import type { Comparison, Difference } from './difference.ts';
 import { findDivergences } from './findDivergences.ts';
 import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
@@ -83,4 +85,35 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
   });
   if (a.trace.header.level !== b.trace.header.level) texts.push(translatableText('The runs were recorded at different levels.'));
   return texts.length === 0 ? [] : [...texts, translatableText('Steps that only one run contains are not listed.')];
+}
+
+type FindingDifference = Difference & Pick<Finding, 'severity' | 'rule'>;
+
+/** Reports the findings that only one of two runs has. The most important first. */
+function compareFindings(a: Run, b: Run, identities: Identities): readonly FindingDifference[] {
+  const [inA, inB] = [a, b].map((run) => findingsByKey(run, identities));
+  const onlyIn = (run: Run, own: typeof inA, other: typeof inA): readonly FindingDifference[] =>
+    [...own].flatMap(([key, alike]) => (other.has(key) ? [] : alike.map((finding) => describeFinding(run, finding))));
+  return [...onlyIn(b, inB, inA), ...onlyIn(a, inA, inB)].sort(compareRank);
+}
+
+/** The id of a finding is no key here, because it changes when its line moves. */
+function findingsByKey({ trace, sites }: Run, identities: Identities): ReadonlyMap<string, readonly Finding[]> {
+  const textOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}:${location?.column}`;
+  const siteAt = new Map(Array.from(sites, (site, source) => [textOf(sourceLocation(trace, source)), site]));
+  return Map.groupBy(
+    collectFindings(trace),
+    ({ rule, location, name }) => `${rule} ${siteAt.get(textOf(location))} ${identities.stableText(name)}`,
+  );
+}
+
+function describeFinding({ name: run }: Run, { severity, rule, message, count, location, evidence }: Finding): FindingDifference {
+  return {
+    kind: 'finding',
+    severity,
+    rule,
+    message: translatableText('Only in {0}: {1}', run, message),
+    count,
+    places: [{ run, message, location, evidence: evidence[0] }],
+  };
 }

@@ -1,10 +1,12 @@
 // Finds the function that an unhandled error comes from, without blaming functions whose own errors were handled.
 
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { outcomeCode, taskCode } from '../../model/codes.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
-import { findThrower, simpleName } from './findThrower.ts';
+import { codeOf, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { callersOf } from './causalChain.ts';
 
 export interface ErrorOrigin {
   /** Empty if unknown. */
@@ -17,7 +19,6 @@ export interface ErrorOrigin {
 }
 
 const [fulfilled, rejected] = [codeOf(outcomes, 'fulfilled'), codeOf(outcomes, 'rejected')];
-const root = codeOf(taskKinds, 'root');
 const functionCodes = taskCodesOf('function');
 
 /**
@@ -65,7 +66,7 @@ function isRejectedBefore({ tasks, waits }: Trace, wait: WaitIndex): boolean {
 /** Returns −1 if none or several of the tasks can have created the error. A callback has no name, and belongs to the function around it. */
 function creatorIn(trace: Trace, chain: readonly number[], creator: string, location: SourceLocation): number {
   const { strings, tasks } = trace;
-  if (creator === '' && chain.length > 1 && tasks.kind[chain[0]] === root) return -1;
+  if (creator === '' && chain.length > 1 && tasks.kind[chain[0]] === taskCode.root) return -1;
   let found = -1;
   let start: SourceLocation | null = null;
   for (const task of chain) {
@@ -99,4 +100,47 @@ function originByWaits(trace: Trace, task: TaskIndex): ErrorOrigin {
     const location = (wait < 0 ? null : sourceLocation(trace, waits.source[wait])) ?? definition;
     return { name: strings[tasks.name[current]], location, task: current, isPassedOn: current !== task };
   }
+}
+
+/** The cause of a failure is among the last waits of a task. */
+const maxWaits = 20;
+const maxTasks = 200;
+
+/**
+ * Finds the call in which an error was created, if it came through `Promise.all` or `finally`, or from a synchronous function.
+ * Of `task` and the rejected tasks that it waited for, directly or not: the innermost on the stack of the error from `place`.
+ */
+function findThrower(trace: Trace, task: TaskIndex, place: SourceIndex): TaskIndex | undefined {
+  const { tasks, sources, strings } = trace;
+  const candidates = new Set([task]);
+  for (const each of candidates) if (candidates.size < maxTasks) for (const cause of rejectedBefore(trace, each)) candidates.add(cause);
+  for (const frame of [place, ...(callersOf(trace).get(place) ?? [])]) {
+    const name = strings[sources.name[frame]];
+    const isInFrame = (each: TaskIndex): boolean =>
+      sources.file[tasks.source[each]] === sources.file[frame] && simpleName(strings[tasks.name[each]]) === name;
+    const found = name === '' ? undefined : [...candidates].find(isInFrame);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** The last wait first. Of the members of one wait, the one that failed first comes first. */
+function rejectedBefore(trace: Trace, task: TaskIndex): readonly TaskIndex[] {
+  const { tasks, waits, aggregates } = trace;
+  const hasFailed = (each: TaskIndex): boolean =>
+    tasks.outcome[each] === outcomeCode.rejected && tasks.settleEvent[each] < tasks.settleEvent[task];
+  return waitsOf(trace, task)
+    .slice(-maxWaits)
+    .reverse()
+    .flatMap((wait) => {
+      const row = aggregateOfWait(trace, wait);
+      const length = row < 0 ? 0 : aggregates.firstMember[row + 1] - aggregates.firstMember[row];
+      const members = Array.from({ length }, (_, at) => aggregates.memberTask[aggregates.firstMember[row] + at]);
+      return [waits.awaited[wait], ...members].filter(hasFailed).sort((a, b) => tasks.settleEvent[a] - tasks.settleEvent[b]);
+    });
+}
+
+/** `run` for `Pool.run`; empty for functions that V8 knows no name of, such as `each(async …)`. */
+function simpleName(name: string): string {
+  return /^[^ (<]*$/.test(name) ? name.slice(name.lastIndexOf('.') + 1) : '';
 }

@@ -4,12 +4,13 @@
 // rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
 // rejected in the same turn and that no task has waited for since.
 
+import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, eventKinds, markKinds, outcomes, taskCodesOf } from '../../model/vocabulary.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
 import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
 import { hasSucceeded, isProvokedByTest } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
@@ -18,12 +19,6 @@ import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
 import { WorkerErrors } from './workerErrors.ts';
 
-const mark = codeOf(eventKinds, 'mark');
-const wake = codeOf(eventKinds, 'wake');
-const settle = codeOf(eventKinds, 'settle');
-const rejection = codeOf(markKinds, 'unhandledRejection');
-const exception = codeOf(markKinds, 'uncaughtException');
-const rejected = codeOf(outcomes, 'rejected');
 /** Kinds of tasks that start a turn of the event loop. */
 const turnKinds = taskCodesOf('callback');
 
@@ -71,14 +66,14 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
     visitEvents(threads[thread], (event) => {
       const task = events.task[event];
       const kind = events.kind[event];
-      if (kind === wake && task >= 0 && turnKinds.has(tasks.kind[task])) [rejectedTasks, reported] = [[], 0];
-      else if (kind === settle && task >= 0 && tasks.outcome[task] === rejected && tasks.settleEvent[task] === event)
+      if (kind === eventCode.wake && task >= 0 && turnKinds.has(tasks.kind[task])) [rejectedTasks, reported] = [[], 0];
+      else if (kind === eventCode.settle && task >= 0 && tasks.outcome[task] === outcomeCode.rejected && tasks.settleEvent[task] === event)
         rejectedTasks.push(task);
-      else if (kind === mark && events.detail[event] === rejection) {
+      else if (kind === eventCode.mark && events.detail[event] === markCode.unhandledRejection) {
         handledSince ??= findHandledSince(trace);
         while (handledSince[rejectedTasks[reported]] <= events.timeNs.at(event)) reported++;
         add('unhandledRejection', event, rejectedTasks[reported++] ?? -1);
-      } else if (kind === mark && events.detail[event] === exception) {
+      } else if (kind === eventCode.mark && events.detail[event] === markCode.uncaughtException) {
         if (!workerErrors.isThrownAgain(thread, event)) add('uncaughtException', event, task);
       }
     });

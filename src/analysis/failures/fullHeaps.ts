@@ -1,12 +1,13 @@
 // Finds the processes that aborted while their heap was nearly full.
 
+import { eventCode } from '../../model/codes.ts';
 import { unknownSignal } from '../../model/contract/launch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import type { CounterSeries } from '../../model/trace/counters.ts';
 import type { EventIndex, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type CounterKind, codeOf, counterKinds, eventKinds, markKinds, spanKinds } from '../../model/vocabulary.ts';
+import { type CounterKind, counterKinds, eventKinds, markKinds, spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 export interface FullHeap {
@@ -26,7 +27,6 @@ type End = 'aborted' | 'unknown' | 'other';
 /** What a shell or `npm` reports for a child that has aborted. */
 const abortCode = 134;
 const abortNames = ['SIGABRT', `exit code ${abortCode}`];
-const joinCode = codeOf(eventKinds, 'join');
 /** Between the end of a process and that of its shell. */
 const maxExitDelayNs = 2e9;
 /** V8 gives up from this share on if collections free too little. */
@@ -56,7 +56,7 @@ function endsReportedByParents(trace: Trace, among: readonly ThreadIndex[]): Rea
   // By parent. The exit of a shell has no link to a child that did not record its own end.
   const abortedShellNs = new Map<ThreadIndex, number>();
   for (let event = 0; event < events.count && children.length > 0; event++) {
-    if (events.kind[event] !== joinCode) continue;
+    if (events.kind[event] !== eventCode.join) continue;
     const [child, isAbort] = [byLastEvent.get(events.cause[event]), abortNames.includes(strings[events.name[event]])];
     if (child !== undefined) ends.set(child, isAbort ? 'aborted' : 'other');
     else if (isAbort) abortedShellNs.set(threadOfEvent(trace, event), events.timeNs.at(event));

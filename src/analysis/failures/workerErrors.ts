@@ -1,12 +1,11 @@
 // Follows the errors of workers to their creators, where Node.js throws them again unless the event `error` has a listener.
 
+import { eventCode } from '../../model/codes.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
-import { codeOf, eventKinds, isAlarm } from '../../model/vocabulary.ts';
+import { isAlarm } from '../../model/vocabulary.ts';
 import { threadHas } from '../coverage.ts';
-
-const mark = codeOf(eventKinds, 'mark');
 
 export class WorkerErrors {
   readonly #trace: Trace;
@@ -21,7 +20,7 @@ export class WorkerErrors {
     const { events, threads } = trace;
     for (const { thread, first, end } of threads.length > 1 ? events.ranges : []) {
       for (let event = first; event < end; event++) {
-        if (events.kind[event] !== mark || !isAlarm(events.detail[event])) continue;
+        if (events.kind[event] !== eventCode.mark || !isAlarm(events.detail[event])) continue;
         for (const key of this.#keysOf(threads[thread].creator, event)) this.#inChildren.add(key);
         for (const key of this.#keysOf(thread, event)) this.#inThreads.add(key);
       }

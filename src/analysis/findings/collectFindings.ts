@@ -8,8 +8,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from '../rules/allRules.ts';
+import { EvidenceMap } from './evidenceMap.ts';
 import type { Evidence, Finding, Severity } from './finding.ts';
-import { foldSymptoms } from './foldSymptoms.ts';
 import type { Found, Rule } from './rule.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
@@ -71,4 +71,33 @@ function withoutIgnored({ sources, strings }: Trace, findings: readonly Finding[
   }
   const checks = new Map([...Map.groupBy(comments, ({ file }) => file)].map(([file, inFile]) => [file, createIgnoreCheck(inFile)]));
   return findings.filter(({ rule, location }) => location === null || !checks.get(location.file)?.(rule, location.line));
+}
+
+type Cause = Finding & { readonly related: Finding['related'][number][] };
+
+const maxRelated = 20;
+
+/**
+ * Folds a finding into a more important one that explains it.
+ * `ranked`: the most important first. A symptom becomes a related location of its cause. O(rows of evidence).
+ */
+function foldSymptoms(trace: Trace, ranked: readonly (Finding & Pick<Found, 'explains'>)[]): readonly Finding[] {
+  const causes = new EvidenceMap<Cause>(trace);
+  const causeOf = ({ kind, index }: Evidence): Cause | undefined =>
+    causes.get(kind, index) ?? (kind === 'wait' ? causes.get('task', trace.waits.task[index]) : undefined);
+  const kept: Finding[] = [];
+  for (const { explains = [], ...finding } of ranked) {
+    const explainedBy = finding.evidence.every(causeOf) ? causeOf(finding.evidence[0]) : undefined;
+    const cause = explainedBy ?? { ...finding, related: finding.related.slice(0, maxRelated) };
+    if (explainedBy === undefined) kept.push(cause);
+    else addSymptom(cause, finding);
+    for (const { kind, index } of explains) if (causes.get(kind, index) === undefined) causes.set(kind, index, cause);
+  }
+  return kept;
+}
+
+function addSymptom(cause: Cause, { location, message }: Finding): void {
+  if (location === null || cause.related.length >= maxRelated) return;
+  const isNamed = [cause, ...cause.related].some((each) => each.location?.file === location.file && each.location.line === location.line);
+  if (!isNamed) cause.related.push({ location, message });
 }

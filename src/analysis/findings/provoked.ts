@@ -1,20 +1,18 @@
 // Recognizes errors that a test causes on purpose.
 
+import { activityCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activityOutcomes, codeOf } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { testsOf } from '../tests.ts';
-
-const succeeded = codeOf(activityOutcomes, 'succeeded');
 
 /** The tests that passed, by start, each with the latest end so far. */
 const passedTests = oncePerTrace((trace) => {
   const { spans } = trace;
   let endNs = 0;
   return testsOf(trace)
-    .filter((test) => spans.outcome[test] === succeeded)
+    .filter((test) => spans.outcome[test] === activityCode.succeeded)
     .map((test) => {
       endNs = Math.max(endNs, spans.endNs.at(test));
       return { startNs: spans.startNs.at(test), endNs };

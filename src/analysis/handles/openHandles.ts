@@ -1,16 +1,18 @@
 // Finds the handles that kept a thread running at a given time.
 
+import { spanCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
-import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+import { codeOf } from '../../model/vocabulary.ts';
 import { awaitBehind } from '../causes/awaitBehind.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { watchCallBehind } from './watchCalls.ts';
 
 /** The handles of one kind from one line of user code. */
 export interface OpenHandle {
@@ -23,15 +25,13 @@ export interface OpenHandle {
 
 type Opened = Observation<'handlesOpen'> & { readonly caller: SourceIndex };
 
-const gap = codeOf(spanKinds, 'gap');
-
 const rowsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'handleCreated', 'handlesOpen', 'handlesReleased')));
 
 /** By thread: the end of its last gap, in which earlier handles may have been closed. */
 const gapEnds = oncePerTrace(({ spans, threads }) => {
   const ends = new Float64Array(threads.length);
   for (let span = 0; span < spans.count; span++)
-    if (spans.kind[span] === gap) ends[spans.thread[span]] = Math.max(ends[spans.thread[span]], spans.endNs.at(span));
+    if (spans.kind[span] === spanCode.gap) ends[spans.thread[span]] = Math.max(ends[spans.thread[span]], spans.endNs.at(span));
   return ends;
 });
 
@@ -63,4 +63,30 @@ function describeHandle(
   const call = created !== undefined && kind === 'watcher' ? watchCallBehind(trace, created.task) : 0;
   const location = sourceLocation(trace, call || (wait < 0 ? source : trace.waits.source[wait]));
   return location && { kind, port: remotePort, location, caller: sourceLocation(trace, caller) };
+}
+
+const maxAncestors = 64;
+
+const callsByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'watchRequested'), (row) => row.task));
+
+/**
+ * Finds the call of `watch` in user code for which a library has created a file watcher.
+ * The call that started the work that led to `task`; 0 if there is none.
+ */
+function watchCallBehind(trace: Trace, task: TaskIndex): SourceIndex {
+  const { parent, createdNs } = trace.tasks;
+  for (let child = task, step = 0; step < maxAncestors && parent[child] >= 0; child = parent[child], step++) {
+    const source = nextCallInSlice(trace, parent[child], createdNs.at(child));
+    if (source !== 0) return source;
+  }
+  return 0;
+}
+
+function nextCallInSlice(trace: Trace, task: TaskIndex, fromNs: Nanoseconds): SourceIndex {
+  const calls = callsByTask(trace).get(task) ?? [];
+  const call = calls[countBefore(calls.length, (at) => calls[at].timeNs < fromNs)];
+  if (call === undefined) return 0;
+  const waits = waitsOf(trace, task);
+  const resumesUntil = (ns: Nanoseconds): number => countBefore(waits.length, (at) => trace.waits.endNs.at(waits[at]) <= ns);
+  return resumesUntil(fromNs) === resumesUntil(call.timeNs) ? call.source : 0;
 }

@@ -1,17 +1,16 @@
 // Adds to the wait-for graph a parent that waits for the end of a child process, which can't write because the parent does not read.
 
+import { transportCode } from '../../model/codes.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, transports } from '../../model/vocabulary.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { awaitedEventOf } from './describeWaits.ts';
 import { longWaitNs } from './overdue.ts';
 import { threadStatesOf } from './threadStates.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
 
-const pipe = codeOf(transports, 'pipe');
 /** Node.js buffers up to this much of a stream that the program does not read. */
 const maxBufferedBytes = 128 * 1024;
 
@@ -44,7 +43,7 @@ function findUnreadOutput(trace: Trace): ReadonlySet<ThreadIndex> {
   const { messages, strings, threads } = trace;
   const bytes = new Map<string, number>();
   for (let message = 0; message < messages.count; message++) {
-    if (messages.transport[message] !== pipe) continue;
+    if (messages.transport[message] !== transportCode.pipe) continue;
     const send = messages.send[message];
     const key = `${threadOfEvent(trace, send < 0 ? messages.receive[message] : send)} ${strings[messages.peer[message]]}`;
     bytes.set(key, (bytes.get(key) ?? 0) + messages.bytes[message]);

@@ -1,19 +1,17 @@
 // Decides which pending tasks the program still needed when it ended. The others are meant to wait, or the program went on without them.
 
 import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.ts';
-import type { WaitIndex } from '../../model/trace/indexes.ts';
+import { outcomeCode, taskCode } from '../../model/codes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, taskKinds } from '../../model/vocabulary.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
 import { threadHas } from '../coverage.ts';
 import { isLooping } from './describeWaits.ts';
-import { lastProgress } from './lastProgress.ts';
 import { hungActivityOf } from './overdue.ts';
 import { pendingTimersOf } from './pendingTimers.ts';
 import { NodeSet, reachable } from './reachable.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
-
-const root = codeOf(taskKinds, 'root');
-const reaction = codeOf(taskKinds, 'promise');
 
 /** Of the tasks that no other task waits for, returns those that the program needed. O(tasks + waits + graph). */
 export function neededTasks(graph: WaitGraph): readonly WaitNode[] {
@@ -26,7 +24,7 @@ export function neededTasks(graph: WaitGraph): readonly WaitNode[] {
   const passed = lastPassed(graph);
   return outermost.filter((node) => {
     const [task, wait, thread] = [graph.taskOf(node), graph.waitOf(node), graph.threadOf(node)];
-    if (tasks.kind[task] === root) return trace.threads[thread].threadId === 0 || (trace.threads[thread].exitCode ?? 0) > 0;
+    if (tasks.kind[task] === taskCode.root) return trace.threads[thread].threadId === 0 || (trace.threads[thread].exitCode ?? 0) > 0;
     if (hungActivityOf(trace, task) !== null) return true;
     // Without an await, its code has ended, and returned a promise that nothing waits for.
     if (isDispensable(node) || wait < 0 || waits.source[wait] === 0) return false;
@@ -46,7 +44,7 @@ export function outermostTasks(graph: WaitGraph): readonly WaitNode[] {
   const { trace, tasks, needs } = graph;
   const awaited = new NodeSet(graph);
   for (const node of tasks) reachable(needs.of(node), (each) => (graph.isTask(each) ? [] : needs.of(each)), awaited);
-  return tasks.filter((node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === root);
+  return tasks.filter((node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
 }
 
 function isBackground(graph: WaitGraph, node: WaitNode): boolean {
@@ -106,6 +104,43 @@ function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
   const awaited = waits.awaited[wait];
   return (
     !threadHas(trace, tasks.thread[waits.task[wait]], 'level full') ||
-    (awaited >= 0 && tasks.kind[awaited] === reaction && tasks.source[awaited] === 0)
+    (awaited >= 0 && tasks.kind[awaited] === taskCode.promise && tasks.source[awaited] === 0)
   );
+}
+
+const functionCodes = taskCodesOf('function');
+const callbackCodes = taskCodesOf('callback');
+
+/**
+ * Finds out until when a thread made progress, apart from the functions that were still pending at its end.
+ * O(tasks). By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not stuck.
+ */
+function lastProgress(trace: Trace): readonly Nanoseconds[] {
+  const { tasks, slices, threads } = trace;
+  const progress = threads.map(() => 0);
+  /** By task: 1 if it is a pending function or was started by one, 2 if not, 0 if not determined yet. */
+  const states = new Uint8Array(tasks.count);
+  for (let task = 0; task < tasks.count; task++) {
+    const kind = tasks.kind[task];
+    const isCounted = functionCodes.has(kind) || (callbackCodes.has(kind) && tasks.parent[task] >= 0);
+    const hasWaited = tasks.lastWait[task] >= 0;
+    const slice = tasks.lastSlice[task];
+    if (!isCounted || !hasWaited || slice < 0 || stateOf(tasks, task, states) === 1) continue;
+    progress[tasks.thread[task]] = Math.max(progress[tasks.thread[task]], slices.endNs.at(slice));
+  }
+  return progress;
+}
+
+/** Amortized O(1). */
+function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, states: Uint8Array): number {
+  const path: number[] = [];
+  let at = task;
+  while (at >= 0 && states[at] === 0 && !(outcome[at] === outcomeCode.pending && functionCodes.has(kind[at]))) {
+    states[at] = 2;
+    path.push(at);
+    at = parent[at];
+  }
+  const state = at < 0 ? 2 : states[at] || 1;
+  for (const each of path) states[each] = state;
+  return state;
 }

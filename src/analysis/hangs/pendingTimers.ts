@@ -1,20 +1,20 @@
 // Finds the timers that had not fired when the run ended.
 
+import { outcomeCode } from '../../model/codes.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
-const pending = codeOf(outcomes, 'pending');
 const timerCodes = new Set([codeOf(taskKinds, 'timer'), codeOf(taskKinds, 'interval')]);
 
 /** By task: the last one that it has started. O(tasks). */
 export const pendingTimersOf: (trace: Trace) => ReadonlyMap<TaskIndex, TaskIndex> = oncePerTrace(({ tasks }) => {
   const timers = new Map<TaskIndex, TaskIndex>();
   for (let task = 0; task < tasks.count; task++) {
-    if (tasks.outcome[task] === pending && timerCodes.has(tasks.kind[task])) timers.set(tasks.parent[task], task);
+    if (tasks.outcome[task] === outcomeCode.pending && timerCodes.has(tasks.kind[task])) timers.set(tasks.parent[task], task);
   }
   return timers;
 });

@@ -1,10 +1,11 @@
 // Finds out what could still wake each thread at the end of a run.
 
+import { eventCode } from '../../model/codes.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, eventKinds, outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
+import { outcomes, taskCodesOf, taskKinds, transports } from '../../model/vocabulary.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -21,8 +22,6 @@ interface ThreadState {
 }
 
 const callbackCodes = taskCodesOf('callback');
-const spawn = codeOf(eventKinds, 'spawn');
-const join = codeOf(eventKinds, 'join');
 
 /** By thread. O(tasks + events + messages). */
 export const threadStatesOf: (trace: Trace) => readonly Readonly<ThreadState>[] = oncePerTrace((trace) => {
@@ -66,8 +65,8 @@ function countUntracedChildren(trace: Trace): readonly number[] {
   const { threads, events } = trace;
   const counts = threads.map(() => 0);
   for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] === spawn) counts[threadOfEvent(trace, event)]++;
-    else if (events.kind[event] === join && events.cause[event] < 0) counts[threadOfEvent(trace, event)]--;
+    if (events.kind[event] === eventCode.spawn) counts[threadOfEvent(trace, event)]++;
+    else if (events.kind[event] === eventCode.join && events.cause[event] < 0) counts[threadOfEvent(trace, event)]--;
   }
   for (const { creator } of threads) if (creator >= 0) counts[creator]--;
   return counts;

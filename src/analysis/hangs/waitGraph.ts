@@ -1,8 +1,9 @@
 // Builds the wait-for graph of the end of a trace, and finds the nodes that can never go on.
 
+import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, taskCodesOf, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { reachesEnd } from '../traceEnd.ts';
 import { addLocks } from './addLocks.ts';
@@ -10,10 +11,7 @@ import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
 import { WaitGraph, type WaitNode } from './waitNode.ts';
 
-const pending = codeOf(outcomes, 'pending');
-const root = codeOf(taskKinds, 'root');
 const functionCodes = taskCodesOf('function');
-const sleeping = codeOf(waitReasons, 'Atomics.wait');
 
 /** Empty for an earlier part of a run. O(tasks + pending promises + uses of locks). */
 export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => {
@@ -33,11 +31,11 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
 function addTasks(trace: Trace, graph: WaitGraph): void {
   const { tasks, waits } = trace;
   for (let task = 0; task < tasks.count; task++) {
-    if (tasks.outcome[task] !== pending && tasks.kind[task] !== root) continue;
+    if (tasks.outcome[task] !== outcomeCode.pending && tasks.kind[task] !== taskCode.root) continue;
     const wait = openWaitOf(trace, task);
     // The top-level code of a worker counts as finished before its module runs.
-    if (tasks.outcome[task] !== pending && wait < 0) continue;
-    if (functionCodes.has(tasks.kind[task]) || waits.reason[wait] === sleeping) graph.add(tasks.thread[task], task, wait);
+    if (tasks.outcome[task] !== outcomeCode.pending && wait < 0) continue;
+    if (functionCodes.has(tasks.kind[task]) || waits.reason[wait] === reasonCode['Atomics.wait']) graph.add(tasks.thread[task], task, wait);
   }
 }
 

@@ -1,22 +1,19 @@
 // Arrivals: the events at which a thread receives a message, accepts a connection of a known client, or learns that another thread has ended.
 
+import { eventCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { codeOf, eventKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { threadOfSlice } from './blocks.ts';
 
-const receiveKind = codeOf(eventKinds, 'receive');
-const joinKind = codeOf(eventKinds, 'join');
-const wakeKind = codeOf(eventKinds, 'wake');
 /** A block can receive any number of messages, and a path can visit it many times. */
 const maxArrivals = 16;
 
 /** Whether it starts the callback of a server, and its cause is the `connect` of the client. */
 export function isAccept({ events }: Trace, event: EventIndex): boolean {
-  return events.kind[event] === wakeKind && events.detail[event] !== 0;
+  return events.kind[event] === eventCode.wake && events.detail[event] !== 0;
 }
 
 const arrivalsByThread = oncePerTrace((trace) => {
@@ -24,7 +21,7 @@ const arrivalsByThread = oncePerTrace((trace) => {
   const arrivals = trace.threads.map((): EventIndex[] => []);
   for (const { first, end, thread } of ranges)
     for (let event = first; event < end; event++)
-      if (kind[event] === receiveKind || kind[event] === joinKind || isAccept(trace, event)) arrivals[thread].push(event);
+      if (kind[event] === eventCode.receive || kind[event] === eventCode.join || isAccept(trace, event)) arrivals[thread].push(event);
   return arrivals;
 });
 

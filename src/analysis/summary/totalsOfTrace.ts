@@ -1,15 +1,17 @@
 // Computes the totals of a run from its trace. The same totals can be computed without one, unless a debugger has stopped the run.
 
+import { isBackgroundTask, maxWaitsPerRound } from '../../model/backgroundTask.ts';
+import { outcomeCode, spanCode } from '../../model/codes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
+import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes, spanKinds } from '../../model/vocabulary.ts';
+import { codeOf, outcomes, taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
 import { indexes, orderByTime } from '../time/orderByTime.ts';
 import { readyLength, selfTimes, waitLength } from '../time/selfTime.ts';
-import { pendingTasks } from './pendingTasks.ts';
 
 const pending = codeOf(outcomes, 'pending');
 const rejected = codeOf(outcomes, 'rejected');
-const stall = codeOf(spanKinds, 'stall');
 
 export function totalsOfTrace(trace: Trace): RunTotals {
   const { header, strings, sources, lanes, threads, counters, messages } = trace;
@@ -81,11 +83,52 @@ function pendingOf(trace: Trace): readonly PendingTotals[] {
 
 function stallsOf({ spans, tasks }: Trace): readonly StallTotals[] {
   return Array.from({ length: spans.count }, (_, span) => span)
-    .filter((span) => spans.kind[span] === stall)
+    .filter((span) => spans.kind[span] === spanCode.stall)
     .map((span) => ({
       thread: spans.thread[span],
       startNs: spans.startNs.at(span),
       endNs: spans.endNs.at(span),
       name: spans.task[span] < 0 ? 0 : tasks.name[spans.task[span]],
     }));
+}
+
+interface PendingTask {
+  readonly task: TaskIndex;
+  /** The wait that has not ended; −1 if unknown. */
+  readonly wait: WaitIndex;
+  /** Whether it is meant to wait until the program ends. */
+  readonly isBackground: boolean;
+}
+
+const functionCodes = taskCodesOf('function');
+const timerCodes = new Set([codeOf(taskKinds, 'timer'), codeOf(taskKinds, 'interval')]);
+
+/**
+ * Finds functions that were still pending at the end of their thread's records, and where they wait.
+ * Includes only functions and top-level code, because a pending socket or server is not a mistake. In task order. O(tasks).
+ */
+function pendingTasks(trace: Trace): readonly PendingTask[] {
+  const { tasks, waits } = trace;
+  const pending: { readonly task: TaskIndex; readonly wait: WaitIndex }[] = [];
+  const withTimers = new Set<number>();
+  for (let task = 0; task < tasks.count; task++) {
+    if (tasks.outcome[task] !== outcomeCode.pending) continue;
+    if (timerCodes.has(tasks.kind[task])) withTimers.add(tasks.parent[task]);
+    if (!functionCodes.has(tasks.kind[task])) continue;
+    pending.push({ task, wait: openWaitOf(trace, task) });
+  }
+  const awaited = new Set(pending.map(({ wait }) => (wait < 0 ? -1 : waits.awaited[wait])));
+  return pending.map(({ task, wait }) => ({
+    task,
+    wait,
+    isBackground: isBackground(trace, task, wait, awaited.has(task), withTimers.has(task)),
+  }));
+}
+
+function isBackground({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex, isAwaited: boolean, hasTimer: boolean): boolean {
+  const kind = tasks.kind[task];
+  if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
+  const earlier: number[] = [];
+  for (let at = waits.previous[wait]; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at]) earlier.push(waits.source[at]);
+  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait], source: waits.source[wait], earlier });
 }

@@ -8,7 +8,6 @@ import { handleKinds } from '../kinds/handleKinds.ts';
 import type { ByteReader } from '../wire/byteReader.ts';
 import type { Records } from '../wire/records.ts';
 import { requestNameIn, responseTo, sequels } from '../wire/responses.ts';
-import { firstObservationKinds, firstSiteKinds } from './firstKinds.ts';
 
 /** The sites of `sourceFile` have no values. */
 export const retiredRecords = {
@@ -162,3 +161,22 @@ function factsInName(kind: string | undefined, name: string): SiteFacts {
   const event = /^.(.+)., async …$/.exec(rest)?.[1];
   return isCallback ? { passedTo, ...(event && { event }) } : {};
 }
+
+// biome-ignore format: a list that never changes
+/** The kinds of sites and observations of format 1, by their codes. */
+export const firstSiteKinds: readonly string[] = [
+  'async function', 'async generator', 'await', 'for await', 'yield', 'call', 'error', 'ignored line', 'ignored file', 'dropped',
+  'dropped in try', 'used as value', 'first step', 'next step', 'loop step', 'rest of step', 'access', 'lock', 'awaited event',
+  'destructured', 'caller', 'predicate result', 'not returned', 'returned in try', 'returned before cleanup', 'named callback',
+  'awaited callback API', 'possible loop step', 'timer callback',
+];
+
+// biome-ignore format: a list that never changes
+export const firstObservationKinds: readonly string[] = [
+  'unknown', 'ignoredPromise', 'firstAccess', 'otherWrite', 'secondAccess', 'missingContext', 'foreignContext', 'stallFrame',
+  'errorFrame', 'handleCreated', 'handlesOpen', 'handlesReleased', 'connectionClosed', 'connectionFailed', 'firstAnswer',
+  'secondAnswer', 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed', 'jobQueued', 'jobStarted',
+  'jobReturned', 'lockLimitReached', 'timedSleep', 'leaseRequested', 'leaseGranted', 'unreadOutput', 'openInput', 'unreadResponse',
+  'pausedResponse', 'unfinishedWrite', 'unreadTransform', 'unansweredRequest', 'obstacleCleared', 'unheardEvent', 'lateListener',
+  'nestedJobQueued', 'watchRequested', 'listenerPassed', 'omittedRequests',
+];

@@ -1,9 +1,10 @@
 // Creates the lanes of a trace: machine ▸ process ▸ thread ▸ task group, in the order of the timeline.
 
+import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import type { Lane } from '../../model/trace/trace.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
 import type { KnownProcess, KnownThread } from '../processes/processes.ts';
 import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 import type { LaneList } from './laneList.ts';
@@ -22,7 +23,6 @@ export interface AssembledLanes {
   readonly threadLane: readonly number[];
 }
 
-const gcKind = codeOf(spanKinds, 'gc');
 /** Beyond this number of lanes, activities with new names share one. */
 const maxLanes = 50_000;
 
@@ -54,7 +54,7 @@ export function assembleLanes(
       addActivityLanes(known, lane, { texts, laneList: list });
       addGroupLanes(known, lane, { texts, laneList: list });
     });
-    const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === gcKind));
+    const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === spanCode.gc));
     if (collected) add({ ...nothing, kind: 'system', parent, name: 'garbage collection', pid });
   });
   for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });

@@ -3,9 +3,8 @@
 import type { MessageTable } from '../../model/trace/trace.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import type { MatchedAccept, MatchedMessage } from '../matching/messageOperations.ts';
-import { GrowableColumns } from '../rows/growableColumns.ts';
-import type { TypedArray } from '../rows/growColumn.ts';
-import { empty, growColumn } from '../rows/growColumn.ts';
+import type { TypedArray } from '../rows/growableColumns.ts';
+import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';
@@ -29,18 +28,6 @@ class MessageRows extends GrowableColumns {
     this.send[row] = send;
     this.receive[row] = receive;
     return row;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.transport = growColumn(this.transport, new Uint8Array(capacity));
-    this.send = growColumn(this.send, new Int32Array(capacity));
-    this.receive = growColumn(this.receive, new Int32Array(capacity));
-    this.bytes = growColumn(this.bytes, new Float64Array(capacity));
-    this.name = growColumn(this.name, new Uint32Array(capacity));
-    this.status = growColumn(this.status, new Uint16Array(capacity));
-    this.reason = growColumn(this.reason, new Uint8Array(capacity));
-    this.peer = growColumn(this.peer, new Uint32Array(capacity));
-    this.serverPort = growColumn(this.serverPort, new Uint32Array(capacity));
   }
 }
 

@@ -1,8 +1,8 @@
 // Lists the promises that tasks still waited for at the end of a run, and what each of them depends on.
 
+import { taskCode } from '../../model/codes.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
-import { taskCode } from '../codes.ts';
 import { PendingPromiseRows } from '../rows/pendingPromiseRows.ts';
 import type { RowTables } from '../rows/viewTables.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';

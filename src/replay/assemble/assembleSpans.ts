@@ -2,7 +2,7 @@
 
 import { Times } from '../../model/trace/times.ts';
 import type { SpanTable } from '../../model/trace/trace.ts';
-import type { TypedArray } from '../rows/growColumn.ts';
+import type { TypedArray } from '../rows/growableColumns.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadPart } from './assembleMetadata.ts';
 import { keepIndexes } from './keepIndexes.ts';

@@ -1,7 +1,7 @@
 // Counts the pending promises of a thread over time, by the site that created them.
 
+import { taskCode } from '../../model/codes.ts';
 import { type Backlog, isReturnedCall } from '../../model/trace/promiseFacts.ts';
-import { taskCode } from '../codes.ts';
 import { maxObservers, ofAggregate, type PromiseRows } from '../rows/promiseRows.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
 import type { ThreadPart } from './assembleMetadata.ts';

@@ -1,9 +1,9 @@
 // The strings and sources of a trace, which combine those of all threads.
 
+import { siteCode } from '../../model/codes.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
 import type { SourceTable } from '../../model/trace/trace.ts';
-import { asyncFunctionSite, asyncGeneratorSite } from '../codes.ts';
 
 export class TraceTexts {
   readonly strings: string[] = [''];
@@ -46,7 +46,7 @@ export class TraceTexts {
     const lastFunction = new Map<string, number>();
     for (const site of sites) {
       const source = this.sites.push(site) - 1;
-      if (site.kind === asyncFunctionSite || site.kind === asyncGeneratorSite) lastFunction.set(site.name, source);
+      if (site.kind === siteCode['async function'] || site.kind === siteCode['async generator']) lastFunction.set(site.name, source);
       this.functionOf.push(lastFunction.get(site.name) ?? 0);
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));

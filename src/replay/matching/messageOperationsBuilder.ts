@@ -2,7 +2,7 @@
 
 import { firstRows } from '../../model/columns/firstRows.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
-import { empty, firstCapacity } from '../rows/growColumn.ts';
+import { empty, firstCapacity } from '../rows/growableColumns.ts';
 import {
   type HttpName,
   type MessageEndpoint,

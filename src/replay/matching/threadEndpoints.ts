@@ -1,6 +1,6 @@
 // Lists the endpoints of all threads, with the sends and receives of each.
 
-import { empty } from '../rows/growColumn.ts';
+import { empty } from '../rows/growableColumns.ts';
 import { messageOperationKinds, type ThreadMessages } from './messageOperations.ts';
 
 const receiveCode = messageOperationKinds.indexOf('receive');

@@ -2,7 +2,7 @@
 
 import { Times } from '../../model/trace/times.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { TypedArray } from './growColumn.ts';
+import type { TypedArray } from './growableColumns.ts';
 
 /** Keeps all indexes. The result stays valid when more records are replayed. O(rows). */
 export function compactTrace(trace: Trace): Trace {

@@ -2,8 +2,7 @@
 
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventRange } from '../../model/trace/trace.ts';
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 
 export type GrowingRange = { -readonly [Field in keyof EventRange]: EventRange[Field] };
 
@@ -90,15 +89,5 @@ export class EventRows extends GrowableColumns {
 
   areOfOneTask(event: number, other: number): boolean {
     return this.task[event] === this.task[other];
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.timeNs = growColumn(this.timeNs, new Float64Array(capacity));
-    this.kind = growColumn(this.kind, new Uint8Array(capacity));
-    this.task = growColumn(this.task, new Int32Array(capacity));
-    this.name = growColumn(this.name, new Uint32Array(capacity));
-    this.source = growColumn(this.source, new Uint32Array(capacity));
-    this.cause = growColumn(this.cause, new Int32Array(capacity));
-    this.detail = growColumn(this.detail, new Uint8Array(capacity));
   }
 }

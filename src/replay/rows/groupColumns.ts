@@ -2,8 +2,7 @@
 
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { Lane } from '../../model/trace/trace.ts';
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 import type { RunRows } from './runRows.ts';
 
 export class GroupColumns extends GrowableColumns {
@@ -29,13 +28,5 @@ export class GroupColumns extends GrowableColumns {
     }
     this.length = tasks.length;
     tasks.firstRegrouped = Infinity;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.thread = growColumn(this.thread, new Uint16Array(capacity));
-    this.lane = growColumn(this.lane, new Uint32Array(capacity));
-    this.name = growColumn(this.name, new Uint32Array(capacity));
-    this.resource = growColumn(this.resource, new Uint8Array(capacity));
-    this.source = growColumn(this.source, new Uint32Array(capacity));
   }
 }

@@ -1,7 +1,5 @@
 // The base class of tables whose columns are typed arrays that grow together.
 
-import { firstCapacity, keepRowsOf, type TypedArray } from './growColumn.ts';
-
 export abstract class GrowableColumns {
   length = 0;
   #capacity: number;
@@ -29,11 +27,50 @@ export abstract class GrowableColumns {
     return row;
   }
 
-  /** Replaces each column with a copy of length `capacity`. */
-  protected abstract resizeColumns(capacity: number): void;
-
+  /** Each public field with a typed array is a column. */
   #resize(capacity: number): void {
     this.#capacity = capacity;
-    this.resizeColumns(capacity);
+    for (const [name, column] of Object.entries(this))
+      if (ArrayBuffer.isView(column)) Reflect.set(this, name, grown(column as TypedArray, capacity));
   }
 }
+
+function grown(column: TypedArray, capacity: number): TypedArray {
+  const larger = new (column.constructor as new (length: number) => TypedArray)(capacity);
+  larger.set(column);
+  return larger;
+}
+
+export type TypedArray = Float64Array | Uint32Array | Int32Array | Uint16Array | Uint8Array;
+
+/**
+ * Typed arrays that are used as columns.
+ * Moves the given rows to the start of `column`, and clears the others. `rows`: ascending. O(length).
+ */
+function keepRowsOf(column: TypedArray, rows: Uint32Array): void {
+  // Moves consecutive rows together, because access to single items is slow in a function that sees all types of arrays.
+  for (let from = 0, end = 1; from < rows.length; from = end++) {
+    while (end < rows.length && rows[end] === rows[end - 1] + 1) end++;
+    if (end - from === 1) column[from] = column[rows[from]];
+    else column.copyWithin(from, rows[from], rows[end - 1] + 1);
+  }
+  column.fill(0, rows.length);
+}
+
+/** Small, because a run can have tens of thousands of threads. */
+export const firstCapacity = 8;
+
+/** Shared by all empty tables. This saves much memory, because a run can have tens of thousands of threads. */
+export const empty: {
+  readonly float64: Float64Array;
+  readonly int32: Int32Array;
+  readonly uint32: Uint32Array;
+  readonly uint16: Uint16Array;
+  readonly uint8: Uint8Array;
+} = {
+  float64: new Float64Array(),
+  int32: new Int32Array(),
+  uint32: new Uint32Array(),
+  uint16: new Uint16Array(),
+  uint8: new Uint8Array(),
+};

@@ -3,8 +3,7 @@
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromiseTable } from '../../model/trace/pendingPromise.ts';
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 import type { PromiseRows } from './promiseRows.ts';
 import { viewColumns } from './viewTables.ts';
 
@@ -56,18 +55,6 @@ export class PendingPromiseRows extends GrowableColumns {
       awaits: { task: this.#waiting.take(), promise: this.#awaited.take() },
       rowsById: this.rowsById,
     };
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.thread = growColumn(this.thread, new Uint16Array(capacity));
-    this.id = growColumn(this.id, new Int32Array(capacity));
-    this.creator = growColumn(this.creator, new Int32Array(capacity));
-    this.source = growColumn(this.source, new Uint32Array(capacity));
-    this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
-    this.owner = growColumn(this.owner, new Int32Array(capacity));
-    this.needsEnd = growColumn(this.needsEnd, new Uint32Array(capacity));
-    this.needsAny = growColumn(this.needsAny, new Uint8Array(capacity));
-    this.hasLostRace = growColumn(this.hasLostRace, new Uint8Array(capacity));
   }
 }
 

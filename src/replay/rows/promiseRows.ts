@@ -1,7 +1,6 @@
 // The promises of one thread during replay. Row 0 is "none".
 
 import { GrowableColumns } from './growableColumns.ts';
-import { growColumn } from './growColumn.ts';
 
 /** Value of {@link PromiseRows.enabledBy} for the reactions of a combinator such as `Promise.all` to its members. */
 export const ofAggregate = -2;
@@ -86,19 +85,5 @@ export class PromiseRows extends GrowableColumns {
 
   has(promise: number): boolean {
     return promise > 0 && promise < this.length;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.parent = growColumn(this.parent, new Int32Array(capacity));
-    this.owner = growColumn(this.owner, new Int32Array(capacity));
-    this.follows = growColumn(this.follows, new Int32Array(capacity));
-    this.settleEvent = growColumn(this.settleEvent, new Int32Array(capacity));
-    this.settledNs = growColumn(this.settledNs, new Float64Array(capacity));
-    this.creator = growColumn(this.creator, new Int32Array(capacity));
-    this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
-    this.enabledBy = growColumn(this.enabledBy, new Int32Array(capacity));
-    this.isOptional = growColumn(this.isOptional, new Uint8Array(capacity));
-    this.observers = growColumn(this.observers, new Uint8Array(capacity));
-    this.site = growColumn(this.site, new Uint32Array(capacity));
   }
 }

@@ -1,7 +1,6 @@
 // The slices of a run during replay.
 
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 
 export class SliceRows extends GrowableColumns {
   task: Int32Array = empty.int32;
@@ -27,13 +26,5 @@ export class SliceRows extends GrowableColumns {
 
   end(row: number, endNs: number): void {
     this.endNs[row] = endNs;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.task = growColumn(this.task, new Int32Array(capacity));
-    this.previous = growColumn(this.previous, new Int32Array(capacity));
-    this.startNs = growColumn(this.startNs, new Float64Array(capacity));
-    this.endNs = growColumn(this.endNs, new Float64Array(capacity));
-    this.depth = growColumn(this.depth, new Uint16Array(capacity));
   }
 }

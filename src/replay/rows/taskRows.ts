@@ -1,7 +1,6 @@
 // The tasks of a run during replay.
 
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 
 export class TaskRows extends GrowableColumns {
   id: Uint32Array = empty.uint32;
@@ -48,26 +47,6 @@ export class TaskRows extends GrowableColumns {
   regroup(row: number, group: number): void {
     this.group[row] = group;
     this.firstRegrouped = Math.min(this.firstRegrouped, row);
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.id = growColumn(this.id, new Uint32Array(capacity));
-    this.kind = growColumn(this.kind, new Uint8Array(capacity));
-    this.group = growColumn(this.group, new Uint32Array(capacity));
-    this.parent = growColumn(this.parent, new Int32Array(capacity));
-    this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
-    this.settledNs = growColumn(this.settledNs, new Float64Array(capacity));
-    this.outcome = growColumn(this.outcome, new Uint8Array(capacity));
-    this.isObserved = growColumn(this.isObserved, new Uint8Array(capacity));
-    this.createEvent = growColumn(this.createEvent, new Int32Array(capacity));
-    this.settleEvent = growColumn(this.settleEvent, new Int32Array(capacity));
-    this.lastSlice = growColumn(this.lastSlice, new Int32Array(capacity));
-    this.lastWait = growColumn(this.lastWait, new Int32Array(capacity));
-    this.depth = growColumn(this.depth, new Uint16Array(capacity));
-    this.openWait = growColumn(this.openWait, new Int32Array(capacity));
-    this.promise = growColumn(this.promise, new Int32Array(capacity));
-    this.awaited = growColumn(this.awaited, new Int32Array(capacity));
-    this.flags = growColumn(this.flags, new Uint8Array(capacity));
   }
 }
 

@@ -3,8 +3,7 @@
 import { Times } from '../../model/trace/times.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { GroupColumns } from './groupColumns.ts';
-import type { GrowableColumns } from './growableColumns.ts';
-import type { TypedArray } from './growColumn.ts';
+import type { GrowableColumns, TypedArray } from './growableColumns.ts';
 import type { RunRows } from './runRows.ts';
 
 export type RowTables = Pick<Trace, 'tasks' | 'slices' | 'waits' | 'events' | 'observations'>;

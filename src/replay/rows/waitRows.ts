@@ -1,7 +1,6 @@
 // The waits of a run during replay.
 
-import { GrowableColumns } from './growableColumns.ts';
-import { empty, growColumn } from './growColumn.ts';
+import { empty, GrowableColumns } from './growableColumns.ts';
 
 export class WaitRows extends GrowableColumns {
   task: Int32Array = empty.int32;
@@ -40,17 +39,5 @@ export class WaitRows extends GrowableColumns {
   /** Ends a wait. The caller has set `readyNs` and `wokenBy`. */
   end(row: number, endNs: number): void {
     this.endNs[row] = endNs;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.task = growColumn(this.task, new Int32Array(capacity));
-    this.previous = growColumn(this.previous, new Int32Array(capacity));
-    this.startNs = growColumn(this.startNs, new Float64Array(capacity));
-    this.readyNs = growColumn(this.readyNs, new Float64Array(capacity));
-    this.endNs = growColumn(this.endNs, new Float64Array(capacity));
-    this.reason = growColumn(this.reason, new Uint8Array(capacity));
-    this.source = growColumn(this.source, new Uint32Array(capacity));
-    this.wokenBy = growColumn(this.wokenBy, new Int32Array(capacity));
-    this.awaited = growColumn(this.awaited, new Int32Array(capacity));
   }
 }

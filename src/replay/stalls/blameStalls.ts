@@ -1,15 +1,13 @@
 // Attributes each stall to the task that ran for most of it, by self time.
 
+import { spanCode } from '../../model/codes.ts';
 import type { SliceTable, SpanTable, TaskTable } from '../../model/trace/trace.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 
 type Slices = Omit<SliceTable, 'previous'>;
 
-const stallKind = codeOf(spanKinds, 'stall');
-
 /** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
 export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'thread'>, slices: Slices): void {
-  const stalls = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spans.kind[span] === stallKind);
+  const stalls = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spans.kind[span] === spanCode.stall);
   if (stalls.length === 0) return;
   stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
   for (const stall of stalls) spans.task[stall] = -1;

@@ -1,5 +1,6 @@
 // Checks stalls against the CPU time that the launcher sampled for their thread.
 
+import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import { counterScale } from '../../model/trace/counters.ts';
@@ -10,7 +11,6 @@ import type { KnownThread } from '../processes/processes.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import { createSpan } from '../thread/replayedSpan.ts';
 
-const stallKind = codeOf(spanKinds, 'stall');
 /** Minimum time that the thread must have been busy if something else had to wait. */
 const minBusyNs = 50e6;
 /** The same if nothing is known to have waited: such a short stall has no effect. */
@@ -26,7 +26,7 @@ const sampleNs = 50e6;
 /** While a program runs: returns the spans without the stalls that the samples do not cover yet, because these may still rule them out. */
 export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
   const sampledNs = sampled?.endNs ?? 0;
-  return spans.filter(({ kind, endNs }) => kind !== stallKind || endNs + sampleNs <= sampledNs);
+  return spans.filter(({ kind, endNs }) => kind !== spanCode.stall || endNs + sampleNs <= sampledNs);
 }
 
 /**
@@ -36,7 +36,7 @@ export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: 
 export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
   if (sampled === undefined) return spans;
   return spans.flatMap((span) => {
-    if (span.kind !== stallKind) return [span];
+    if (span.kind !== spanCode.stall) return [span];
     const waitedNs = timeWithin(sampled.runnable, span.startNs, span.endNs, 0);
     const busyNs = busyTime(span, waitedNs, sampled.running);
     const minimumNs = Math.max(span.delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, (span.endNs - span.startNs) * minShare));

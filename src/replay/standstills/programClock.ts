@@ -1,13 +1,11 @@
 // Removes the standstills from each snapshot of a trace.
 
+import { spanCode } from '../../model/codes.ts';
 import type { Standstill } from '../../model/trace/standstills.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { ThreadPart } from '../assemble/assembleMetadata.ts';
 import { findStandstills } from './findStandstills.ts';
 import { removeStandstills } from './removeStandstills.ts';
-
-const pausedKind = codeOf(spanKinds, 'paused');
 
 export class ProgramClock {
   #key = '';
@@ -19,7 +17,7 @@ export class ProgramClock {
    */
   convert(snapshot: Trace, parts: readonly ThreadPart[]): Trace {
     const pauses = parts.map(({ spans }) =>
-      spans.filter(({ kind }) => kind === pausedKind).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs })),
+      spans.filter(({ kind }) => kind === spanCode.paused).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs })),
     );
     if (snapshot.header.excerpt !== null || pauses.every((own) => own.length === 0)) return snapshot;
     const standstills = findStandstills(snapshot, pauses);

@@ -1,7 +1,7 @@
 // Replays the records of `Atomics.wait`, `Atomics.waitAsync` and `Atomics.notify`.
 
+import { eventCode } from '../../model/codes.ts';
 import { wakeResults } from '../../model/vocabulary.ts';
-import { eventCode } from '../codes.ts';
 import type { ThreadTasks } from '../thread/threadTasks.ts';
 import { ThreadSharing } from './threadSharing.ts';
 import { atomicsTransport } from './wakeMessages.ts';

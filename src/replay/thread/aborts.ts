@@ -1,6 +1,6 @@
 // Replays aborts: each one is an event, and the cause of the promises that its listeners settle.
 
-import { eventCode } from '../codes.ts';
+import { eventCode } from '../../model/codes.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 export class Aborts {

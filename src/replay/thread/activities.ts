@@ -1,7 +1,8 @@
 // Replays the activities of one thread: named intervals with an outcome, such as tests. They may overlap.
 
+import { activityCode } from '../../model/codes.ts';
 import { spanTraits } from '../../model/kinds/spanKinds.ts';
-import { activityOutcomes, codeOf, spanKinds } from '../../model/vocabulary.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 
@@ -9,9 +10,6 @@ interface ActivitySpan extends ReplayedSpan {
   name: number;
   readonly activity: ReplayedActivity;
 }
-
-const unfinished = codeOf(activityOutcomes, 'unfinished');
-const unknown = codeOf(activityOutcomes, 'unknown');
 
 /** Names are indexes into strings. */
 export class Activities {
@@ -29,7 +27,7 @@ export class Activities {
     const known = this.#open.get(id);
     if (known !== undefined) return this.#reopen(known);
     if (spanTraits[spanKinds[kind]]?.group === undefined) return;
-    const activity = { lane: -1, outcome: unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
+    const activity = { lane: -1, outcome: activityCode.unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, -1), { activity });
     this.list.push(span);
     if (spanKinds[kind] === 'test') this.testCount++;
@@ -40,7 +38,7 @@ export class Activities {
   #reopen(span: ActivitySpan): void {
     if (Number.isNaN(span.endNs)) return;
     span.endNs = Number.NaN;
-    span.activity.outcome = unfinished;
+    span.activity.outcome = activityCode.unfinished;
     this.#sinceGap.push(span);
   }
 
@@ -67,7 +65,7 @@ export class Activities {
     this.#open.delete(id);
     span.endNs = timeNs;
     span.name = name;
-    span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : unknown;
+    span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : activityCode.unknown;
     span.activity.detail = result.detail;
     span.activity.status = result.status;
     span.activity.source = result.source;
@@ -79,7 +77,7 @@ export class Activities {
     for (const span of this.#sinceGap) {
       if (!Number.isNaN(span.endNs)) continue;
       span.endNs = fromNs;
-      span.activity.outcome = unknown;
+      span.activity.outcome = activityCode.unknown;
     }
     this.#sinceGap = [];
     this.#gapEndNs = toNs;

@@ -1,7 +1,7 @@
 // Replays the records of coroutines, that is of instrumented async functions and generators.
 
+import { outcomeCode, reasonCode, siteCode, taskCode } from '../../model/codes.ts';
 import { unknownAwaited } from '../../model/wire/records.ts';
-import { asyncGeneratorSite, forAwaitSite, outcomeCode, reasonCode, taskCode, yieldSite } from '../codes.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
 import { IdToRow } from './idToRow.ts';
@@ -128,7 +128,7 @@ export class Coroutines {
     thread.suspendAwaitingIterations();
     thread.nowNs = time;
     this.#settling.forget();
-    const kind = thread.texts.sites[site]?.kind === asyncGeneratorSite ? taskCode['async generator'] : taskCode['async function'];
+    const kind = thread.texts.sites[site]?.kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
     const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#taskOf[this.#ids.allocate()] = task;
     thread.tasks.id[task] = this.#ids.lastId;
@@ -173,12 +173,12 @@ export class Coroutines {
     thread.pop();
     this.#identifyFunction(task, site);
     const siteKind = thread.texts.sites[site]?.kind;
-    const isYield = siteKind === yieldSite;
+    const isYield = siteKind === siteCode.yield;
     thread.observe(awaited, task);
     const isThenable = awaited === foreignThenable;
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
-    const reason = isYield ? reasonCode.yield : siteKind === forAwaitSite ? reasonCode['for await'] : reasonCode.await;
+    const reason = isYield ? reasonCode.yield : siteKind === siteCode['for await'] ? reasonCode['for await'] : reasonCode.await;
     const event = thread.block(task, reason, site, promise);
     if (awaited === 0 && !isYield) thread.readyBy(thread.tasks.openWait[task], event);
   }

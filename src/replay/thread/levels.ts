@@ -1,13 +1,11 @@
 // Replays the changes of a thread's recording level as spans: `watch` where it has less detail, and `look` for each closer look.
 
+import { spanCode } from '../../model/codes.ts';
 import { type LevelOption, lookReasons, type TraceLevel, throttledCallNs, throttledName } from '../../model/contract/levels.ts';
 import { TraceFormatError } from '../../model/errors.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 import { createSpan, type ReplayedSpan } from './replayedSpan.ts';
 
-const watchKind = codeOf(spanKinds, 'watch');
-const lookKind = codeOf(spanKinds, 'look');
 /** A change takes two bytes in a file, and hundreds in memory. The tracer writes other records in between. */
 const minRecordsPerChange = 3;
 const freeChanges = 100;
@@ -35,17 +33,17 @@ export class Levels {
   }
 
   get isWatching(): boolean {
-    return this.#spans.at(-1)?.kind === watchKind;
+    return this.#spans.at(-1)?.kind === spanCode.watch;
   }
 
   /** `records`: how many the thread has so far. @throws TraceFormatError if there are implausibly many changes */
   startWatch(timeNs: number, isThrottled: boolean, records: number): void {
-    this.#start(watchKind, timeNs, isThrottled ? this.#texts.intern(throttledName) : 0, records);
+    this.#start(spanCode.watch, timeNs, isThrottled ? this.#texts.intern(throttledName) : 0, records);
   }
 
   startLook(timeNs: number, reason: number, records: number): void {
     this.#hasFullDetail = true;
-    this.#start(lookKind, timeNs, this.#texts.intern(lookReasons[reason] ?? ''), records);
+    this.#start(spanCode.look, timeNs, this.#texts.intern(lookReasons[reason] ?? ''), records);
   }
 
   /** The last span lasts as long as its thread. `threadEndNs`: NaN while it runs. */

@@ -1,8 +1,8 @@
 // Replays the observations of one thread: decodes their fields, and converts the ids in them.
 
+import { taskCode } from '../../model/codes.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
 import { type Observation, observationKinds, observationTypes } from '../../model/facts/observations.ts';
-import { taskCode } from '../codes.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** Null if the kind, or a name in a field, is from a newer release. */

@@ -1,12 +1,11 @@
 // Replays the times in which a debugger holds a thread.
 
+import { spanCode } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
-import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
-const pausedKind = codeOf(spanKinds, 'paused');
 /** A pause takes two bytes in a file, and hundreds in memory. */
 const maxPauses = 100_000;
 
@@ -35,7 +34,7 @@ export class Pauses {
     this.end(timeNs);
     if (++this.#thread.waits.pauseCount > maxPauses)
       throw new TraceFormatError('TRACE_DAMAGED', `expected at most ${maxPauses} pauses in a debugger, found more`);
-    this.#open = createSpan(pausedKind, timeNs, Number.NaN, 0, this.#thread.stack.task);
+    this.#open = createSpan(spanCode.paused, timeNs, Number.NaN, 0, this.#thread.stack.task);
     this.#thread.beginPause();
   }
 

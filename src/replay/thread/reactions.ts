@@ -1,6 +1,6 @@
 // Replays the records of promises and of uninstrumented reactions, such as `then` callbacks and awaits in libraries.
 
-import { outcomeCode, reasonCode, taskCode } from '../codes.ts';
+import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import type { Settling } from './settling.ts';
 import type { StackFrame } from './taskStack.ts';
 import type { ThreadTasks } from './threadTasks.ts';

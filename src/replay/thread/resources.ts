@@ -1,6 +1,6 @@
 // Replays the records of Node's async resources: timers, immediates, ticks, files, sockets, DNS.
 
-import { outcomeCode, reasonCode, taskCode } from '../codes.ts';
+import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import type { Opening } from '../matching/messageOperations.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';

@@ -9,7 +9,7 @@
 //   by V8, between tasks                    the settle of the parent of the next promise to settle, which belongs to the same reaction
 //                                           (Promise.all, Promise.race, the wrapper of a thenable)
 
-import { eventCode, outcomeCode, taskCode } from '../codes.ts';
+import { eventCode, outcomeCode, taskCode } from '../../model/codes.ts';
 import type { EventRows } from '../rows/eventRows.ts';
 import type { PromiseRows } from '../rows/promiseRows.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';

@@ -1,5 +1,6 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
+import { eventCode, markCode, outcomeCode, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { type RunManifest, type ThreadHeader, unsettledExitCode } from '../../model/contract/launch.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
 import type { Site } from '../../model/facts/sites.ts';
@@ -7,11 +8,10 @@ import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
 import { topLevelName } from '../../model/userCode.ts';
-import { codeOf, isAlarm, markKinds, spanKinds, transports } from '../../model/vocabulary.ts';
+import { isAlarm } from '../../model/vocabulary.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, unknownAwaited } from '../../model/wire/records.ts';
 import { sequels } from '../../model/wire/responses.ts';
-import { eventCode, outcomeCode, taskCode } from '../codes.ts';
 import { SegmentCounters } from '../counters/sampledSeries.ts';
 import { broadcastName } from '../matching/matchBroadcasts.ts';
 import { MessageOperationsBuilder } from '../matching/messageOperationsBuilder.ts';
@@ -60,11 +60,6 @@ export interface ChildExit {
   readonly signal: string;
 }
 
-const noteKind = codeOf(markKinds, 'note');
-const exitKind = codeOf(markKinds, 'process.exit');
-const gapKind = codeOf(spanKinds, 'gap');
-const broadcastTransport = codeOf(transports, 'broadcastChannel');
-const stallKind = codeOf(spanKinds, 'stall');
 const bytesBetweenChecks = 4096;
 /** Exit codes of Node.js when nothing is left to do. */
 const idleExitCodes: ReadonlySet<number> = new Set([0, unsettledExitCode]);
@@ -398,7 +393,7 @@ export class ThreadReplay implements Records {
   /** Adds the span of a gap, and suspends all tasks, because it is unknown which ones are still running. */
   #endGap(time: number, text: string): void {
     const { state } = this;
-    this.spans.push(createSpan(gapKind, state.nowNs, time, state.texts.intern(text), -1));
+    this.spans.push(createSpan(spanCode.gap, state.nowNs, time, state.texts.intern(text), -1));
     this.activities.skipGap(state.nowNs, time);
     this.pauses.end(state.nowNs);
     state.suspendAll();
@@ -446,7 +441,7 @@ export class ThreadReplay implements Records {
 
   endpoint(transport: number, key: string): void {
     // If the channel has no messages, its name would be missing from the exported texts.
-    if (transport === broadcastTransport) this.state.texts.intern(broadcastName(key));
+    if (transport === transportCode.broadcastChannel) this.state.texts.intern(broadcastName(key));
     this.messages.endpoint(this.state.nowNs, transport, key);
   }
 
@@ -531,8 +526,8 @@ export class ThreadReplay implements Records {
 
   mark(time: number, kind: number, text: string): void {
     this.#event(time, eventCode.mark, text, kind, this.#takeSite());
-    if (kind === noteKind) this.notes.add(text);
-    if (kind === exitKind) this.#calledExit = true;
+    if (kind === markCode.note) this.notes.add(text);
+    if (kind === markCode['process.exit']) this.#calledExit = true;
     if (isAlarm(kind)) this.#alarms++;
   }
 
@@ -541,10 +536,10 @@ export class ThreadReplay implements Records {
     state.nowNs = time;
     const fromNs = Math.max(0, time - startedAgo);
     // Stalls of a thread can't overlap.
-    const startNs = kind === stallKind ? Math.max(fromNs, this.#lastStallNs) : fromNs;
+    const startNs = kind === spanCode.stall ? Math.max(fromNs, this.#lastStallNs) : fromNs;
     const endNs = Math.max(startNs, fromNs + duration);
     const span = createSpan(kind, startNs, endNs, state.texts.intern(text), state.stack.task);
-    if (kind !== stallKind) {
+    if (kind !== spanCode.stall) {
       this.spans.push(span);
       return;
     }

@@ -1,9 +1,9 @@
 // The state of a thread's tasks: created, running on the stack, waiting or settled. Each change adds events, slices or waits.
 // All transitions between these states are here, hence its length.
 
+import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
-import { eventCode, outcomeCode, reasonCode, taskCode } from '../codes.ts';
 import type { EventRows } from '../rows/eventRows.ts';
 import { maxObservers, ofAggregate, PromiseRows } from '../rows/promiseRows.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';

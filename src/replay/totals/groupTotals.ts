@@ -1,9 +1,9 @@
 // Computes the totals of each task group, and lists the tasks that never settled.
 
 import { isBackgroundTask } from '../../model/backgroundTask.ts';
+import { outcomeCode, taskCode } from '../../model/codes.ts';
 import type { GroupTotals, PendingTotals } from '../../model/trace/runTotals.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
-import { outcomeCode, taskCode } from '../codes.ts';
 import { compareTasks, firstOfGroups } from './compareTasks.ts';
 import type { ThreadTotals } from './threadTotals.ts';
 

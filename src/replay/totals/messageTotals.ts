@@ -5,8 +5,7 @@ import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts'
 import type { RunMetadata } from '../assemble/assembleMetadata.ts';
 import { pairMessages } from '../assemble/pairMessages.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
-import { GrowableColumns } from '../rows/growableColumns.ts';
-import { empty, growColumn } from '../rows/growColumn.ts';
+import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 
 class MessageRows extends GrowableColumns {
   transport: Uint8Array = empty.uint8;
@@ -18,12 +17,6 @@ class MessageRows extends GrowableColumns {
     this.transport[row] = codeOf(transports, transport);
     this.bytes[row] = bytes ?? -1;
     this.reason[row] = codeOf(unmatchedReasons, reason);
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.transport = growColumn(this.transport, new Uint8Array(capacity));
-    this.bytes = growColumn(this.bytes, new Float64Array(capacity));
-    this.reason = growColumn(this.reason, new Uint8Array(capacity));
   }
 }
 

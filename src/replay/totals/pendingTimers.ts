@@ -2,10 +2,9 @@
 //
 // Node.js does not report when it clears its own timers. An HTTP server has one for each request, which stays pending until the end.
 
+import { reasonCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { reasonCode, taskCode } from '../codes.ts';
-import { GrowableColumns } from '../rows/growableColumns.ts';
-import { empty, growColumn } from '../rows/growColumn.ts';
+import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import type { Resource } from '../thread/resourceState.ts';
 import type { ResourceStore } from '../thread/resources.ts';
@@ -111,12 +110,5 @@ export class PendingTimers extends GrowableColumns implements ResourceStore {
 
   replaceRows({ parent }: RowReplacer): void {
     for (let row = 0; row < this.length; row++) this.parent[row] = parent(this.parent[row]);
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    this.asyncId = growColumn(this.asyncId, new Float64Array(capacity));
-    this.createdNs = growColumn(this.createdNs, new Float64Array(capacity));
-    this.group = growColumn(this.group, new Uint32Array(capacity));
-    this.parent = growColumn(this.parent, new Int32Array(capacity));
   }
 }

@@ -1,6 +1,6 @@
 // Finds the tasks and promises that later records can refer to, apart from whether they have settled.
 
-import { outcomeCode } from '../codes.ts';
+import { outcomeCode } from '../../model/codes.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import type { ThreadSums } from './threadSums.ts';
 

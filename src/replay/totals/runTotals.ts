@@ -1,20 +1,23 @@
 // Computes the totals of a run from its records, without creating a trace.
 
+import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
-import type { RunTotals } from '../../model/trace/runTotals.ts';
+import type { RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { assembleMetadata, type ThreadPart } from '../assemble/assembleMetadata.ts';
+import { assembleSpans } from '../assemble/assembleSpans.ts';
 import { LaneList } from '../assemble/laneList.ts';
 import { TraceTexts } from '../assemble/traceTexts.ts';
 import { assembleCounters } from '../counters/assembleCounters.ts';
 import type { Activity } from '../counters/derivedCounters.ts';
 import type { ReplayOptions, SegmentInput } from '../replay.ts';
 import { RowBudget } from '../rows/rowBudget.ts';
+import { viewColumns } from '../rows/viewTables.ts';
+import { blameStalls } from '../stalls/blameStalls.ts';
 import { groupTotals, pendingTotals } from './groupTotals.ts';
 import { messageTotals } from './messageTotals.ts';
 import type { RowLimit } from './settledRows.ts';
-import { stallTotals } from './stallTotals.ts';
 import { replayTotals, type ThreadTotals } from './threadTotals.ts';
 
 interface TotalsOptions extends ReplayOptions {
@@ -110,4 +113,30 @@ function activityOf(threads: readonly ThreadTotals[], durationNs: number): Activ
       }
     },
   };
+}
+
+/**
+ * Lists the stalls of a run, each with the name of the task that caused it.
+ * Returns the stalls ordered by thread, then start. `threads` has the same order as `parts`. O(spans log spans + kept slices × log kept
+ * slices).
+ */
+function stallTotals(parts: readonly ThreadPart[], threads: readonly ThreadTotals[]): readonly StallTotals[] {
+  return parts.flatMap((part, thread) => {
+    const stalls = part.spans.filter(({ kind }) => kind === spanCode.stall);
+    if (stalls.length === 0) return [];
+    // As if the trace had only this thread.
+    const spans = assembleSpans([{ ...part, spans: stalls }]);
+    const { tasks, groups } = part.replay.state;
+    blameStalls(
+      spans,
+      { thread: new Uint16Array(tasks.length) },
+      viewColumns(threads[thread].slices.kept, 'task', 'startNs', 'endNs', 'depth'),
+    );
+    return Array.from(spans.task, (task, span) => ({
+      thread,
+      startNs: spans.startNs.at(span),
+      endNs: spans.endNs.at(span),
+      name: task < 0 ? 0 : groups.list[tasks.group[task]].name,
+    }));
+  });
 }

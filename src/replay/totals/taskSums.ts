@@ -1,6 +1,6 @@
 // The tasks of one thread, with the sums of their slices and waits.
 
-import { empty, growColumn } from '../rows/growColumn.ts';
+import { empty } from '../rows/growableColumns.ts';
 import { TaskRows } from '../rows/taskRows.ts';
 
 export class TaskSums extends TaskRows {
@@ -35,15 +35,5 @@ export class TaskSums extends TaskRows {
   endOfRequest(task: number): number {
     const startedNs = this.startedNs[task];
     return Number.isNaN(startedNs) ? this.settledNs[task] : startedNs;
-  }
-
-  protected override resizeColumns(capacity: number): void {
-    super.resizeColumns(capacity);
-    this.runningNs = growColumn(this.runningNs, new Float64Array(capacity));
-    this.waitingNs = growColumn(this.waitingNs, new Float64Array(capacity));
-    this.readyNs = growColumn(this.readyNs, new Float64Array(capacity));
-    this.startedNs = growColumn(this.startedNs, new Float64Array(capacity));
-    this.lastSource = growColumn(this.lastSource, new Uint32Array(capacity));
-    this.secondLastSource = growColumn(this.secondLastSource, new Uint32Array(capacity));
   }
 }

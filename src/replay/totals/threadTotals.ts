@@ -1,8 +1,9 @@
 // Replays one thread for its totals only.
 
+import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { codeOf, httpMarks, spanKinds } from '../../model/vocabulary.ts';
+import { httpMarks } from '../../model/vocabulary.ts';
 import type { ThreadInput } from '../assemble/assembleMetadata.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 import { endsHttp } from '../matching/httpConversation.ts';
@@ -61,7 +62,6 @@ interface TotalsRun {
   readonly budget: RowBudget;
 }
 
-const stallKind = codeOf(spanKinds, 'stall');
 const maxAttempts = 3;
 
 /**
@@ -76,7 +76,7 @@ export function replayTotals(segment: SegmentInput, run: TotalsRun): ThreadTotal
 /** Returns the totals only if there are no stalls, so that their memory is released before the second pass. */
 function replayFirst(segment: SegmentInput, run: TotalsRun): { readonly totals: ThreadTotals | null; readonly stalls: readonly Window[] } {
   const totals = replayExactly(segment, run, []);
-  const stalls = totals.replay.spans.filter(({ kind }) => kind === stallKind).sort((a, b) => a.startNs - b.startNs);
+  const stalls = totals.replay.spans.filter(({ kind }) => kind === spanCode.stall).sort((a, b) => a.startNs - b.startNs);
   return { totals: stalls.length === 0 ? totals : null, stalls };
 }
 

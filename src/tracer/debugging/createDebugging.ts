@@ -4,13 +4,16 @@ import { performance } from 'node:perf_hooks';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { DebugQueries } from '../../model/contract/debugging.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import { httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
+import type { Records } from '../../model/wire/records.ts';
+import { sequels } from '../../model/wire/responses.ts';
 import type { StallDetector } from '../eventLoop/stallDetector.ts';
 import type { Loading } from '../loading/installLoading.ts';
+import { subscribeToHeaders } from '../messages/httpNames.ts';
 import type { Probes } from '../probes/probes.ts';
 import type { Recorder } from '../recorder.ts';
 import { DebuggedTasks } from './debuggedTasks.ts';
 import { createDebugProbes } from './debugProbes.ts';
-import { watchMessages } from './lastMessage.ts';
 import { Pauses } from './pauses.ts';
 
 interface Dependencies {
@@ -58,4 +61,43 @@ export function isInspectorOpenAtStart(): boolean {
   const mayBeOpen =
     `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes('--inspect') || moduleLoadList.includes('NativeModule inspector');
   return mayBeOpen && process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
+}
+
+/**
+ * Remembers the last message that the thread received, for breakpoint conditions.
+ * Observes the writer, so that runs without a debugger pay nothing for it.
+ */
+function watchMessages(writer: Records): DebugQueries['hasReceived'] {
+  /** By endpoint id. */
+  const transportOf: (Transport | undefined)[] = [undefined];
+  let last: { readonly transport: Transport | undefined; readonly httpName?: string } | undefined;
+  const observe = <Name extends keyof Records>(name: Name, listener: Records[Name]): void => {
+    const write = writer[name];
+    writer[name] = (...values: unknown[]): void => {
+      Reflect.apply(listener, undefined, values);
+      Reflect.apply(write, writer, values);
+    };
+  };
+  const receive = (_time: number, endpoint: number): void => {
+    last = { transport: transportOf[endpoint] };
+  };
+  observe('endpoint', (transport) => transportOf.push(transports[transport]));
+  observe('receive', receive);
+  observe('read', receive);
+  observe('http', (_time, endpoint, mark, _offset, httpName, _status, sequel) => {
+    if (sequels[sequel] === 'websocket') transportOf[endpoint] = 'websocket';
+    // The names of node:http are recorded too late, when the program has already handled the message.
+    const isNew =
+      last !== undefined && last.httpName === undefined && (transportOf[endpoint] === 'http2' || httpMarks[mark] === 'responseReceived');
+    if (isNew && httpMarks[mark]?.endsWith('Received'))
+      last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
+  });
+  subscribeToHeaders((httpName) => {
+    last = { transport: 'http', httpName };
+  });
+  return (transport, name) => {
+    const matches = last?.transport === transport && (last.httpName ?? name) === name;
+    if (matches) last = undefined;
+    return matches;
+  };
 }

@@ -2,6 +2,7 @@
 
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
+import { attempt } from '../../model/attempt.ts';
 import type { ColumnEdits } from '../../model/source/columnEdits.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { Module } from '../patching/nodeModules.ts';
@@ -153,12 +154,4 @@ function hideModule(file: string): void {
   Reflect.deleteProperty(createRequire(file).cache, file);
   const { _pathCache: cachedPaths = {} } = Module as unknown as { readonly _pathCache?: Record<string, string> };
   for (const request of Object.keys(cachedPaths)) if (cachedPaths[request] === file) delete cachedPaths[request];
-}
-
-function attempt<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
 }

@@ -1,10 +1,13 @@
 // Turns the source of a user file into the code that Node.js runs: compiles it if it needs that, and instruments it.
 
+import { stripTypeScriptTypes } from 'node:module';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
+import { Module } from '../patching/nodeModules.ts';
+import { guarded } from '../patching/patchMethod.ts';
 import type { SourceFormat } from './editCache.ts';
 import type { InstrumentRequest } from './instrument.ts';
-import { transformTypes } from './transformedTypes.ts';
 import type { TypeScriptPlan } from './typescript/typeScriptFiles.ts';
+import { withoutWarnings } from './withoutWarnings.ts';
 
 export interface ModuleSource {
   readonly source: string;
@@ -105,4 +108,36 @@ function instrumentCompiled(
 function declaredFormat(format: ModuleSource['format']): ModuleFormat | undefined {
   if (format?.startsWith('module')) return 'module';
   return format?.startsWith('commonjs') ? 'commonjs' : undefined;
+}
+
+interface CompilingModule {
+  _compile(content: string, fileName: string, format: string): unknown;
+}
+
+// Captured at startup, because the program may replace it.
+const { _compile: compileModule } = Module.prototype as unknown as CompilingModule;
+let isWarned = false;
+
+/**
+ * Transforms TypeScript like Node does under `--experimental-transform-types`, so that probes can be inserted into the result.  If the probes were inserted first, Node would rewrite them too, and the tracer could no longer correct stacks and function texts.
+ * @returns JavaScript with an inline source map; undefined if the source does not parse
+ */
+function transformTypes(source: string, url: string): string | undefined {
+  try {
+    const transformed = withoutWarnings(() => stripTypeScriptTypes(source, { mode: 'transform', sourceMap: true, sourceUrl: url }));
+    if (!isWarned) guarded(emitNodeWarning);
+    isWarned = true;
+    return transformed;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Makes Node print its warning that the feature is experimental, unless it already has. Node prints it once, when it first
+ * transforms a file itself. The source passed here is invalid, so compiling it has no other effect.
+ * @throws Error always
+ */
+function emitNodeWarning(): void {
+  Reflect.apply(compileModule, new Module(''), ['<', '', 'commonjs-typescript']);
 }

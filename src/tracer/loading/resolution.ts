@@ -6,6 +6,7 @@
 import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type ResolveHookSync } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { attempt } from '../../model/attempt.ts';
 import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { Module } from '../patching/nodeModules.ts';
@@ -161,12 +162,4 @@ function existsInParents(folder: string, name: string): boolean {
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-}
-
-function attempt<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
 }

@@ -8,7 +8,6 @@ import { util } from '../patching/nodeUtil.ts';
 import { guarded, type RegisterPatch, replaceFunction } from '../patching/patchMethod.ts';
 import type { Recorder } from '../recorder.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
-import { findSharedLocation, type SharedLocation } from './sharedLocation.ts';
 
 const { types } = util;
 /** A shorter sleep can't be mistaken for a deadlock. */
@@ -118,3 +117,41 @@ function installWaitAsync({ recorder, buffers, registerPatch, idOf }: AtomicsDep
 
 /** About a day. A longer timeout is recorded as no timeout. */
 const maxTimeoutMs = 1e8;
+
+type WaitableArray = Int32Array | BigInt64Array;
+type Getter<Value> = (this: object) => Value;
+
+const prototype = Object.getPrototypeOf(Int8Array.prototype) as object;
+const bufferOf = getter<unknown>('buffer');
+const byteOffsetOf = getter<number>('byteOffset');
+const lengthOf = getter<number>('length');
+
+function getter<Value>(name: string): Getter<Value> {
+  return Object.getOwnPropertyDescriptor(prototype, name)!.get as Getter<Value>;
+}
+
+interface SharedLocation {
+  readonly array: WaitableArray;
+  readonly index: number;
+  /** The buffer's id in this segment. */
+  readonly buffer: number;
+  /** The offset in the buffer, in bytes. */
+  readonly offset: number;
+}
+
+/**
+ * Determines the location in shared memory that a call of Atomics refers to, without running code of the program.
+ * The location that `Atomics.wait(array, index, …)` refers to. Undefined if the memory is not shared, or if `index` is not a
+ * number or string.
+ */
+function findSharedLocation(array: unknown, index: unknown, buffers: SharedBuffers): SharedLocation | undefined {
+  if (!types.isInt32Array(array) && !types.isBigInt64Array(array)) return undefined;
+  const at = typeof index === 'string' ? Number(index) : (index ?? 0);
+  if (typeof at !== 'number') return undefined;
+  const wholeIndex = Math.trunc(at) || 0;
+  if (wholeIndex < 0 || wholeIndex >= Reflect.apply(lengthOf, array, [])) return undefined;
+  const buffer: unknown = Reflect.apply(bufferOf, array, []);
+  if (!types.isSharedArrayBuffer(buffer)) return undefined;
+  const width = types.isInt32Array(array) ? 4 : 8;
+  return { array, index: wholeIndex, buffer: buffers.idOf(buffer), offset: Reflect.apply(byteOffsetOf, array, []) + wholeIndex * width };
+}

@@ -1,8 +1,14 @@
 // Description of the machine, read from the files of different systems.
 
 import { describe, expect, it } from 'vitest';
-import { countOf, describeLinux, describeMachine, processorTopology } from '../../../src/host/system/machine.ts';
-import { containerKind, virtualMachineKind } from '../../../src/host/system/machineKind.ts';
+import {
+  containerKind,
+  countOf,
+  describeLinux,
+  describeMachine,
+  processorTopology,
+  virtualMachineKind,
+} from '../../../src/host/system/machine.ts';
 import { controlGroupLimits } from '../../../src/host/system/machineLimits.ts';
 import { threadPoolSizeOf } from '../../../src/model/stored/machine.ts';
 import { parseManifest } from '../../../src/model/stored/manifest.ts';

@@ -2,8 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
-import { firstObservationKinds, firstSiteKinds } from '../../../src/model/olderLayouts/firstKinds.ts';
-import { retiredRecords } from '../../../src/model/olderLayouts/retiredRecords.ts';
+import { firstObservationKinds, firstSiteKinds, retiredRecords } from '../../../src/model/olderLayouts/retiredRecords.ts';
 import { ByteWriter } from '../../../src/model/wire/byteWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { recordedBytes, testManifest } from '../../support/recordStream.ts';

@@ -1,10 +1,10 @@
 // Finds stalls, that is callbacks that blocked the event loop, grouped by function.
 
+import { spanCode } from '../../../model/codes.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { codeOf, spanKinds } from '../../../model/vocabulary.ts';
 import { runHas, threadHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
@@ -34,8 +34,6 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
 
 type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
 
-const stallKind = codeOf(spanKinds, 'stall');
-const requestKind = codeOf(spanKinds, 'request');
 /** From this length on, users notice the delay. Without the time in which the thread waited for a CPU. */
 const noticeableNs = 200e6;
 
@@ -52,7 +50,7 @@ function createRequestTest(trace: Trace): (stall: SpanIndex) => boolean {
   const keyOf = (span: SpanIndex, laterMs: number): string => `${spans.thread[span]} ${Math.floor(spans.startNs.at(span) / 1e6) + laterMs}`;
   const starts = new Set<string>();
   for (let span = 0; span < spans.count; span++)
-    if (spans.kind[span] === requestKind && !threadHas(trace, spans.thread[span], 'level full')) starts.add(keyOf(span, 0));
+    if (spans.kind[span] === spanCode.request && !threadHas(trace, spans.thread[span], 'level full')) starts.add(keyOf(span, 0));
   return (stall) => starts.has(keyOf(stall, 0)) || starts.has(keyOf(stall, 1));
 }
 
@@ -64,9 +62,11 @@ function stallsOf(trace: Trace): readonly Stall[] {
   // These have findings of their own.
   const endlessStarts = new Set(trace.header.endlessStalls?.map(({ startNs }) => startNs));
   // The record that a server listens is among the first that expire.
-  const servers = runHas(trace, 'no gaps') ? new Set() : new Set([...spans.thread].filter((_, span) => spans.kind[span] === requestKind));
+  const servers = runHas(trace, 'no gaps')
+    ? new Set()
+    : new Set([...spans.thread].filter((_, span) => spans.kind[span] === spanCode.request));
   for (let span = 0; span < spans.count; span++) {
-    if (spans.kind[span] !== stallKind || endlessStarts.has(spans.startNs.at(span))) continue;
+    if (spans.kind[span] !== spanCode.stall || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
     stalls.push({
       span,

@@ -1,5 +1,6 @@
 // Finds timeouts that delayed the end of a process, and then had no visible effect.
 
+import { taskCode } from '../../../model/codes.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -18,7 +19,6 @@ export interface Lingering {
 
 const minDurationNs = 900e6;
 const maxSearchedEvents = 50_000;
-const timerKind = codeOf(taskKinds, 'timer');
 const race = codeOf(aggregateModes, 'race');
 
 export function findLingering(trace: Trace): readonly Lingering[] {
@@ -33,7 +33,7 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   const fired = findLast(
     trace,
     thread,
-    (event) => eventKinds[events.kind[event]] === 'wake' && tasks.kind[events.task[event]] === timerKind,
+    (event) => eventKinds[events.kind[event]] === 'wake' && tasks.kind[events.task[event]] === taskCode.timer,
   );
   // Test runners print their reports when the process is about to exit.
   const work = findLast(trace, thread, (event) =>

@@ -1,15 +1,17 @@
 // The rule `pool-size`: requests that waited for a thread of the libuv pool, and far more busy workers than CPUs.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
 import { nearestUserCode, type UserCode } from '../../causes/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { wasIdle } from '../../path/idleTime.ts';
 import { processorsOf } from '../../summary/machineUse.ts';
-import { findBusyWorkers } from './busyWorkers.ts';
+import { findSeries, integralOf, sumSeries, timeGridFor } from '../../time/counterTimes.ts';
 import { occupantsDuring, type PoolQueue, type PoolRequest, poolQueuesOf } from './poolQueue.ts';
 
 export const poolSize: Rule = {
@@ -116,4 +118,34 @@ function findTooManyWorkers(trace: Trace): readonly Found[] {
       evidence,
     },
   ];
+}
+
+interface BusyWorkers {
+  readonly workers: readonly ThreadIndex[];
+  /** How long there were too many. */
+  readonly forNs: Nanoseconds;
+}
+
+const minWorkersPerCpu = 3;
+/** More CPU time than starting a worker takes. Unlike the time waiting for a CPU, it does not depend on other programs. */
+const minRunningNs = 250e6;
+const minDurationNs = 500e6;
+
+/**
+ * Finds worker threads that competed with each other for the CPUs.
+ * Null if there were not too many, or threads were not sampled. O(samples + workers × 5,000).
+ */
+function findBusyWorkers(trace: Trace, cpus: number): BusyWorkers | null {
+  const { threads, counters, header } = trace;
+  const all = [...counters.series.keys()];
+  const running = findSeries(trace, all, 'running', (_, thread) => thread >= 0 && threads[thread].threadId > 0).filter(
+    (series) => integralOf(trace, series) >= minRunningNs,
+  );
+  const limit = Math.max(1, cpus) * minWorkersPerCpu;
+  if (running.length < limit) return null;
+  const workers = new Set(running.map((series) => counters.series[series].thread));
+  const times = timeGridFor(header.durationNs);
+  const wanted = sumSeries(trace, [...running, ...findSeries(trace, all, 'runnable', (_, thread) => workers.has(thread))], times);
+  const forNs = wanted.filter((count) => Math.round(count) >= limit).length * times.stepNs;
+  return forNs < minDurationNs ? null : { workers: [...workers], forNs };
 }

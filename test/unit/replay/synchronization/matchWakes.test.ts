@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { matchWakes } from '../../../../src/replay/synchronization/matchWakes.ts';
 import type { NotifyWindow, SleepWindow } from '../../../../src/replay/synchronization/wakeCandidates.ts';
+import { matchWakes } from '../../../../src/replay/synchronization/wakeMessages.ts';
 
 interface Execution {
   readonly sleeps: readonly SleepWindow[];

@@ -1,0 +1,20 @@
+// The code of each name of an enumeration, for loops over columns.
+
+import { type SiteKind, siteKinds } from './facts/sites.ts';
+import * as names from './vocabulary.ts';
+
+type Codes<Name extends string> = Readonly<Record<Name, number>>;
+
+function codes<Name extends string>(list: readonly Name[]): Codes<Name> {
+  return Object.fromEntries(list.map((name, code) => [name, code])) as Codes<Name>;
+}
+
+export const eventCode: Codes<names.EventKind> = codes(names.eventKinds);
+export const taskCode: Codes<names.TaskKind> = codes(names.taskKinds);
+export const reasonCode: Codes<names.WaitReason> = codes(names.waitReasons);
+export const outcomeCode: Codes<names.Outcome> = codes(names.outcomes);
+export const spanCode: Codes<names.SpanKind> = codes(names.spanKinds);
+export const markCode: Codes<names.MarkKind> = codes(names.markKinds);
+export const activityCode: Codes<names.ActivityOutcome> = codes(names.activityOutcomes);
+export const transportCode: Codes<names.Transport> = codes(names.transports);
+export const siteCode: Codes<SiteKind> = codes(siteKinds);
