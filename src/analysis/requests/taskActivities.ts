@@ -15,7 +15,7 @@ import { spansByThread } from '../time/spansByThread.ts';
  * - `presumed`: the same, but other work may lack records
  * - `possible`: the activity was the last one to start and still open, but other work came between
  */
-export type Basis = 'certain' | 'presumed' | 'possible';
+type Basis = 'certain' | 'presumed' | 'possible';
 
 export interface TaskActivity {
   readonly task: TaskIndex;
