@@ -4,19 +4,15 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { Backlog } from './backlog.ts';
 import type { Fetcher } from './fetcher.ts';
 import type { Batcher } from './storage/batcher.ts';
-import type { Range } from './urls.ts';
+import type { Range, Ranges } from './urls.ts';
+
+type Fail = (error: unknown) => void;
 
 /** A pause makes room for other origins without a commit. */
 const pollMs = 250;
 
 /** There is one promise for each range, and none for a URL: a million pending promises would need most of a gigabyte. */
-export async function feed(
-  ranges: AsyncIterable<Range>,
-  fetcher: Fetcher,
-  results: Batcher,
-  maxSetAside: number,
-  fail: (error: unknown) => void,
-): Promise<void> {
+export async function feed(ranges: Ranges, fetcher: Fetcher, results: Batcher, maxSetAside: number, fail: Fail): Promise<void> {
   const running = new Set<Promise<unknown>>();
   const backlog = new Backlog();
 

@@ -38,15 +38,7 @@ export interface Options extends Partial<Settings> {
  * Rejects if the input can't be read, results can't be stored, or credentials have expired. What was committed stays valid.
  */
 export async function fetchAll(input: Input, options: Options): Promise<Status> {
-  const {
-    out,
-    retryFailed = false,
-    resend = false,
-    signal,
-    onStart,
-    createFetcher = (...args) => new Engine(...args),
-    ...chosen
-  } = options;
+  const { out, retryFailed = false, resend = false, signal, onStart, createFetcher, ...chosen } = options;
   const checked = withDefaults(chosen);
   const writer = await Writer.open(out, retryFailed, isPaginated(checked));
   const settings = { ...checked, runId: writer.saved.runId };
@@ -54,7 +46,7 @@ export async function fetchAll(input: Input, options: Options): Promise<Status> 
   const stop = () => ended.resolve();
   try {
     const results = new Batcher((batch) => writer.commit(batch), ended.reject);
-    const fetcher = createFetcher(settings, results);
+    const fetcher = createFetcher?.(settings, results) ?? new Engine(settings, results);
     const status = () => ({ ...fetcher.status(), counts: writer.counts });
     try {
       onStart?.(status);

@@ -23,16 +23,13 @@ export const limits = {
 
 export type Limit = keyof typeof limits;
 
+type NextPage = string | URL | { url?: string; body?: unknown };
+
 export interface Hooks {
   /** Called after a run of 401s. Returns headers for all further requests to the origin. */
   refresh?(origin: string): Record<string, string> | Promise<Record<string, string>>;
   /** Called for each successful response. Returns the URL of the next page, or its URL and body. */
-  nextPage?(page: {
-    url: string;
-    number: number;
-    headers: IncomingHttpHeaders;
-    text: string;
-  }): string | URL | { url?: string; body?: unknown } | null | undefined;
+  nextPage?(page: { url: string; number: number; headers: IncomingHttpHeaders; text: string }): NextPage | null | undefined;
 }
 
 export interface Settings extends Readonly<Record<Limit, number>> {

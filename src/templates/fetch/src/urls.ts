@@ -42,9 +42,10 @@ export interface Entry extends Identity {
 }
 
 export type Range = readonly Entry[];
+export type Ranges = AsyncIterable<Range>;
 
 export interface Input {
-  readonly ranges: AsyncIterable<Range>;
+  readonly ranges: Ranges;
   /** The number of URLs, if it is known. */
   readonly total?: number | undefined;
 }

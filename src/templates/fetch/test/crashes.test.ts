@@ -7,6 +7,7 @@ import {
   assertEachOnce,
   assertEachPageOnce,
   commandLine,
+  planRun,
   readResults,
   serve,
   startCommand,
@@ -20,8 +21,8 @@ const needsUnix = { skip: process.platform === 'win32' };
 for (const pages of [1, 25]) {
   test(`a run that is killed at random loses no ${pages === 1 ? 'URL' : 'page'} and stores none twice`, async (context) => {
     const kills = Number(process.env.KILLS ?? 4);
-    const [origin, out, count] = [await serve(paged(pages)), temporaryFile('.db'), (kills * 1000) / pages];
-    const args = ['fetch', `${origin.url}/{1..${count}}`, '--out', out, ...(pages > 1 ? ['--follow-next'] : [])];
+    const count = (kills * 1000) / pages;
+    const { origin, out, args } = await planRun(count, paged(pages), ...(pages > 1 ? ['--follow-next'] : []));
     for (let round = 0; round < kills; round++) {
       const killAt = origin.requests + 1 + Math.random() * 800;
       const run = startCommand(...args, '--rate', '1500');
@@ -60,8 +61,7 @@ test('after a crash, a POST is sent again only with its key or with permission',
 });
 
 test('after a stop, a run with POST continues without permission', needsUnix, async () => {
-  const [origin, out] = [await serve(delayed(20)), temporaryFile('.db')];
-  const args = ['fetch', `${origin.url}/{1..200}`, '--method=POST', '--out', out];
+  const { origin, out, args } = await planRun(200, delayed(20), '--method=POST');
   const run = startCommand(...args, '--rate=10');
   await until(() => origin.requests > 2);
   await run.stop('SIGTERM');
@@ -71,16 +71,15 @@ test('after a stop, a run with POST continues without permission', needsUnix, as
 });
 
 test('SIGTERM stores the answer to every request that was sent', needsUnix, async () => {
-  const [origin, out] = [await serve(delayed(50)), temporaryFile('.db')];
-  const run = startCommand('fetch', `${origin.url}/{1..1000000}`, '--out', out);
+  const { origin, out, args } = await planRun(1_000_000, delayed(50));
+  const run = startCommand(...args);
   await until(() => origin.requests > 100);
   assert.equal((await run.stop('SIGTERM')).code, 3);
   assertEachOnce(out, origin.requests);
 });
 
 test('a full disk ends the run with one error, and the next run completes it', needsUnix, async () => {
-  const [origin, out] = [await serve(), temporaryFile('.db')];
-  const args = ['fetch', `${origin.url}/{1..6000}`, '--out', out];
+  const { out, args } = await planRun(6000);
   const { code, stderr } = await startProcess(['bash', '-c', 'ulimit -f 80; exec "$@"', '-', ...commandLine, ...args]).exited;
   assert.match(stderr, /Can't write .* Earlier results are safe/);
   assert.equal(code, 1);

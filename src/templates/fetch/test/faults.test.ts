@@ -5,12 +5,13 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
+import { Call } from '../src/engine/call.ts';
 import { Exchange } from '../src/engine/exchange.ts';
 import type { Outcome } from '../src/outcomes.ts';
 import { withDefaults } from '../src/settings.ts';
 import { createCertificate } from './support/certificate.ts';
 import { delayed, echo, type Fault, faults, faulty } from './support/origin.ts';
-import { fetchUrls, serve } from './support/runs.ts';
+import { fetchUrls, serve, urlsOf } from './support/runs.ts';
 
 const expected: Record<Fault, [what: string, outcome: Outcome, attempts: number]> = {
   drip: ['a body that arrives byte by byte', 'timeout', 2],
@@ -98,9 +99,26 @@ test('deflate with and without its header, and two encodings in a row, are read'
   );
 });
 
+test('a URL that shares the origin of its neighbor is read as a parser reads it', () => {
+  const ends = ['/a.b?c=/%2e', '/a/../b', '/%2E/b', '/a?', '/a#b', '/a b', "/?'", '/é', '/a\\b', '//a', '', '0/a', '@b.test/', '.b/'];
+  for (const url of ends.map((end) => `http://a.test${end}`)) {
+    const [neighbor, call] = ['http://a.test/', url].map((url) => new Call({ line: 1, url }, () => {}));
+    const { origin, pathname, search } = new URL(url);
+    assert.ok(neighbor.start() && call.start());
+    assert.deepEqual([call.origin, call.path], [origin, pathname + search]);
+  }
+});
+
+test('each request on a connection has its own deadline', async () => {
+  const { url } = await serve((request, response) => request.url !== '/6' && setTimeout(() => response.end(), 250));
+  const { counts, results } = await fetchUrls(urlsOf({ url }, 6), { perOrigin: 1, deadlineMs: 1000, attempts: 1 });
+  assert.deepEqual(counts, { ok: 5, timeout: 1 });
+  assert.ok(results[5].durationMs > 900);
+});
+
 test('a body in many pieces is complete, and holds on to none of their buffers', () => {
   let body = '';
-  const request = new Exchange(undefined as never, withDefaults({}), (answer) => (body = String(answer.body)));
+  const request = new Exchange({} as never, withDefaults({}), (answer) => (body = String(answer.body)));
   request.onResponseStart(undefined, 200, {});
   request.onResponseData(undefined, Buffer.from('a'));
   const reused = Buffer.alloc(1);

@@ -71,6 +71,8 @@ const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
   'a column that the header lacks': [`url\n${a},Ann\n${a},Bob\n`, /line 2: "," can separate columns/],
   'a space in every URL': [`${a} Ann\n${b} Bob\n`, /line 1: " " can separate columns/],
   'two columns of URLs': [`page,image\n${a},${b}\n`, /line 2: the columns "page" and "image" have URLs. Choose one with --column/],
+  'a second column of URLs far down': [`page,image\n${`${a},\n`.repeat(9000)},${b}\n`, /line 9002: the columns "page" and "image"/],
+  'a second field of URLs far down': [`${`{"url":"${a}"}\n`.repeat(9000)}{"href":"${b}"}\n`, /line 9001: the columns "url" and "href"/],
   'too many cells': [`url,name\n${a},Ann\n${b},3,Bob\n`, /line 3: expected 2 cells, found 3/],
   'an open quote': [`url,name\n${a},"Ann\n${b},Bob\n`, /line 2: a quote is not closed/],
   'a last row that is cut off': [`url,name\n${a},Ann\n${a},Bob\nhttps://x.te`, /line 4: .* cut off/],
@@ -119,6 +121,12 @@ test('duplicates are counted, and can be dropped', async () => {
   );
 });
 
+test('a duplicate is found after a long sorted start', async () => {
+  const content = `${Array.from({ length: 2500 }, (_, index) => `${a}/${index}\n`).join('')}${a}/7\n${a}/2499\n${b}\n`;
+  assert.match((await openText(content)).description, /2,503 URLs, 2 duplicates kept/);
+  assert.deepEqual((await urlsOf(await openText(content, { unique: true }))).slice(2499), [`${a}/2499`, b]);
+});
+
 test('a pattern has ranges, steps and lists', async () => {
   assert.deepEqual(await urlsOf(await openInput('HTTP://a/{09..10}')), ['HTTP://a/09', 'HTTP://a/10']);
   assert.deepEqual(
@@ -143,6 +151,23 @@ test('a pattern takes encoded columns', async () => {
   for (const json of ['[{"id":9007199254740993}]', '{"id":9007199254740993}', '[9007199254740993]']) {
     assert.deepEqual(await urlsOf(await fill('http://a/{id}', json)), ['http://a/9007199254740993']);
   }
+});
+
+test('a JSON number is requested as it is written', async () => {
+  for (const number of ['1.10', '0.0000001', '1234567890.1234567891']) {
+    for (const json of [`[{"id":${number}}]`, `{"id":${number}}\n`]) {
+      assert.deepEqual(await urlsOf(await fill('http://a/{id}', json)), [`http://a/${number}`]);
+    }
+  }
+});
+
+test('a header above text is refused, or else shown as the first value', async () => {
+  for (const content of ['username\nann\n', 'customerId\nann\n', 'Member\nann\nbob\n', 'stock\nAB\nCD\n', 'ref\na1\nb2\n']) {
+    await assert.rejects(fill('http://a/{1}', content), /line 1: this can be a header or a row/);
+  }
+  assert.equal((await fill('http://a/{1}', 'id\npt\n', { asIs: true })).total, 2);
+  assert.equal((await fill('http://a/{1}', 'Madrid\nNew York\nTurkey\n')).total, 3);
+  assert.match((await fill('http://a/{1}', 'member\nann\nbob\n')).description, /no header \(so "member" is requested too\)/);
 });
 
 test('a value that would request another resource is refused', async () => {

@@ -63,12 +63,11 @@ async function fetchWithWorkers(input: Input, options: Options & { signal: Abort
 
 function summarize({ counts, requests }: Status, out: string, isStopped: boolean): string {
   const hasFailures = ranked(counts).some(([outcome]) => isFailure(outcome));
-  return [
+  const lines = [
     `\n${out} has ${counted(sum(counts), 'result')}. This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`,
     formatCounts(counts),
     isStopped ? 'Stopped. Run the same command to continue.' : `Read them: node src/main.ts export ${out}`,
     hasFailures && !isStopped ? 'Export with --failed to see only the failures. Fetch with --retry-failed to try them again.' : '',
-  ]
-    .filter((line) => line !== '')
-    .join('\n');
+  ];
+  return lines.filter((line) => line !== '').join('\n');
 }

@@ -60,35 +60,20 @@ Exit codes: 0 every URL has a result, which can be a failure; 1 error, or no val
 
 export type Flags = ReturnType<typeof parseCommandLine>['values'];
 
+const each = <Option, Name extends string>(option: Option, names: readonly Name[]) =>
+  Object.fromEntries(names.map((name) => [name, option])) as Record<Name, Option>;
+
 export function parseCommandLine() {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }] as const;
   const options = {
     ...Object.fromEntries(Object.keys(limits).map((name) => [flagOf(name), text])),
+    ...each(text, ['column', 'separator', 'encoding', 'method', 'body', 'idempotency-header', 'hooks']),
+    ...each(text, ['ca', 'cache', 'metrics', 'redis', 'workers']),
+    ...each(flag, ['retry-failed', 'failed', 'quiet', 'as-is', 'unique', 'keep-columns', 'requests', 'resend', 'follow-next']),
     out: { type: 'string', default: 'results.db' },
     header: { type: 'string', short: 'H', multiple: true },
-    help: { ...flag, short: 'h' },
-    'retry-failed': flag,
-    failed: flag,
-    quiet: flag,
-    column: text,
-    separator: text,
-    encoding: text,
-    'as-is': flag,
-    unique: flag,
-    'keep-columns': flag,
-    method: text,
-    body: text,
-    requests: flag,
-    'idempotency-header': text,
-    resend: flag,
-    'follow-next': flag,
-    hooks: text,
     'keep-header': { type: 'string', multiple: true },
-    ca: text,
-    cache: text,
-    metrics: text,
-    redis: text,
-    workers: text,
+    help: { ...flag, short: 'h' },
   } as const;
   try {
     return parseArgs({ options, allowPositionals: true });

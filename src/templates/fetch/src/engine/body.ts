@@ -1,32 +1,21 @@
 // The body of a response: collected and decompressed with bounded memory, and without blocking other requests.
 
 import { promisify } from 'node:util';
-import {
-  brotliDecompress,
-  brotliDecompressSync,
-  gunzip,
-  gunzipSync,
-  inflate,
-  inflateRaw,
-  inflateRawSync,
-  inflateSync,
-  zstdDecompress,
-  zstdDecompressSync,
-} from 'node:zlib';
+import zlib from 'node:zlib';
 
 interface Decoder {
   now(sent: Buffer, options: { maxOutputLength: number }): Buffer;
   later(sent: Buffer, options: { maxOutputLength: number; chunkSize: number }): Promise<Buffer>;
 }
 
-const gzip = { now: gunzipSync, later: promisify(gunzip) };
+const gzip = { now: zlib.gunzipSync, later: promisify(zlib.gunzip) };
 const decoders = new Map<string, Decoder>([
   ['gzip', gzip],
   ['x-gzip', gzip],
-  ['deflate', { now: inflateSync, later: promisify(inflate) }],
-  ['raw', { now: inflateRawSync, later: promisify(inflateRaw) }],
-  ['zstd', { now: zstdDecompressSync, later: promisify(zstdDecompress) }],
-  ['br', { now: brotliDecompressSync, later: promisify(brotliDecompress) }],
+  ['deflate', { now: zlib.inflateSync, later: promisify(zlib.inflate) }],
+  ['raw', { now: zlib.inflateRawSync, later: promisify(zlib.inflateRaw) }],
+  ['zstd', { now: zlib.zstdDecompressSync, later: promisify(zlib.zstdDecompress) }],
+  ['br', { now: zlib.brotliDecompressSync, later: promisify(zlib.brotliDecompress) }],
 ]);
 const maxBlockingBytes = 256_000;
 export const emptyBody = Buffer.alloc(0);

@@ -4,8 +4,7 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { openDatabase, transaction } from '../storage/database.ts';
-import type { Answer } from './exchange.ts';
-import { type Headers, header } from './headers.ts';
+import { type Answer, type Headers, header } from './answer.ts';
 
 export interface Cached {
   readonly contentType: string | null;

@@ -3,7 +3,12 @@
 import { unescape as percentDecode } from 'node:querystring';
 import type { Result } from '../outcomes.ts';
 import type { Entry } from '../urls.ts';
-import type { Answer } from './exchange.ts';
+import type { Answer } from './answer.ts';
+
+/** A path and a query that a parser of URLs would leave as they are. */
+const plainPath = /^(?:\/(?![.%])[\w.~%,=&+:@-]*)+(?:\?[\w.~%,=&+:@/-]+)?$/;
+/** Neighbors in a list mostly share their origin, so that they need no parser. */
+let lastOrigin = '';
 
 export class Call {
   readonly entry: Entry;
@@ -39,10 +44,13 @@ export class Call {
   /** Begins an attempt at the original URL, because the target of a redirect can be valid only once. Returns false if it is invalid. */
   start(): boolean {
     const { url, page } = this.entry;
-    this.origin = '';
     this.authorization = undefined;
     this.hasLeftOrigin = false;
     this.redirects = this.spentMs = 0;
+    this.origin = lastOrigin;
+    this.path = url.slice(lastOrigin.length);
+    if (page === undefined && lastOrigin !== '' && url.startsWith(lastOrigin) && plainPath.test(this.path)) return true;
+    this.origin = '';
     // The parser would drop these characters, and so request another URL.
     return !/[\t\n\r]/.test(url) && this.moveTo(url) && (page === undefined || this.moveTo(page.url));
   }
@@ -55,7 +63,7 @@ export class Call {
     if (this.origin !== '' && origin !== this.origin && origin !== this.origin.replace('http:', 'https:')) this.hasLeftOrigin = true;
     if (url.username !== '')
       this.authorization = `Basic ${Buffer.from(percentDecode(`${url.username}:${url.password}`)).toString('base64')}`;
-    this.origin = origin;
+    this.origin = lastOrigin = origin;
     this.path = url.pathname + url.search;
     return true;
   }

@@ -26,9 +26,8 @@ export class Ceiling {
   /** After a quiet time it climbs faster and faster, because the limit of the origin can change. */
   limitAt(nowMs: number): number {
     if (this.#accepted === Infinity) return Infinity;
-    return (
-      this.#accepted + Math.floor(2 ** (Math.max(0, nowMs - this.#quietSinceMs) / (this.#isConfirmed ? this.#probeMs : firstProbeMs))) - 1
-    );
+    const probes = Math.max(0, nowMs - this.#quietSinceMs) / (this.#isConfirmed ? this.#probeMs : firstProbeMs);
+    return this.#accepted + Math.floor(2 ** probes) - 1;
   }
 
   /** Takes a refusal, and the pause that the origin demands. Returns whether the number in flight can be its reason. */

@@ -14,7 +14,11 @@ export class Connection {
   readonly origin: string;
   readonly client: Dispatcher;
   isBroken = false;
+  /** Set while a request has a deadline. */
+  onDeadline: (() => void) | undefined;
   #socket: Socket | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #timerMs = 0;
 
   constructor(origin: string, connector: buildConnector.connector, proxy: Dispatcher | undefined) {
     this.origin = origin;
@@ -25,8 +29,18 @@ export class Connection {
     this.client = proxy ?? new Client(origin, { connect, headersTimeout: 0, bodyTimeout: 0 });
   }
 
-  /** Later, because undici may be in the middle of parsing a response. */
+  /** To restart a timer is cheaper than to create one for each request. */
+  setDeadline(afterMs: number, onDeadline: () => void): void {
+    this.onDeadline = onDeadline;
+    if (afterMs === this.#timerMs) return void this.#timer!.refresh();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.onDeadline?.(), afterMs);
+    this.#timerMs = afterMs;
+  }
+
   close(): void {
+    clearTimeout(this.#timer);
+    // Later, because undici may be in the middle of parsing a response.
     queueMicrotask(() => {
       void this.client.destroy();
       this.#socket?.destroy();
@@ -38,7 +52,7 @@ export class Connections {
   readonly #max: number;
   readonly #connector: buildConnector.connector;
   readonly #createProxy: (() => Dispatcher) | undefined;
-  /** By origin. No list is empty, and the oldest is first. */
+  /** By origin. The oldest is first. A list is empty while its connections are in use. */
   readonly #idle = new Map<string, Connection[]>();
   readonly #waiting = new Set<() => void>();
   #open = 0;
@@ -54,13 +68,14 @@ export class Connections {
 
   /** Returns a connection, or calls `wake` when it is time to ask again. Fewer than the maximum must be in use. */
   acquire(origin: string, wake: () => void): Connection | undefined {
-    if (this.#idle.has(origin)) return this.#takeIdle(origin);
+    const idle = this.#idle.get(origin)?.pop();
+    if (idle !== undefined) return idle;
     this.#tick ??= setTimeout(() => this.#allowHandshakes(), tickMs);
     if (this.#handshakes === handshakesPerTick) {
       this.#waiting.add(wake);
       return undefined;
     }
-    if (this.#open >= this.#max) this.#discard(this.#takeIdle(this.#idle.keys().next().value!));
+    if (this.#open >= this.#max) this.#discardOldest();
     this.#handshakes++;
     this.#open++;
     return new Connection(origin, this.#connector, this.#createProxy?.());
@@ -68,8 +83,7 @@ export class Connections {
 
   release(connection: Connection): void {
     if (connection.isBroken) this.#discard(connection);
-    else if (this.#idle.has(connection.origin)) this.#idle.get(connection.origin)!.push(connection);
-    else this.#idle.set(connection.origin, [connection]);
+    else if (!this.#idle.get(connection.origin)?.push(connection)) this.#idle.set(connection.origin, [connection]);
   }
 
   close(): void {
@@ -77,13 +91,15 @@ export class Connections {
     for (const connection of [...this.#idle.values()].flat()) connection.close();
   }
 
-  #takeIdle(origin: string): Connection {
-    const idle = this.#idle.get(origin)!;
-    if (idle.length === 1) this.#idle.delete(origin);
-    return idle.pop()!;
+  #discardOldest(): void {
+    for (const [origin, idle] of this.#idle) {
+      if (idle.length > 0) return this.#discard(idle.pop()!);
+      this.#idle.delete(origin);
+    }
   }
 
   #discard(connection: Connection): void {
+    if (this.#idle.get(connection.origin)?.length === 0) this.#idle.delete(connection.origin);
     this.#open--;
     connection.close();
   }

@@ -1,8 +1,8 @@
 // Notices credentials that have expired. A 401 is not stored until it is clear that it is only about its own URL.
 
 import { checkHeaders, type Settings } from '../settings.ts';
+import type { Answer } from './answer.ts';
 import type { Call } from './call.ts';
-import type { Answer } from './exchange.ts';
 import type { Origin } from './origin.ts';
 
 interface State {

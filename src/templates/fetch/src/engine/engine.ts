@@ -1,6 +1,7 @@
 // Fetches ranges of URLs in one thread, and decides what follows from each answer: a result, a redirect, a retry or a next page.
 
 import { setMaxListeners } from 'node:events';
+import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Fetcher, type FetcherStatus, hasEnough, type Paused } from '../fetcher.ts';
 import { measure } from '../marks.ts';
@@ -8,12 +9,13 @@ import { isFailure, outcomes } from '../outcomes.ts';
 import { isPaginated, type Settings } from '../settings.ts';
 import type { Batcher } from '../storage/batcher.ts';
 import { isIdempotent, type Page, type Range } from '../urls.ts';
+import { type Answer, failure, header } from './answer.ts';
 import { Cache, cacheKey, conditionFor } from './cache.ts';
 import { Call } from './call.ts';
 import type { Connection } from './connections.ts';
 import { Credentials } from './credentials.ts';
-import { type Answer, Exchange, failure } from './exchange.ts';
-import { header, planHeaders } from './headers.ts';
+import { Exchange } from './exchange.ts';
+import { planHeaders } from './headers.ts';
 import type { CreatePace, Origin } from './origin.ts';
 import { Pace } from './pace.ts';
 import { findNextPage } from './pages.ts';
@@ -22,6 +24,8 @@ import { backoffMs, retryAfterMs } from './retry.ts';
 import { Scheduler } from './scheduler.ts';
 
 const maxRefusals = 10;
+/** Reading further ahead finds work for an idle thread. A busy one would only have more garbage that is costly to collect. */
+const busyReadAhead = 3000;
 
 export class Engine implements Fetcher {
   readonly #settings: Settings;
@@ -33,6 +37,8 @@ export class Engine implements Fetcher {
   readonly #ranges = new Set<PromiseWithResolvers<void>>();
   readonly #closing = new AbortController();
   #error: Error | undefined;
+  #load = performance.eventLoopUtilization();
+  #isBusy = false;
   unanswered = 0;
 
   constructor(settings: Settings, results: Batcher, createPace: CreatePace = () => new Pace(settings.rate)) {
@@ -61,7 +67,10 @@ export class Engine implements Fetcher {
   }
 
   get isFull(): boolean {
-    return !this.isClosed && (hasEnough(this.unanswered, this.#settings.readAhead, this.paused()) || this.#results.isFull);
+    const recent = performance.eventLoopUtilization(this.#load);
+    if (recent.active + recent.idle > 200) [this.#load, this.#isBusy] = [performance.eventLoopUtilization(), recent.utilization > 0.8];
+    const readAhead = Math.min(this.#settings.readAhead, this.#isBusy ? busyReadAhead : Infinity);
+    return !this.isClosed && (hasEnough(this.unanswered, readAhead, this.paused()) || this.#results.isFull);
   }
 
   get isClosed(): boolean {

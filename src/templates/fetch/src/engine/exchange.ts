@@ -3,24 +3,11 @@
 import type { Dispatcher } from 'undici';
 import { type Outcome, outcomeOfError, outcomeOfStatus } from '../outcomes.ts';
 import type { Settings } from '../settings.ts';
+import { type Answer, failure, type Headers, header } from './answer.ts';
 import { Body, decompress, emptyBody } from './body.ts';
 import type { Call } from './call.ts';
 import type { Connection } from './connections.ts';
-import { type Headers, header } from './headers.ts';
 import { readQuota } from './quota.ts';
-
-export interface Answer {
-  readonly outcome: Outcome;
-  readonly status: number | null;
-  readonly error: string | null;
-  readonly headers: Headers;
-  readonly contentType: string | null;
-  readonly body: Buffer;
-}
-
-export function failure(outcome: Outcome, error: string | null, status: number | null = null): Answer {
-  return { outcome, status, error, headers: {}, contentType: null, body: emptyBody };
-}
 
 /** Uses the callbacks of undici, which need no promise and no stream. */
 export class Exchange implements Dispatcher.DispatchHandler {
@@ -28,7 +15,6 @@ export class Exchange implements Dispatcher.DispatchHandler {
   readonly #settings: Settings;
   readonly #body = new Body();
   #onAnswer: ((answer: Answer) => void) | undefined;
-  #deadline: NodeJS.Timeout | undefined;
   #status: number | null = null;
   #headers: Headers = {};
   #isHead = false;
@@ -44,7 +30,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   send({ entry, path, body, spentMs }: Call, headers: Record<string, string>): void {
     const { deadlineMs } = this.#settings;
     // A timeout for silence would not stop a server that sends one byte per second.
-    this.#deadline = setTimeout(() => this.#abort('timeout', `not complete after ${deadlineMs} ms`), Math.max(1, deadlineMs - spentMs));
+    this.#connection.setDeadline(Math.max(1, deadlineMs - spentMs), () => this.#abort('timeout', `not complete after ${deadlineMs} ms`));
     this.#isHead = entry.method === 'HEAD';
     try {
       const { client, origin } = this.#connection;
@@ -80,7 +66,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 
   async #decode(encoding: string): Promise<void> {
-    clearTimeout(this.#deadline);
+    this.#connection.onDeadline = undefined;
     const [status, max] = [this.#status!, this.#settings.maxDecodedBytes];
     const body = await decompress(this.#body.bytes, encoding, max).catch((error: Error) => error);
     if (!(body instanceof Error)) this.#complete(body);
@@ -107,8 +93,8 @@ export class Exchange implements Dispatcher.DispatchHandler {
 
   #end(answer: Answer): void {
     const onAnswer = this.#onAnswer;
-    this.#onAnswer = undefined;
-    clearTimeout(this.#deadline);
-    onAnswer?.(answer);
+    if (onAnswer === undefined) return;
+    this.#onAnswer = this.#connection.onDeadline = undefined;
+    onAnswer(answer);
   }
 }

@@ -1,19 +1,13 @@
-// Makes the headers of a request, and reads those of a response.
+// Makes the headers of a request.
 
 import { hash } from 'node:crypto';
 import type { Settings } from '../settings.ts';
 import { isIdempotent } from '../urls.ts';
 import type { Call } from './call.ts';
 
-export type Headers = Readonly<Record<string, string | string[] | undefined>>;
 type Sent = Record<string, string>;
 
 const defaults = { 'user-agent': 'bulk-fetch', 'accept-encoding': 'gzip, br' };
-
-export function header(headers: Headers, name: string): string | undefined {
-  const value = headers[name];
-  return Array.isArray(value) ? value[0] : value;
-}
 
 /** Returns a function that takes a call, and what the refresh hook has returned for its origin. */
 export function planHeaders({ headers, idempotencyHeader, runId }: Settings): (call: Call, refreshed: Sent | undefined) => Sent {

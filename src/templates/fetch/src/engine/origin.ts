@@ -3,11 +3,10 @@
 import { measure } from '../marks.ts';
 import { outcomes } from '../outcomes.ts';
 import type { Settings } from '../settings.ts';
+import { type Answer, header } from './answer.ts';
 import type { Call } from './call.ts';
 import { Ceiling } from './ceiling.ts';
 import { Concurrency } from './concurrency.ts';
-import type { Answer } from './exchange.ts';
-import { header } from './headers.ts';
 import type { Pace } from './pace.ts';
 import { Queue } from './queue.ts';
 import { readQuota } from './quota.ts';

@@ -3,9 +3,8 @@
 import { bodyText } from '../charsets.ts';
 import type { Settings } from '../settings.ts';
 import type { Page } from '../urls.ts';
+import type { Answer, Headers } from './answer.ts';
 import type { Call } from './call.ts';
-import type { Answer } from './exchange.ts';
-import type { Headers } from './headers.ts';
 
 /** The fragment is not sent, so it does not make another page. */
 function keyOf(url: string, body: string | undefined): string {

@@ -1,6 +1,6 @@
 // Reads what a response says about the quota of requests: `x-ratelimit-*`, and the forms of the `RateLimit` headers.
 
-import { type Headers, header } from './headers.ts';
+import { type Headers, header } from './answer.ts';
 import { msUntil } from './retry.ts';
 
 export interface Quota {
@@ -21,6 +21,7 @@ const unitsMs: Record<string, number> = { h: 3_600_000, m: 60_000, s: 1000, ms: 
 
 /** Of several quotas, returns the one with the least left, and of those the one that ends last. */
 export function readQuota(headers: Headers): Quota | undefined {
+  if (!Object.keys(headers).some((name) => name.includes('limit'))) return undefined;
   let tightest: Quota | undefined;
   function add(left: string | undefined, reset: string | undefined): void {
     const remaining = /^\d/.test(left ?? '') ? Number.parseInt(left!, 10) : undefined;

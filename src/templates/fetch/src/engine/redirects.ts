@@ -1,8 +1,7 @@
 // Decides whether a redirect is followed.
 
+import { type Answer, failure, header } from './answer.ts';
 import type { Call } from './call.ts';
-import { type Answer, failure } from './exchange.ts';
-import { header } from './headers.ts';
 
 const statuses = new Set<number | null>([301, 302, 303, 307, 308]);
 

@@ -48,15 +48,9 @@ export class Scheduler {
     const nowMs = performance.now();
     // The loop also visits what is added to the set while it runs.
     for (const origin of this.#ready) {
-      if (this.#inFlight >= this.#settings.connections || !this.#sender.canSend()) return;
+      if (!this.#hasRoom) return;
       this.#ready.delete(origin);
-      const connection = origin.canStart(nowMs) && this.#connections.acquire(origin.name, origin.wake);
-      if (origin.hasLongPause(nowMs)) this.#paused.add(origin);
-      if (!connection) continue;
-      this.#ready.add(origin);
-      this.#inFlight++;
-      this.#requests++;
-      this.#sender.send(origin.start(nowMs), origin, connection, nowMs);
+      if (this.#startRequest(origin, nowMs)) this.#ready.add(origin);
     }
   }
 
@@ -87,11 +81,31 @@ export class Scheduler {
     this.#connections.close();
   }
 
+  get #hasRoom(): boolean {
+    return this.#inFlight < this.#settings.connections && this.#sender.canSend();
+  }
+
+  /** Returns false if the origin has to wait. */
+  #startRequest(origin: Origin, nowMs: number): boolean {
+    const connection = origin.canStart(nowMs) && this.#connections.acquire(origin.name, origin.wake);
+    if (origin.hasLongPause(nowMs)) this.#paused.add(origin);
+    if (!connection) return false;
+    this.#inFlight++;
+    this.#requests++;
+    this.#sender.send(origin.start(nowMs), origin, connection, nowMs);
+    return true;
+  }
+
+  #wake(origin: Origin): void {
+    const nowMs = performance.now();
+    // While no other origin is ready, there are no turns to take.
+    while (this.#ready.size === 0 && this.#hasRoom) if (!this.#startRequest(origin, nowMs)) return;
+    this.#ready.add(origin);
+    this.startRequests();
+  }
+
   #createOrigin(name: string): Origin {
-    const origin = new Origin(name, this.#settings, this.#createPace, () => {
-      this.#ready.add(origin);
-      this.startRequests();
-    });
+    const origin: Origin = new Origin(name, this.#settings, this.#createPace, () => this.#wake(origin));
     this.#origins.set(name, origin);
     return origin;
   }

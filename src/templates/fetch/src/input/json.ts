@@ -6,9 +6,9 @@ import { ListError, peek, type Row, type Rows } from './rows.ts';
 const maxLineLength = 10_000_000;
 const { rawJSON, isRawJSON } = JSON as unknown as { rawJSON(text: string): unknown; isRawJSON(value: unknown): boolean };
 
-/** A number would turn a long ID, or the version 1.10, into another one. */
-const isFragile = /\d{15}|\.\d*[1-9]0+\b/;
-const toNumber = (text: string): unknown => (text.length > 15 || isFragile.test(text) ? rawJSON(text) : Number(text));
+/** A number would turn a long ID into another one, the version 1.10 into 1.1, and 0.0000001 into 1e-7. */
+const isFragile = /[\d.]{15}|\.0{6}|\.\d*[1-9]0+\b/;
+const toNumber = (text: string): unknown => (isFragile.test(text) ? rawJSON(text) : Number(text));
 
 type ToRow = (line: number, value: unknown) => Row;
 

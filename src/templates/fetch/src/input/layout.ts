@@ -136,26 +136,27 @@ function findHeader(above: readonly Row[], index: number, column: string | undef
 
 /** The first two values have a digit, and the first is not the only one with another shape. */
 function startsWithIds(rows: readonly Row[]): boolean {
-  const shapeOf = ({ cells }: Row) =>
-    cells
-      .join()
-      .replace(/\d+/g, '0')
-      .replace(/[a-z]+/g, 'a')
-      .replace(/[A-Z]+/g, 'A');
-  const [first, ...others] = rows.map(shapeOf);
-  const standsOut = others.length > 1 && new Set(others).size === 1 && others[0] !== first;
-  return !standsOut && [first, others[0] ?? first].every((shape) => /^[^\s,;|]*0[^\s,;|]*$/.test(shape));
+  const shapeOf = (text: string) => text.replace(/\d+|[a-z]+|[A-Z]+/g, ([start]) => (start <= '9' ? '0' : start <= 'Z' ? 'A' : 'a'));
+  const [first, ...others] = rows.map(({ cells }) => shapeOf(cells.join()));
+  const isOdd = others.length > 1 && new Set(others).size === 1 && others[0] !== first;
+  return !isOdd && [first, others[0] ?? first].every((shape) => /^[^\s,;|]*0[^\s,;|]*$/.test(shape));
+}
+
+const usualName = /^(user ?name|user|login|handle|slug|e-?mail|sku|isbn|uuid|domain|(\w+[ _])?(id|key|code|name))s?$/i;
+/** A digit, punctuation, only capitals, no capitals. */
+const traits = [/\d/, /[@./-]/, /^\P{Ll}+$/u, /^\P{Lu}+$/u];
+const standsOut = ([first, ...others]: readonly string[], trait: RegExp): boolean =>
+  !trait.test(first) && others.every((value) => trait.test(value));
+
+function mayHaveHeader(values: readonly string[]): boolean {
+  if (usualName.test(values[0].replace(/([a-z])([A-Z])/, '$1 $2')) || standsOut(values, /^\d+$/)) return true;
+  return values.length > 2 && traits.some((trait) => standsOut(values, trait));
 }
 
 function layoutOfValues(tables: readonly Table[], { wanted, asIs }: LayoutOptions, start: string): Layout {
   const names = wanted.filter((name) => !/^\d+$/.test(name));
   const isHeader = ({ cells }: Row) => names.length > 0 && names.every((name) => findColumn(cells, name) !== -1);
-  const headed = tables.flatMap((table) =>
-    table.rows
-      .filter(isHeader)
-      .slice(0, 1)
-      .map((header) => toLayout(table, header)),
-  );
+  const headed = tables.filter(({ rows }) => rows.some(isHeader)).map((table) => toLayout(table, table.rows.find(isHeader)));
   // With one column, there is no separator.
   if (headed.length > 0) return headed.reduce((best, next) => (next.width > best.width || best.width === 1 ? next : best));
   const [table = tables.at(-1)!, rival] = tables.filter(({ rows }) => rows.length > 0 && rows.every(({ cells }) => cells.length > 1));
@@ -166,10 +167,11 @@ function layoutOfValues(tables: readonly Table[], { wanted, asIs }: LayoutOption
   if (tables.length > 1 && others.length === 0 && first.cells.length > 1 && wanted.join() === '1') {
     throw new ListError(first.line, `this can be one row or a list. Put each value on its own line, or name the --separator of the row.`);
   }
-  const isNumber = ({ cells }: Row) => /^\d+$/.test(cells[(Number(wanted[0]) || 1) - 1]);
-  if (names.length === 0 && others.length > 0 && !isNumber(first) && others.every(isNumber)) {
-    if (!/\d/.test(first.cells.join())) return toLayout(table, first);
-    if (!asIs) throw new ListError(first.line, 'this can be a header or a row. Remove it, or use --as-is to read it as a row.');
+  if (names.length === 0 && others.length > 0) {
+    const columns = wanted.map((number) => table.rows.map(({ cells }) => cells[Number(number) - 1] ?? ''));
+    if (standsOut(columns[0], /^\d+$/) && !/\d/.test(first.cells.join())) return toLayout(table, first);
+    const hint = 'If it is a header, use its names in the pattern, or remove it. Use --as-is to read it as a row.';
+    if (!asIs && columns.some(mayHaveHeader)) throw new ListError(first.line, `this can be a header or a row. ${hint}`);
   }
   // A list of IDs needs no header, but a header with another name must not be taken for an ID.
   if (names.length === 0 || (wanted.length === 1 && startsWithIds(table.rows))) return toLayout(table, undefined);

@@ -1,11 +1,11 @@
 // Reads a list from bytes: text → rows → requests.
 
-import { type Entry, type Range, rangeSize } from '../urls.ts';
+import { type Entry, type Ranges, rangeSize } from '../urls.ts';
 import type { Pattern } from './pattern.ts';
 import { planRequests, type RequestOptions } from './requests.ts';
 import { peek } from './rows.ts';
 import { readTable } from './table.ts';
-import { Text } from './text.ts';
+import { type Bytes, Text } from './text.ts';
 
 export interface ListOptions extends RequestOptions {
   readonly separator?: string | undefined;
@@ -13,7 +13,7 @@ export interface ListOptions extends RequestOptions {
 }
 
 export interface List {
-  readonly ranges: AsyncIterable<Range>;
+  readonly ranges: Ranges;
   /** How the list is read, as far as it has been read. */
   describe(): string;
   /** What was skipped or is unusual so far. */
@@ -22,12 +22,7 @@ export interface List {
 
 const sampleLength = 60_000;
 
-export async function readList(
-  name: string,
-  bytes: AsyncIterable<Buffer>,
-  pattern: Pattern | undefined,
-  options: ListOptions,
-): Promise<List> {
+export async function readList(name: string, bytes: Bytes, pattern: Pattern | undefined, options: ListOptions): Promise<List> {
   const explain = (error: NodeJS.ErrnoException): never => {
     throw new Error(`Can't use ${name}: ${error.code?.startsWith('Z_') ? `its gzip data is cut off or damaged.` : error.message}`);
   };

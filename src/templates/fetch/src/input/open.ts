@@ -3,7 +3,7 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
-import { fromIterable, type Input, isUrl, type Range, type Request } from '../urls.ts';
+import { fromIterable, type Input, isUrl, type Ranges } from '../urls.ts';
 import { findDuplicates } from './duplicates.ts';
 import type { ListOptions } from './list.ts';
 import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
@@ -42,20 +42,16 @@ export async function openInput(sources: string | readonly string[], options: In
 
 function openPattern(text: string, options: InputOptions): OpenInput {
   const { method, body } = options;
-  const [input, { count, at }] = [fromPattern(text), parsePattern(text)];
   if (columnsIn(body ?? '').length > 0) throw new Error('--body names a column, so name a file after the pattern.');
-  function* generate(): Generator<Request> {
-    for (let index = 0; index < count; index++) yield { url: at(index), method, body };
-  }
-  const { ranges } = (method ?? body) === undefined ? input : fromIterable(generate());
-  const description = `The pattern gives ${counted(count, 'URL')}.`;
+  const { ranges, total = 0 } = fromPattern(text, (method ?? body) === undefined ? undefined : { method, body });
+  const description = `The pattern gives ${counted(total, 'URL')}.`;
   // Only a list in the pattern can repeat a URL.
   const opened = /\{[^{}]*,/.test(text) ? openOnce(ranges, description, options) : { ranges, description, duplicates: () => 0 };
-  return { ...opened, total: count };
+  return { ...opened, total };
 }
 
 /** For what can be read only once. */
-function openOnce(ranges: AsyncIterable<Range>, description: string, { unique = false }: InputOptions): OpenInput {
+function openOnce(ranges: Ranges, description: string, { unique = false }: InputOptions): OpenInput {
   let duplicates = 0;
   return { ranges: findDuplicates(ranges, unique, (count) => (duplicates += count)), description, duplicates: () => duplicates };
 }
@@ -63,12 +59,10 @@ function openOnce(ranges: AsyncIterable<Range>, description: string, { unique = 
 async function openList(path: string, pattern: Pattern | undefined, options: InputOptions): Promise<OpenInput> {
   const { readList } = await import('./list.ts');
   const name = path === '-' ? 'standard input' : path;
-  const stats =
-    path === '-'
-      ? undefined
-      : await stat(path).catch(({ code }) => {
-          throw new Error(`Can't read ${path} (${code}). Expected a file, or a pattern that starts with https:// or http://.`);
-        });
+  const explain = ({ code }: NodeJS.ErrnoException): never => {
+    throw new Error(`Can't read ${path} (${code}). Expected a file, or a pattern that starts with https:// or http://.`);
+  };
+  const stats = path === '-' ? undefined : await stat(path).catch(explain);
   if (stats?.isDirectory()) throw new Error(`${path}: expected a file, found a folder.`);
   const read = () => readList(name, path === '-' ? process.stdin : createReadStream(path), pattern, options);
   const list = await read();
@@ -82,7 +76,7 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   return { ranges: options.unique ? openOnce(ranges, '', options).ranges : ranges, total, description, duplicates: () => duplicates };
 }
 
-async function check(ranges: AsyncIterable<Range>, name: string): Promise<{ total: number; notes: string[] }> {
+async function check(ranges: Ranges, name: string): Promise<{ total: number; notes: string[] }> {
   const [notes, invalid] = [new Notes(), 'without https:// or http://'];
   let total = 0;
   for await (const range of ranges) {

@@ -1,6 +1,6 @@
 // Patterns of URLs: ranges such as {1..100} and {0..900..100}, lists such as {a,b}, and columns such as {id}.
 
-import { fromIterable, type Input } from '../urls.ts';
+import { fromIterable, type Input, type Request } from '../urls.ts';
 
 /** The name of a column, or its number. */
 export const placeholder = /\{([\p{L}\d_](?:[\p{L}\d_ -]|\.(?!\.))*)\}/gu;
@@ -47,11 +47,11 @@ function parsePart(text: string): Choice {
   throw new Error(`Unknown pattern ${unknown}. ${known} To send it as it is, write ${encodeURI(unknown)}.`);
 }
 
-export function fromPattern(text: string): Input {
+export function fromPattern(text: string, details?: Omit<Request, 'url'>): Input {
   const { count, at, columns } = parsePattern(text);
   if (columns.length > 0) throw new Error(`{${columns[0]}} is a column, so name a file after the pattern. A range looks like {1..100}.`);
   function* generate() {
-    for (let index = 0; index < count; index++) yield at(index);
+    for (let index = 0; index < count; index++) yield details ? { ...details, url: at(index) } : at(index);
   }
   return fromIterable(generate(), count);
 }

@@ -22,6 +22,7 @@ export interface RequestOptions {
 export function planRequests(rows: Rows, pattern: Pattern | undefined, options: RequestOptions) {
   const { names } = rows;
   const index = pattern === undefined ? findUrlColumn(rows, options.column) : -1;
+  const isGuessed = pattern === undefined && options.column === undefined;
   const fill = createFiller(rows, [...(pattern?.columns ?? []), ...columnsIn(options.body ?? '')], pattern?.columns.length === 1);
   const describe = planDetails(rows, index, options, fill);
   // Beside 1.1, the value 1.0 is a version.
@@ -32,6 +33,8 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
 
   function addEntries(row: Row, entries: Entry[]): void {
     try {
+      const other = isGuessed ? row.cells.findIndex((cell, at) => at !== index && isUrl(cell)) : -1;
+      if (other !== -1) throw new Error(severalColumns(names, [index, other]));
       const details = describe(row);
       for (let variant = 0, count = pattern?.count ?? 1; variant < count; variant++) {
         const url = pattern ? fill(pattern.at(variant), row, encode) : cleanUrl(row.cells[index] ?? '');
@@ -47,13 +50,14 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
 }
 
 const nameOf = (names: readonly string[], index: number): string => (names[index] ? JSON.stringify(names[index]) : String(index + 1));
+const severalColumns = (names: readonly string[], indexes: readonly number[]): string =>
+  `the columns ${indexes.map((index) => nameOf(names, index)).join(' and ')} have URLs. Choose one with --column.`;
 
 function requireColumn({ names, sample }: Rows, name: string): number {
   const index = findColumn(names, name);
   if (index !== -1 && (index < names.length || sample.some(({ cells }) => index < cells.length))) return index;
-  throw new Error(
-    `there is no column "${name}". ${names.length > 0 ? `Found ${names.map((_, i) => nameOf(names, i)).join(', ')}.` : 'Without a header, columns have numbers from 1.'}`,
-  );
+  const found = `Found ${names.map((_, i) => nameOf(names, i)).join(', ')}.`;
+  throw new Error(`there is no column "${name}". ${names.length > 0 ? found : 'Without a header, columns have numbers from 1.'}`);
 }
 
 function findUrlColumn(rows: Rows, column: string | undefined): number {
@@ -67,7 +71,7 @@ function findUrlColumn(rows: Rows, column: string | undefined): number {
   if (indexes.length === 1) return indexes[0];
   const line = rows.sample.find(({ cells }) => isUrl(cells[indexes[1]] ?? ''))?.line ?? rows.sample[0]?.line ?? 1;
   if (indexes.length === 0) throw new ListError(line, `no item or field of ${rows.format} is a URL. For IDs, add a pattern.`);
-  throw new ListError(line, `the columns ${indexes.map((i) => nameOf(rows.names, i)).join(' and ')} have URLs. Choose one with --column.`);
+  throw new ListError(line, severalColumns(rows.names, indexes));
 }
 
 /** A parser of URLs would drop a tab, and so join two values to a third. */

@@ -12,12 +12,15 @@ export function readTable(start: string, texts: AsyncIterable<string>, options: 
   const layout = findLayout(start, options, (separator) => parse(start, separator, 1, true).rows);
   const { separator, header, firstLine } = layout;
   const kind = Object.entries(separators).find(([, character]) => character === separator)?.[0] ?? `"${separator}"`;
+  const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout, options));
+  // Nothing tells every header from a value, so the user has to see it.
+  const firstValue = options.wanted.length > 0 && sample[0]?.cells[(Number(options.wanted[0]) || 1) - 1];
+  const noHeader = firstValue ? `no header (so ${JSON.stringify(firstValue.slice(0, 50))} is requested too)` : 'no header';
   const format = [
     separator === noSeparator ? 'one value on each line' : `a table (separator: ${kind})`,
-    header === undefined ? 'no header' : `header in line ${header.line}`,
+    header === undefined ? noHeader : `header in line ${header.line}`,
     ...(firstLine > (header === undefined ? 1 : 2) ? [`data from line ${firstLine}`] : []),
   ].join(', ');
-  const sample = parse(start, separator, 1, true).rows.filter((row) => isData(row, layout, options));
   const notes = new Notes();
   return { format, names: header?.cells ?? [], sample, groups: readGroups(texts, layout, options, notes), notes };
 }

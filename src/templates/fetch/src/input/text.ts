@@ -5,7 +5,9 @@ import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { ListError, peek } from './rows.ts';
 
-const peekAtStart = (bytes: AsyncIterable<Buffer>) => peek(bytes, (chunks) => Buffer.concat(chunks).length >= 4);
+export type Bytes = AsyncIterable<Buffer>;
+
+const peekAtStart = (bytes: Bytes) => peek(bytes, (chunks) => Buffer.concat(chunks).length >= 4);
 /** The bytes of a character that may continue in the next chunk. */
 const openEnd = /[\x80-\xff]{1,1000}$/;
 
@@ -19,7 +21,7 @@ export class Text {
     this.encoding = encoding;
   }
 
-  async *read(source: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  async *read(source: Bytes): AsyncGenerator<string> {
     let { head, all } = await peekAtStart(source);
     this.isPacked = Buffer.concat(head).toString('hex', 0, 2) === '1f8b';
     if (this.isPacked) ({ head, all } = await peekAtStart(pipeline(Readable.from(all), createGunzip(), () => {})));
@@ -44,7 +46,7 @@ export class Text {
     if (rest !== '') yield '\n';
   }
 
-  async *#decode(chunks: AsyncIterable<Buffer>, encoding: string): AsyncGenerator<string> {
+  async *#decode(chunks: Bytes, encoding: string): AsyncGenerator<string> {
     const decoder = new TextDecoder(encoding);
     const check = (text: string) => {
       if (text.includes('\ufffd')) throw new ListError(this.#lineOf(text, text.indexOf('\ufffd')), `this is not valid ${encoding}.`);
@@ -54,7 +56,7 @@ export class Text {
     yield check(decoder.decode());
   }
 
-  async *#detect(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  async *#detect(chunks: Bytes): AsyncGenerator<string> {
     let rest: Buffer = Buffer.alloc(0);
     for await (const chunk of chunks) {
       const bytes = Buffer.concat([rest, chunk]);

@@ -51,10 +51,8 @@ export class Coordinator implements Fetcher {
   }
 
   get isFull(): boolean {
-    return (
-      !this.isClosed &&
-      hasEnough(this.#unanswered.size, this.#settings.readAhead * Math.max(1, this.#reports.current.length), this.paused())
-    );
+    const readAhead = this.#settings.readAhead * Math.max(1, this.#reports.current.length);
+    return !this.isClosed && hasEnough(this.#unanswered.size, readAhead, this.paused());
   }
 
   async fetchRange(range: Range): Promise<void> {

@@ -44,7 +44,6 @@ export class DoneBits {
 
   #pageOf(line: number): Uint16Array {
     const page = Math.floor(line / linesPerPage);
-    if (!this.pages.has(page)) this.pages.set(page, this.#load(page) ?? new Uint16Array(linesPerPage));
-    return this.pages.get(page)!;
+    return this.pages.get(page) ?? this.pages.set(page, this.#load(page) ?? new Uint16Array(linesPerPage)).get(page)!;
   }
 }

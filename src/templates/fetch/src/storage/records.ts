@@ -7,6 +7,7 @@ import type { Result } from '../outcomes.ts';
 export type Batches = Iterable<readonly Result[]>;
 
 type Exported = ReturnType<typeof toRecord>;
+type Flat = Omit<Exported, 'columns' | 'headers'> & Record<string, unknown>;
 
 export const fixedColumns = ['line', 'url', 'outcome', 'status', 'error', 'redirectedTo', 'attempts', 'durationMs', 'contentType'];
 
@@ -21,11 +22,7 @@ export function withText<Fields extends Pick<Result, 'body' | 'contentType'>>(re
 }
 
 /** Kept columns and headers get names such as `columns.id` and `headers.etag`. */
-export function flatten({
-  columns = {},
-  headers = {},
-  ...record
-}: Exported): Omit<Exported, 'columns' | 'headers'> & Record<string, unknown> {
+export function flatten({ columns = {}, headers = {}, ...record }: Exported): Flat {
   const prefix = (start: string, fields: object) => Object.entries(fields).map(([name, value]) => [`${start}.${name}`, String(value)]);
   return { ...record, ...Object.fromEntries([...prefix('columns', columns), ...prefix('headers', headers)]) };
 }

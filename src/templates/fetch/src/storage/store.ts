@@ -6,7 +6,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { type Counts, isFailure, type Result } from '../outcomes.ts';
 import type { Page } from '../urls.ts';
-import { decodeBatch, encodeBatch } from './batch.ts';
+import { decodeBatch, decodeTable, encodeBatch, type Summary } from './batch.ts';
 import { openDatabase, transaction } from './database.ts';
 import { DoneBits, type Pages } from './doneBits.ts';
 
@@ -47,11 +47,12 @@ export class Store {
 
   /** Idempotent: ignores the results of lines and pages that are done. */
   commit(batch: Buffer): void {
-    const results = decodeBatch(batch);
+    const results = decodeTable(batch);
     this.#change((done) => {
       if (this.#isRetrying) this.#removeReplaced(results, done);
-      const added = results.filter((result) => this.#advance(result, done));
-      this.#insert(added, added.length === results.length ? batch : encodeBatch(added));
+      const isAdded = results.map((result) => this.#advance(result, done));
+      const added = results.filter((_, index) => isAdded[index]);
+      this.#insert(added, added.length === results.length ? batch : encodeBatch(decodeBatch(batch).filter((_, index) => isAdded[index])));
       this.#count(added, 1);
     });
   }
@@ -65,9 +66,10 @@ export class Store {
     const all = (table: string) => database.prepare(`SELECT * FROM ${table}`).all();
     const { runId, unconfirmed, paginated } = Object.fromEntries(all('run_facts').map(({ name, value }) => [name, value]));
     const nextPages = new Map(all('next_pages').map(({ line, page }) => [line as number, JSON.parse(page as string) as Page]));
+    const pages = new Map(all('done_bits').map(({ page, bits }) => [page as number, toPage(bits)]));
     const failed = new DoneBits(() => undefined);
     if (retryFailed) this.#listFailures((result) => (result.page ? nextPages.set(result.line, result.page) : failed.add(result)));
-    return { runId, unconfirmed, counts, lacksPages: paginated === 'false', pages: this.donePages(), failedPages: failed.pages, nextPages };
+    return { runId, unconfirmed, counts, lacksPages: paginated === 'false', pages, failedPages: failed.pages, nextPages };
   }
 
   setUnconfirmed(value: string | undefined): void {
@@ -78,11 +80,6 @@ export class Store {
   counts(): Counts {
     const rows = this.#database.prepare('SELECT outcome, count FROM outcome_counts WHERE count > 0').all();
     return Object.fromEntries(rows.map(({ outcome, count }) => [outcome, count]));
-  }
-
-  donePages(): Pages {
-    const rows = this.#database.prepare('SELECT page, bits FROM done_bits').all();
-    return new Map(rows.map(({ page, bits }) => [page as number, toPage(bits)]));
   }
 
   close(): void {
@@ -102,7 +99,7 @@ export class Store {
   }
 
   /** Returns false if the result is not the one that its line is waiting for. */
-  #advance(result: Result, done: DoneBits): boolean {
+  #advance(result: Summary, done: DoneBits): boolean {
     const { line, page, next } = result;
     const isAwaited = page
       ? this.#database.prepare("DELETE FROM next_pages WHERE line = ? AND page ->> 'number' = ?").run(line, page.number).changes > 0
@@ -126,7 +123,7 @@ export class Store {
     }
   }
 
-  #removeReplaced(results: readonly Result[], done: DoneBits): void {
+  #removeReplaced(results: readonly Summary[], done: DoneBits): void {
     const remove = this.#database.prepare('DELETE FROM retried WHERE line IN (SELECT value FROM json_each(?)) RETURNING line, batch');
     const rows = remove.all(JSON.stringify(results.map(({ line }) => line)));
     const lines = new Set(rows.map(({ line }) => line));
@@ -157,14 +154,16 @@ export class Store {
   }
 
   /** Responses of one origin resemble each other, so a batch compresses much better than single rows. */
-  #insert(results: readonly Result[], batch: Buffer, id: number | null = null): void {
+  #insert(results: readonly Pick<Result, 'outcome'>[], batch: Buffer, id: number | null = null): void {
     if (results.length === 0) return;
     const failures = results.filter(({ outcome }) => isFailure(outcome)).length;
     this.#database.prepare('INSERT INTO result_batches VALUES (?, ?, ?)').run(id, failures, zstdCompressSync(batch, compression));
   }
 
-  #count(results: readonly Result[], sign: 1 | -1): void {
+  #count(results: readonly Pick<Result, 'outcome'>[], sign: 1 | -1): void {
     const add = this.#database.prepare('INSERT INTO outcome_counts VALUES (?, ?) ON CONFLICT DO UPDATE SET count = count + excluded.count');
-    for (const [outcome, group] of Map.groupBy(results, (result) => result.outcome)) add.run(outcome, sign * group.length);
+    const counts: Counts = {};
+    for (const { outcome } of results) counts[outcome] = (counts[outcome] ?? 0) + sign;
+    for (const [outcome, count] of Object.entries(counts)) add.run(outcome, count);
   }
 }

@@ -19,7 +19,7 @@ export class Writer {
   isUnconfirmed = false;
 
   static async open(path: string, retryFailed: boolean, isPaginated = false): Promise<Writer> {
-    // Frequent garbage collections free the buffers of committed batches early.
+    // Nothing outlives its commit, so a small heap is enough.
     const resourceLimits = { maxYoungGenerationSizeMb: 6 };
     const workerData = { path, retryFailed, isPaginated };
     const thread = new Worker(new URL('writerThread.ts', import.meta.url), { name: 'writer', resourceLimits, workerData });

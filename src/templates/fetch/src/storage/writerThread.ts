@@ -17,10 +17,11 @@ function commit(change: Change): void {
     if (change instanceof ArrayBuffer) store.commit(Buffer.from(change));
     else store.setUnconfirmed(change.unconfirmed);
   } catch (error) {
-    throw new Error(
-      `Can't write ${path}: ${(error as Error).message}. Earlier results are safe. Check the disk, then run the same command again.`,
-    );
+    const advice = 'Earlier results are safe. Check the disk, then run the same command again.';
+    throw new Error(`Can't write ${path}: ${(error as Error).message}. ${advice}`);
   }
+  // This frees the memory now, and not at a later garbage collection.
+  if (change instanceof ArrayBuffer) change.transfer(0);
   measure('commit', startMs);
   port.postMessage(store.counts());
 }

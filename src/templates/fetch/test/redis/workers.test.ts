@@ -10,6 +10,7 @@ import { delayed, echo, paged } from '../support/origin.ts';
 import {
   assertEachOnce,
   assertEachPageOnce,
+  planRun,
   readResults,
   serve,
   startCommand,
@@ -26,9 +27,9 @@ async function startRedis(socket = temporaryFile('')) {
   return { ...server, socket };
 }
 
-async function startRun(count: number, workers: number, respond = echo, ...args: string[]) {
-  const [redis, origin, out] = [await startRedis(), await serve(respond), temporaryFile('.db')];
-  const run = startCommand('fetch', `${origin.url}/{1..${count}}`, '--out', out, '--redis', redis.socket, `--workers=${workers}`, ...args);
+async function startRun(count: number, workers: number, respond = echo, ...options: string[]) {
+  const [redis, { origin, out, args }] = [await startRedis(), await planRun(count, respond, ...options)];
+  const run = startCommand(...args, '--redis', redis.socket, `--workers=${workers}`);
   return { redis, origin, out, run };
 }
 

@@ -63,6 +63,12 @@ export function startProcess([command, ...args]: readonly string[], env = {}) {
 
 export const startCommand = (...args: string[]) => startProcess([...commandLine, ...args]);
 
+/** An origin, a new file for the results, and the arguments that fetch its paths from /1 to `count`. */
+export async function planRun(count: number, respond = echo, ...options: string[]) {
+  const [origin, out] = [await serve(respond), temporaryFile('.db')];
+  return { origin, out, args: ['fetch', `${origin.url}/{1..${count}}`, '--out', out, ...options] };
+}
+
 /** For URLs that end with their line number, and were answered by `echo`. */
 export function assertEachOnce(out: string, count: number): void {
   const results = readResults(out);
