@@ -52,7 +52,8 @@ export interface Input {
 
 export const rangeSize = 1000;
 
-export const isUrl = (text: string): boolean => /^https?:\/\//i.test(text);
+/** Most cells of a table already fail at their first letter, which is faster. */
+export const isUrl = (text: string): boolean => (text[0] === 'h' || text[0] === 'H') && /^https?:\/\//i.test(text);
 
 /** Whether sending the request twice has the same effect as sending it once. */
 export const isIdempotent = ({ method }: Identity): boolean => method === undefined || /^(HEAD|PUT|DELETE|OPTIONS|QUERY)$/.test(method);

@@ -162,10 +162,11 @@ test('a JSON number is requested as it is written', async () => {
 });
 
 test('a header above text is refused, or else shown as the first value', async () => {
-  for (const content of ['username\nann\n', 'customerId\nann\n', 'Member\nann\nbob\n', 'stock\nAB\nCD\n', 'ref\na1\nb2\n']) {
+  for (const content of ['username\nann\n', 'customerId\nann\n', 'Member\na\nb\nc\nd\n', 'stock\nA\nB\nC\nD\n', 'ref\na1\nb2\nc3\nd4\n']) {
     await assert.rejects(fill('http://a/{1}', content), /line 1: this can be a header or a row/);
   }
   assert.equal((await fill('http://a/{1}', 'id\npt\n', { asIs: true })).total, 2);
+  assert.equal((await fill('http://a/{1}', 'react\nleft-pad\nis-odd\n')).total, 3);
   assert.equal((await fill('http://a/{1}', 'Madrid\nNew York\nTurkey\n')).total, 3);
   assert.match((await fill('http://a/{1}', 'member\nann\nbob\n')).description, /no header \(so "member" is requested too\)/);
 });

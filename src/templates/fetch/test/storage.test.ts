@@ -2,10 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { performance } from 'node:perf_hooks';
 import { test } from 'node:test';
 import { asyncBufferFromFile, parquetReadObjects } from 'hyparquet';
 import { bodyText } from '../src/charsets.ts';
+import { Engine } from '../src/engine/engine.ts';
+import { withDefaults } from '../src/settings.ts';
 import { encodeBatch } from '../src/storage/batch.ts';
+import { Batcher } from '../src/storage/batcher.ts';
 import { exportFile } from '../src/storage/export.ts';
 import { Store } from '../src/storage/store.ts';
 import { echo, faults } from './support/origin.ts';
@@ -131,4 +135,15 @@ test('exports contain text, binary bodies and failures', async () => {
     rows.map((row) => ({ ...row, body: Buffer.from(row.body) })),
     results,
   );
+});
+
+test('a busy thread reads less far ahead than an idle one', async (context) => {
+  let utilization = 1;
+  context.mock.method(performance, 'eventLoopUtilization', () => ({ active: 500, idle: 0, utilization }));
+  const results = new Batcher(async () => {}, assert.ifError);
+  const engine = Object.assign(new Engine(withDefaults({}), results), { unanswered: 5000 });
+  context.after(() => engine.close());
+  assert.equal(engine.isFull, true);
+  utilization = 0.5;
+  assert.equal(engine.isFull, false);
 });

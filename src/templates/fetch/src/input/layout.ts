@@ -150,7 +150,8 @@ const standsOut = ([first, ...others]: readonly string[], trait: RegExp): boolea
 
 function mayHaveHeader(values: readonly string[]): boolean {
   if (usualName.test(values[0].replace(/([a-z])([A-Z])/, '$1 $2')) || standsOut(values, /^\d+$/)) return true;
-  return values.length > 2 && traits.some((trait) => standsOut(values, trait));
+  // Among a few values, one often differs by chance.
+  return values.length > 4 && traits.some((trait) => standsOut(values, trait));
 }
 
 function layoutOfValues(tables: readonly Table[], { wanted, asIs }: LayoutOptions, start: string): Layout {

@@ -118,14 +118,16 @@ function encoderFor(body: string): Parameters<Fill>[2] {
 function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions, fill: Fill) {
   const { method, body, requests, keepColumns } = options;
   const encode = encoderFor(body ?? '');
+  const isPlain = !requests && !keepColumns && method === undefined && body === undefined;
   let [known, indexes] = [-1, [-1, -1, -1]];
   return (row: Row): Omit<Request, 'url'> | undefined => {
     if (known !== names.length) [known, indexes] = [names.length, ['method', 'body', 'headers'].map((name) => findColumn(names, name))];
+    if (indexes[0] === -1 && isPlain) return undefined;
     const cell = (position: number) => (indexes[position] === -1 ? undefined : row.cells[indexes[position]] || undefined);
     if (!requests && method === undefined && /^(POST|PUT|PATCH|DELETE)$/i.test(cell(0) ?? '')) {
       throw new Error(`the method is ${cell(0)}. Use --requests to send the columns method, body and headers, or --method GET.`);
     }
-    if (!requests && !keepColumns && method === undefined && body === undefined) return undefined;
+    if (isPlain) return undefined;
     const own = (position: number) => (requests ? cell(position) : undefined);
     const isKept = (index: number) => index !== urlIndex && !(requests && index === indexes[2]);
     return {

@@ -33,12 +33,9 @@ export class Text {
     for await (const decoded of this.encoding === undefined ? this.#detect(all) : this.#decode(all, this.encoding)) {
       const whole = rest + decoded;
       rest = /\r*$/.exec(whole.slice(-2))![0];
+      const lines = whole.slice(0, whole.length - rest.length).replace(/\r(?:\r?\n)?/g, '\n');
       // Files that were joined have a byte order mark in the middle. Old programs end a file with Ctrl+Z.
-      const text = whole
-        .slice(0, whole.length - rest.length)
-        .replace(/\r\r\n|\r\n?/g, '\n')
-        .replaceAll('\ufeff', '')
-        .replaceAll('\x1a', '');
+      const text = lines.replaceAll('\ufeff', '').replaceAll('\x1a', '');
       if (text.includes('\0')) throw new ListError(this.#lineOf(text, text.indexOf('\0')), 'expected text, found binary data.');
       this.#line = this.#lineOf(text, text.length);
       yield text;
