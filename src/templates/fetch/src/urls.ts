@@ -42,16 +42,18 @@ export interface Entry extends Identity {
 }
 
 export type Range = readonly Entry[];
+export type Ranges = AsyncIterable<Range>;
 
 export interface Input {
-  readonly ranges: AsyncIterable<Range>;
+  readonly ranges: Ranges;
   /** The number of URLs, if it is known. */
   readonly total?: number | undefined;
 }
 
 export const rangeSize = 1000;
 
-export const isUrl = (text: string): boolean => /^https?:\/\//i.test(text);
+/** Most cells of a table already fail at their first letter, which is faster. */
+export const isUrl = (text: string): boolean => (text[0] === 'h' || text[0] === 'H') && /^https?:\/\//i.test(text);
 
 /** Whether sending the request twice has the same effect as sending it once. */
 export const isIdempotent = ({ method }: Identity): boolean => method === undefined || /^(HEAD|PUT|DELETE|OPTIONS|QUERY)$/.test(method);
