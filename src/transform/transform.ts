@@ -1,5 +1,7 @@
 // Parses a source file and returns the edits that instrument it. The entry point of the transformer's bundle.
 
+import { findPauses } from './awaits/pauses.ts';
+import { bindingsOf } from './bindings.ts';
 import type { Instrumentation } from '../model/source/edits.ts';
 import { needsTransform } from '../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
@@ -104,6 +106,8 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
     plainFunctions: findPlainFunctions(program, settings.source),
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
+    bindings: bindingsOf(program),
+    pauses: findPauses(program, settings.source),
     instantProbes: new Set(),
     lockProbes: new Map(),
     imports: [],

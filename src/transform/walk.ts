@@ -1,5 +1,7 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
+import { type Pauses } from './awaits/pauses.ts';
+import { type Bindings } from './bindings.ts';
 import { taskVariable } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import type { SiteUse } from '../model/facts/sites.ts';
@@ -71,6 +73,8 @@ export interface Walk {
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
+  readonly bindings: Bindings;
+  readonly pauses: Pauses;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
   /** By the node that they surround, the innermost first: see locks/. */

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { collectFindings } from '../../src/analysis/findings/collectFindings.ts';
@@ -12,6 +12,7 @@ import type { LevelOption } from '../../src/model/contract/levels.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { record } from '../e2e/support/record.ts';
 import { commandLine, makeFolder, programs } from '../e2e/support/runs.ts';
+import { renameIdentifiers } from './renameIdentifiers.ts';
 
 export const corpusFolder: string = join(programs, 'rules');
 
@@ -50,6 +51,34 @@ export async function checkProgram(program: string, node = process.execPath, isE
   };
 }
 
+/** Judges the lines and rules of the findings of a copy in which the program's own identifiers have meaningless names. */
+export async function checkRenamed(program: string, node = process.execPath, isExcused = (_: Finding) => false): Promise<Verdict> {
+  const folder = makeFolder();
+  const all = await findingsOf(program, node, 'full', copyRenamed(program, folder));
+  rmSync(folder, { recursive: true, force: true });
+  const findings = all.filter((finding) => program.startsWith(`${finding.rule}/`) || !isExcused(finding));
+  const actual = findings.map(({ location, rule }) => `${location?.line}: ${rule}`);
+  const expected = announcedIn(program).map((pattern) => pattern.split(': ', 2).join(': '));
+  return {
+    found: expected.filter((each) => actual.includes(each)),
+    missed: expected.filter((each) => !actual.includes(each)),
+    unexpected: actual.filter((each) => !expected.includes(each)),
+  };
+}
+
+/** Returns the folder of the copied corpus. The locks outside of it stand for libraries, and keep their names. */
+export function copyRenamed(program: string, folder: string): string {
+  const copy = join(folder, 'rules');
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  for (const part of ['locks', join('rules', dirname(program))]) cpSync(join(programs, part), join(folder, part), { recursive: true });
+  const read = (file: string): string => readFileSync(join(copy, file), 'utf8');
+  const imported = (pattern: RegExp): string[] => (read(program).match(pattern) ?? []).map((path) => join(dirname(program), path));
+  const own = [program, ...imported(/(?<=from ')\.\/[^']+/g)];
+  const renamed = renameIdentifiers(own.map(read), imported(/(?<=from ')\.\.\/[^']+/g).map(read));
+  for (const [at, file] of own.entries()) writeFileSync(join(copy, file), renamed[at]!);
+  return copy;
+}
+
 /** `// finds: never-settled: load never settled…`, where `…` stands for any text. */
 function announcedIn(program: string): readonly string[] {
   const lines = readFileSync(join(corpusFolder, program), 'utf8').split('\n');
@@ -65,8 +94,8 @@ function matches(text: string, pattern: string): boolean {
   return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
 }
 
-export async function findingsOf(program: string, node: string, level: LevelOption = 'full'): Promise<readonly Finding[]> {
-  const [cwd, file] = [makeFolder(), join(corpusFolder, program)];
+export async function findingsOf(program: string, node: string, level: LevelOption = 'full', folder = corpusFolder): Promise<readonly Finding[]> {
+  const [cwd, file] = [makeFolder(), join(folder, program)];
   const source = readFileSync(file, 'utf8');
   const isStopped = source.includes(stopRequest);
   const env = { ...process.env, ...nodeOptions.exec(source)?.groups };

@@ -1,7 +1,7 @@
 // Facts about a lock that follow from its uses.
 
+import { hasWord } from '../../model/words.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { namesMutex, namesSharedLock } from '../../model/lockNames.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -25,10 +25,13 @@ export function peakHolders({ uses }: Lock): number {
   return peak;
 }
 
-/** Its name says so, and it never had two holders. */
+/** It never had two holders, and made a call wait or is named like a mutex. One that is named like a pool or a queue is none. */
 export function isMutex(trace: Trace, lock: Lock): boolean {
   const calls = Array.from(new Set(lock.uses.map(({ source }) => source)), (source) => nameOfSource(trace, source));
-  return calls.every((call) => namesMutex(call) || (call.endsWith('acquire()') && !namesSharedLock(call))) && peakHolders(lock) <= 1;
+  if (calls.some((call) => hasWord(call, 'sharedLock')) || peakHolders(lock) > 1) return false;
+  const hasWaited = ({ requestedNs, grantedNs }: LockUse, at: number): boolean =>
+    at > 0 && grantedNs < never && requestedNs < lock.uses[at - 1].releasedNs && lock.uses[at - 1].grantedNs < lock.uses[at - 1].releasedNs;
+  return calls.every((call) => hasWord(call, 'mutex') || call.endsWith('acquire()')) || lock.uses.some(hasWaited);
 }
 
 /** Whether the holder has ended without a release. */

@@ -1,5 +1,7 @@
 // Reconstructs from observations who requested, held and released each lock.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
@@ -78,6 +80,7 @@ function replayJobs(
   acquired: ReadonlyMap<number, Lock>,
 ): readonly Lock[] {
   const isQueued = (row: LockObservation): boolean => row.kind === 'jobQueued';
+  const namedStarts = pairNamedJobs(trace, rows);
   const byLock = Map.groupBy(rows, (row) => row.lock);
   byLock.delete(0);
   return Array.from(byLock, ([id, own]) => {
@@ -88,12 +91,43 @@ function replayJobs(
     const starts = Map.groupBy(own.filter((row) => !isQueued(row)).reverse(), (row) => row.source);
     for (const row of own.filter(isQueued)) {
       const use = addUse(row, lock, 'job');
-      const start = starts.get(use.source)?.pop();
+      const start = namedStarts.get(row) ?? starts.get(use.source)?.pop();
       if (start !== undefined) startJob(trace, start, use);
     }
     lock.uses.sort((a, b) => a.requestedNs - b.requestedNs);
     return lock;
   });
+}
+
+/** By request: the start of a job that is passed by its name. A call of that function which no request waits for is a direct one. */
+function pairNamedJobs(trace: Trace, rows: readonly LockObservation[]): ReadonlyMap<LockObservation, LockObservation> {
+  const { sources, tasks } = trace;
+  const starts = new Map<LockObservation, LockObservation>();
+  const named = rows.filter(({ source }) => sources.facts[source].callback !== undefined);
+  for (const own of Map.groupBy(named, ({ source }) => `${sources.file[source]} ${sources.facts[source].callback}`).values()) {
+    const waiting: LockObservation[] = [];
+    let served = 0;
+    /** A request is recorded when its call returns, so a job that starts at once comes before it. */
+    const early = new Map<TaskIndex, LockObservation>();
+    for (const row of own) {
+      if (row.kind !== 'jobQueued') {
+        if (served < waiting.length) starts.set(waiting[served++], row);
+        else early.set(tasks.parent[row.task], row);
+        continue;
+      }
+      const start = early.get(row.task);
+      early.delete(row.task);
+      if (start !== undefined && !hasWaitedBetween(trace, row.task, start.timeNs, row.timeNs)) starts.set(row, start);
+      else waiting.push(row);
+    }
+  }
+  return starts;
+}
+
+function hasWaitedBetween(trace: Trace, task: TaskIndex, fromNs: number, toNs: number): boolean {
+  const own = waitsOf(trace, task);
+  const endedBy = (atNs: number): number => countBefore(own.length, (at) => trace.waits.endNs.at(own[at]) <= atNs);
+  return endedBy(fromNs) < endedBy(toNs);
 }
 
 function startJob({ tasks }: Trace, row: LockObservation, use: LockUse): void {

@@ -1,5 +1,6 @@
 // The steps of a critical path, named after the code that users know.
 
+import { namesPause } from '../../model/words.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -40,7 +41,6 @@ export interface StepLabel {
 }
 
 const functionCodes = taskCodesOf('function');
-const sleepName = /(?:^|\.)(?:sleep|delay|wait|pause|timeout)(?:Ms)?$/;
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */
 export function extendChain(trace: Trace, outer: WaitChain | null, wait: WaitIndex): WaitChain | null {
@@ -48,7 +48,8 @@ export function extendChain(trace: Trace, outer: WaitChain | null, wait: WaitInd
   if (wait < 0 || !isUserSource(trace, waits.source[wait])) return outer;
   const task = waits.task[wait];
   if (!functionCodes.has(tasks.kind[task]) && taskKinds[tasks.kind[task]] !== 'promise') return outer;
-  return outer !== null && sleepName.test(strings[tasks.name[task]]) ? outer : { wait, outer };
+  const isPause = (): boolean => trace.sources.facts[waits.source[wait]].role === 'pause' || namesPause(strings[tasks.name[task]]);
+  return outer !== null && isPause() ? outer : { wait, outer };
 }
 
 /** A wait of a timer or another callback is named after the wait in user code that it ended. */

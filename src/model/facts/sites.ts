@@ -35,8 +35,8 @@ export const siteUses = [
 ] as const;
 export type SiteUse = (typeof siteUses)[number];
 
-/** Awaits that could run at the same time. A `possible loop step` is a `loop step` if the called function turns out to await only steps. */
-export const awaitSteps = ['first step', 'next step', 'loop step', 'rest of step', 'possible loop step'] as const;
+/** Awaits that could run at the same time. A `possible` one counts if the trace shows that its call only waited or read. */
+export const awaitSteps = ['first step', 'next step', 'loop step', 'rest of step', 'possible loop step', 'possible first step', 'possible next step', 'possible rest of step'] as const;
 export type AwaitStep = (typeof awaitSteps)[number];
 
 /** The functions of JavaScript and Node.js whose calls have a site. */
@@ -68,12 +68,14 @@ const types = {
   callee: 'text',
   /** The event that an `await` or a promise waits for. Of a callback: the text that its call gets first, as in `on('data', …)`. */
   event: 'text',
-  /** The function that a timer or an array method calls, as it is written. */
+  /** The function that a timer, an array method or a limiter calls, as it is written. */
   callback: 'text',
   /** Of a callback, or of a call with a `named callback`: the function that gets it, as it is written, such as `items.filter`. */
   passedTo: 'text',
   /** Of a `destructured` call: the async function that contains it. */
   caller: 'text',
+  /** `pause`: a call of a function that only lets time pass, or the `await` or the timer in such a function. */
+  role: ['pause'] as readonly ['pause'],
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -42,6 +42,7 @@ export class Contexts {
   report(site: number, report: ContextReport): void {
     const step = contextSteps[report[0]];
     const isImplied = report[1].length === 0;
+    if (isImplied && this.#newest === undefined) return;
     const storage = isImplied ? this.#newestStorage : evaluate(report[1]);
     const value = storeOf(storage);
     const store = nameValue(value);

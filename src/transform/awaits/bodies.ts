@@ -17,6 +17,8 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
+  /** What may be a lock: `name()` for a variable that gets the result of an await, and the receivers of awaited calls whose result is dropped. */
+  readonly held: Set<string>;
   /** Of the calls that are neither awaited nor destructured. */
   readonly otherNames: Set<string>;
 }
@@ -52,6 +54,7 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
     else if (use === 'value' && !isQuoted) body.calls.set(node, 'used as value');
   } else if (is(node, 'AwaitExpression')) {
     body.isSuspect = true;
+    if (use === 'dropped') body.held.add(calleeName(node.argument).split('.')[0]!);
     if (is(node.argument, 'Identifier')) body.awaited.add(node.argument.name);
     if (!is(node.argument, 'CallExpression')) body.awaitsItems = true;
     else if (mappedCall(node.argument)) body.calls.set(node.argument, 'used as value');
@@ -60,6 +63,7 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
   } else if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) {
     const call = unwrap(node.init);
     if (is(call, 'CallExpression')) body.variables.set(node.id.name, call);
+    else if (is(call, 'AwaitExpression')) body.held.add(`${node.id.name}()`);
   }
 }
 

@@ -1,5 +1,6 @@
 // Recognizes the callbacks of array methods, servers and test runners.
 
+import { responseOf, usersOf } from '../parameters.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, type FunctionParts, is, type Node } from '../syntax.ts';
 
@@ -29,8 +30,8 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
 }
 
 /** A request handler, a test or a hook. A test with `done` waits in its own way. */
-export function isEntryPoint({ params }: FunctionParts, parent: Node): boolean {
-  const names = params.map(calleeName).join();
-  if (/^_?req(?:uest)?,_?(?:res|response|reply)\b/.test(names)) return true;
-  return /^t?$/.test(names) && is(parent, 'CallExpression') && /^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee));
+export function isEntryPoint(node: Node & FunctionParts, parent: Node): boolean {
+  if (responseOf(node, parent) !== undefined) return true;
+  if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
+  return node.params.length < 2 && usersOf(node.params.map(calleeName).join(), node).every((user) => is(user, 'MemberExpression'));
 }

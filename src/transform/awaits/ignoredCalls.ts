@@ -22,6 +22,7 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
       variables: new Map(),
       values: new Set(),
       awaited: new Set(),
+      held: new Set(),
       otherNames: new Set(),
     });
     return { body: bodies.at(-1)!, isQuoted: false, isInTry: false, isAsync };
@@ -51,8 +52,8 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
   return new Map([...bodies.flatMap((body) => suspectCalls(body, asyncNames)), ...special]);
 }
 
-function specialCalls(node: Node, use: ResultUse, { isAsync, isQuoted }: Context): readonly [CallNode, SiteUse][] {
-  if (is(node, 'TryStatement') && isAsync) return returnedFromTry(node).filter(([call]) => !isHarmless(call));
+function specialCalls(node: Node, use: ResultUse, { body, isAsync, isQuoted }: Context): readonly [CallNode, SiteUse][] {
+  if (is(node, 'TryStatement') && isAsync) return returnedFromTry(node, body.held).filter(([call]) => !isHarmless(call));
   if (!is(node, 'CallExpression')) return [];
   if (!isQuoted && namedCallback(node, use === 'dropped') !== null) return [[node, 'named callback']];
   const call = missingReturn(node);

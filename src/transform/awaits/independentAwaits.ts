@@ -1,9 +1,10 @@
 // Finds awaits that need nothing from those before them: in the iterations of a loop, and in consecutive statements.
 
+import { bindingsOf } from '../bindings.ts';
 import type { AwaitStep } from '../../model/facts/sites.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
-import { findQueryWrappers, possibleQueryName, type QueryFile, queryName, readsBody } from './queries.ts';
+import { type Query, type QueryFile, queryOf, readsBody } from './queries.ts';
 
 export interface AwaitRole {
   readonly step: AwaitStep;
@@ -17,12 +18,11 @@ type Await = NodeOf<'AwaitExpression'>;
 const observers = /\b(?:Date\.now|performance\.now|hrtime|console\.time|assert|expect)\b/;
 /** Bounds the time for generated code. */
 const maxAwaitsPerStatement = 100;
-const rest: AwaitRole = { step: 'rest of step' };
 
 /** O(code that contains an await × its depth). */
 export function findIndependentAwaits(program: Node, source: string): ReadonlyMap<Node, AwaitRole> {
   const roles: Roles = new Map();
-  const file = findQueryWrappers(program, source);
+  const file = { source, bindings: bindingsOf(program) };
   const visit = (node: Node, outerLoop: Node | null): void => {
     if (!textOf(node, source).includes('await')) return;
     if (is(node, 'BlockStatement', 'Program')) markStatements(node.body, file, roles);
@@ -39,12 +39,12 @@ function markLoop(loop: NodeOf<'ForOfStatement' | 'ForStatement'>, outerLoop: No
   const { source } = file;
   const body = effectsOf(loop.body);
   const awaits = body.awaits.sort((a, b) => a.end - b.end);
-  const name = awaits[0] === undefined || roles.has(awaits[0]) ? null : possibleQueryName(awaits[0], file);
-  if (name === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
+  const first = awaits[0] === undefined || roles.has(awaits[0]) ? null : queryOf(awaits[0].argument, file);
+  if (first === null || observers.test(textOf(loop, source)) || !hasIndependentIterations(loop, body)) return;
   if (outerLoop !== null && countAwaits(outerLoop) === awaits.length) return;
-  if (awaits.every((each) => readsBody(each) || queryName(each, file) !== null))
-    markStep(awaits, { step: 'loop step', callee: name }, roles);
-  else if (awaits.length === 1) markStep(awaits, { step: 'possible loop step', callee: name }, roles);
+  const queries = awaits.map((each) => (readsBody(each) ? { name: '', isCertain: true } : queryOf(each.argument, file)));
+  if (queries.includes(null)) return;
+  for (const [at, node] of awaits.entries()) mark(node, at === 0 ? 'loop step' : 'rest of step', at === 0 ? first : queries[at]!, roles);
 }
 
 const awaitCounts = new WeakMap<Node, number>();
@@ -74,15 +74,15 @@ function markStatements(statements: readonly Node[], file: QueryFile, roles: Rol
     if (effects === null) calls.clear();
     for (const node of effects?.awaits.sort((a, b) => a.end - b.end) ?? []) {
       if (readsBody(node) && calls.size > 0) {
-        markStep([node], rest, roles);
+        mark(node, 'rest of step', { name: '', isCertain: true }, roles);
         continue;
       }
-      const name = queryName(node, file);
+      const query = queryOf(node.argument, file);
       const needs = effectsOf(node.argument);
-      if (name === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
+      if (query === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
       if (calls.size === 0) results.clear();
-      if (name === null) continue;
-      markStep([node], { step: calls.size === 0 ? 'first step' : 'next step', callee: name }, roles);
+      if (query === null) continue;
+      mark(node, calls.size === 0 ? 'first step' : 'next step', query, roles);
       calls.add(textOf(node, source));
       for (const result of effects!.declared.union(effects!.changed)) results.add(result);
     }
@@ -105,8 +105,8 @@ function plainEffects(statement: Node, source: string): Effects | null {
 }
 
 /** The role in an outer loop has priority. */
-function markStep(awaits: readonly Await[], role: AwaitRole, roles: Roles): void {
-  for (const node of awaits) if (!roles.has(node)) roles.set(node, node === awaits[0] ? role : rest);
+function mark(node: Await, step: Exclude<AwaitStep, `possible ${string}`>, { name, isCertain }: Query, roles: Roles): void {
+  if (!roles.has(node)) roles.set(node, { step: isCertain ? step : `possible ${step}`, ...(step !== 'rest of step' && { callee: name }) });
 }
 
 function textOf({ start, end }: Node, source: string): string {

@@ -1,57 +1,61 @@
-// Guesses from its words whether an awaited call only reads data, so that it may run at the same time as others.
+// Decides whether an awaited call may only read data, so that it may run at the same time as others.
 
-import { wordsOf } from '../../model/wordsOf.ts';
-import { calleeName, nameOf } from '../names.ts';
-import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { onlyExpression } from './pauses.ts';
+import { effectsOf } from './effects.ts';
+import { lastName } from '../../model/facts/sites.ts';
+import { type Bindings } from '../bindings.ts';
+import { hasWord, startsWithWord } from '../../model/words.ts';
+import { calleeName } from '../names.ts';
+import { type CallNode, type FunctionParts, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
-const reading =
-  /\b(?:get|fetch|load|read file|read json|readdir|find|query|lookup|look up|list|search|count|select|l?stat|download|retrieve|request|call|check|scrape|resolve|enrich|by|api|db|repo|repository|service)\b|^\w+ (?:of|for)$/;
-const changing =
-  /^(?:create|insert|update|upsert|delete|remove|save|write|set|add|put|post|patch|send|push|pop|shift|take|acquire|begin|commit|run|exec|open|start|wait|login|charge|reserve|incr|increment)\b|\b(?:next|lock|connect|connection|port|input|or create|and)\b/;
 /** In the arguments: HTTP methods and SQL. */
 const changingText =
   /\b(?:POST|PUT|PATCH|DELETE)\b|['"`]\s*(?:insert|update|delete|create|alter|drop|begin|INSERT|UPDATE|CREATE|ALTER|DROP|BEGIN)\b/;
 const bodyReaders = /(?:^|\.)(?:json|text|arrayBuffer|blob|bytes)$/;
 
+const maxWrapperDepth = 3;
+const maxNamesakes = 4;
+
 export interface QueryFile {
   readonly source: string;
-  /** By name: whether each such function does nothing but return a query, like `(id) => db.get(id)`. */
-  readonly wrappers: ReadonlyMap<string, boolean>;
+  readonly bindings: Bindings;
 }
 
-/** O(program). */
-export function findQueryWrappers(program: Node, source: string): QueryFile {
-  const file = { source, wrappers: new Map<string, boolean>() };
-  const visit = (node: Node, parent: Node): void => {
-    if (isFunction(node) && node.body) {
-      const [name, argument] = [nameOf(node, parent, source).split('.').at(-1)!, onlyResult(node.body)];
-      file.wrappers.set(name, file.wrappers.get(name) !== false && queryName({ argument }, file) !== null);
-    }
-    forEachChild(node, (child) => visit(child, node));
-  };
-  if (source.includes('await')) visit(program, program);
-  return file;
+export interface Query {
+  /** Of the called function. */
+  readonly name: string;
+  /** Otherwise, the trace must show what the call did. */
+  readonly isCertain: boolean;
 }
 
-/** `X` for `{ return await X; }`; any other block stays as it is. */
-function onlyResult(body: Node): Node {
-  const first = is(body, 'BlockStatement') ? body.body[0] : undefined;
-  const result = (is(first, 'ReturnStatement') && first.argument) || body;
+/** Null unless the expression is a call of which nothing suggests that it changes something. */
+export function queryOf(expression: Node, file: QueryFile, depth = 0): Query | null {
+  const call = firstCall(expression);
+  if (call === null || call.arguments.some(isFunction) || changingText.test(file.source.slice(call.start, call.end))) return null;
+  const name = calleeName(call.callee);
+  if (startsWithWord(name, 'changingVerb') || hasWord(lastName(name), 'ordered') || name.startsWith('Promise.')) return null;
+  if (hasWord(name, 'reading') || /^[a-z]+(?:Of|For)$/.test(name)) return { name, isCertain: true };
+  const functions = (file.bindings.values.get(lastName(name)) ?? []).filter(isFunction);
+  if (functions.length > maxNamesakes || functions.some(changesOuterState)) return null;
+  // `(id) => db.get(id)`
+  const wraps = ({ body }: FunctionParts): boolean => !!body && queryOf(resultOf(body), file, depth + 1)?.isCertain === true;
+  return { name, isCertain: depth < maxWrapperDepth && functions.length > 0 && functions.every(wraps) };
+}
+
+function resultOf(body: Node): Node {
+  const result = onlyExpression(body);
   return is(result, 'AwaitExpression') ? result.argument : result;
 }
 
-/** The name of the called function; null if it may change something. */
-export function queryName(node: { readonly argument: Node }, file: QueryFile): string | null {
-  const name = possibleQueryName(node, file);
-  return name !== null && (reading.test(wordsOf(name)) || file.wrappers.get(name.split('.').at(-1)!)) ? name : null;
-}
+const verdicts = new WeakMap<Node, boolean>();
 
-/** The name of the called function; null if its words show that it changes something. */
-export function possibleQueryName({ argument }: { readonly argument: Node }, { source }: QueryFile): string | null {
-  const call = firstCall(argument);
-  if (call === null || call.arguments.some(isFunction) || changingText.test(source.slice(call.start, call.end))) return null;
-  const name = calleeName(call.callee);
-  return changing.test(wordsOf(name.split('.').at(-1)!)) ? null : name;
+function changesOuterState(node: Node & FunctionParts): boolean {
+  if (!verdicts.has(node)) {
+    const { changed, declared } = effectsOf(node.body ?? node);
+    const isOuter = (name: string): boolean => !declared.has(name) && name !== 'console';
+    verdicts.set(node, [...changed].some(isOuter));
+  }
+  return verdicts.get(node)!;
 }
 
 /** `await response.json()`, which completes the query before it. */

@@ -6,7 +6,7 @@ import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 /** `value`: in a way that makes no sense for a promise. `passed`: in any other way. */
 export type ResultUse = 'dropped' | 'value' | 'passed';
 
-const serializers = /(?:^|\.)(?:json|stringify|parse)$|^(?:res|response|reply)\.(?:send|end|write)$/;
+const serializers = /(?:^|\.)(?:json|stringify|parse)$|\.(?:send|end|write)$/;
 const promiseMembers = /^(?:then|catch|finally|constructor)$/;
 const arithmetic = /^(?:[-+*/%<>]=?)$/;
 

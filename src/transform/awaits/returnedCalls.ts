@@ -1,23 +1,16 @@
 // Finds the calls whose promise leaves a `try` block too early, or is missing from the result of a callback.
 
+import { isHarmless } from './bodies.ts';
+import { hasWord, startsWithWord } from '../../model/words.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { effectsOf } from './effects.ts';
 
-const cleanup = /(?:^|\.)(?:release|unlock|close|end|destroy|disconnect|dispose|quit|terminate|clean[uU]p|rm|unlink)(?:[A-Z]\w*)?$/;
-const unlocking = /^release$|unlock|(?:lock|mutex|semaphore)\.|releaseLock/i;
-/** Of a flag or counter that lasts as long as async work. Others, such as `depth`, may be meant for the synchronous part of a call. */
-const inUse = /(?:^|\.)[#_]?(?:is)?(?:busy|loading|saving|syncing|locked|open|connected|in(?:Flight|Progress|Transaction|Use))$/i;
-
-/** The calls that its block returns, except from nested `try` statements. */
-export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>): readonly [CallNode, SiteUse][] {
-  const cleanups = finalizer
-    ? ownNodes(finalizer)
-        .filter((node) => is(node, 'CallExpression'))
-        .filter(({ callee }) => cleanup.test(calleeName(callee)))
-    : [];
-  const unlocks = cleanups.some(({ callee, arguments: args }) => args.length === 0 && unlocking.test(calleeName(callee)));
+/** The calls that its block returns, except from nested `try` statements. `held`: see `Body`. */
+export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, held: ReadonlySet<string>): readonly [CallNode, SiteUse][] {
+  const cleanups = finalizer ? ownNodes(finalizer).flatMap((node) => (is(node, 'CallExpression') && isCleanup(node) ? node : [])) : [];
+  const unlocks = cleanups.some((call) => isUnlock(call, held));
   const released = new Set(cleanups.flatMap((call) => [...effectsOf(call.arguments[0] ?? call.callee).read]));
   released.delete('this');
   const resets = finalizer ? ownNodes(finalizer).some(endsUse) : false;
@@ -33,10 +26,22 @@ export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatem
   });
 }
 
+/** A call without arguments can only affect its receiver. Others, such as `log(id)`, may just report something. */
+function isCleanup(call: CallNode): boolean {
+  return (call.arguments.length === 0 && !isHarmless(call)) || startsWithWord(calleeName(call.callee), 'cleanup');
+}
+
+function isUnlock({ callee, arguments: args }: CallNode, held: ReadonlySet<string>): boolean {
+  const name = calleeName(callee);
+  if (args.length > 0) return false;
+  if (held.has(`${name}()`) || name === 'release' || name.endsWith('unlock')) return true;
+  return startsWithWord(name, 'release') && (held.has(name.split('.')[0]!) || hasWord(name, 'mutex'));
+}
+
 /** `this.isBusy = false`, `inFlight--` */
 function endsUse(node: Node): boolean {
-  if (is(node, 'UpdateExpression')) return node.operator === '--' && inUse.test(calleeName(node.argument));
-  if (!is(node, 'AssignmentExpression') || !inUse.test(calleeName(node.left))) return false;
+  if (is(node, 'UpdateExpression')) return node.operator === '--' && !hasWord(calleeName(node.argument), 'synchronous');
+  if (!is(node, 'AssignmentExpression') || hasWord(calleeName(node.left), 'synchronous')) return false;
   return node.operator === '-=' || (is(node.right, 'BooleanLiteral') && !node.right.value);
 }
 

@@ -1,5 +1,6 @@
 // The probes around a call that may lack an `await`.
 
+import { hasWord } from '../../model/words.ts';
 import { visitCall } from '../calls.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
@@ -22,7 +23,10 @@ export function visitIgnoredCall(node: CallNode, parent: Node, scope: Scope, wal
     const callback = namedCallback(node, true)!;
     const site = walk.edits.site('result', `${name}(${callback})`, node, { use, passedTo: name, callback });
     walk.edits.insert(node.start, walk.probes.open('J', walk.probes.statement('I', '\0')), site);
-  } else walk.edits.insert(node.start, walk.probes.open('j', '\0'), walk.edits.site('result', name, node, { use }));
+  } else {
+    const site = walk.edits.site('result', name, node, { use, ...(walk.pauses.names.has(name) && { role: 'pause' }) });
+    walk.edits.insert(node.start, walk.probes.open('j', '\0'), site);
+  }
   visitCall(node, parent, scope, walk);
   walk.edits.insert(node.end, ')');
 }
@@ -34,7 +38,7 @@ export function visitDeclarator(node: NodeOf<'VariableDeclarator'>, _parent: Nod
   if (!isSuspect || scope.namespace !== null || effectsOf(node).awaits.length > 0) return walk.visitChildren(node, scope);
   const names = boundNames(id);
   // An error is missing from most results.
-  if (names.every((name) => /^err/.test(name))) return walk.visitChildren(node, scope);
+  if (names.every((name) => hasWord(name, 'error'))) return walk.visitChildren(node, scope);
   const { edits, probes } = walk;
   const site = edits.site('result', calleeName(init.callee), init, { use: 'used as value' });
   edits.insert(node.start, `{}=${probes.statement('I', '\0')},`, site);

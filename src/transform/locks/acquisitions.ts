@@ -1,9 +1,11 @@
 // Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
 
+import { acquires, releases } from './lockMethods.ts';
+import { lastSegment } from '../names.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
-import { planLease } from './leases.ts';
+import { isPool, needsRelease, planLease } from './leases.ts';
 import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
@@ -11,26 +13,23 @@ interface Call extends LockCall {
   readonly isNested: boolean;
 }
 
-const acquires =
-  /^[#_]?(?:(?:acquire|lock|take|borrow|checkout|lease|obtain)(?:[A-Z]\w*)?|wait|enter|down|connect|get(?:Conn\w*|Client)|\w+Lock)$/;
-const releases = /^[#_]?(?:(?:release|unlock|give|checkin)(?:[A-Z\d]\w*)?|signal|leave|up|free|\w+Unlock)$/;
 /** These end a hold too, but don't show that something is a lock. */
 const discards = /^(?:destroy|close|end|dispose|put|return\w*)$/;
-const alwaysNeedsRelease = /\bacquire$|pool\.(?:connect|getConnection)$/i;
-const usesPool = /pool\.(?:query|execute|end|drain)$/i;
+const usesPool = /^(?:query|execute|end|drain)$/;
 /** Limits the search for releases in generated code. */
 const maxPairs = 1e6;
 
 export function planAcquisitions(functions: readonly FunctionIndex[], walk: Walk): void {
   const handedOver = findHandedOver(functions, walk);
-  for (const index of functions) planFunction(index, handedOver, walk);
+  const pools = findPools(functions, walk);
+  for (const index of functions) planFunction(index, handedOver, pools, walk);
 }
 
 /** The locks that some function releases without acquiring them, as `commit` does after `begin`. */
 function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
   const calls = functions[0]!.calls.map(({ node }) => describeCall(node, walk));
   const unpaired = new Map(
-    calls.filter(({ method, receiver }) => receiver !== null && releases.test(method)).map((call) => [call.node, ownerOf(call)]),
+    calls.filter(({ method, receiver }) => receiver !== null && releases(method, walk)).map((call) => [call.node, ownerOf(call)]),
   );
   for (const index of unpaired.size === 0 ? [] : functions) {
     const awaited = new Set(index.awaits.map(({ call }) => ownerOf(describeCall(call, walk))));
@@ -39,44 +38,55 @@ function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): Readon
   return new Set(unpaired.values());
 }
 
+/** The objects from which the file takes something that it releases, as in `client = await db.connect()` with `client.release()`. */
+function findPools(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
+  const taken = functions.flatMap(({ awaits }) => awaits.filter(({ handle }) => handle !== ''));
+  const lends = ({ call, handle }: Awaited): boolean => {
+    const method = lastSegment(call.callee)?.name ?? '';
+    return /^(?:acquire|getConnection)$/.test(method) || (method === 'connect' && walk.source.includes(`${handle}.release(`));
+  };
+  return new Set(taken.filter(lends).map(({ call }) => ownerOf(describeCall(call, walk))));
+}
+
 function ownerOf({ text, method }: LockCall): string {
   return text.slice(0, -method.length);
 }
 
-function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, walk: Walk): void {
+function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, pools: ReadonlySet<string>, walk: Walk): void {
   if (index.awaits.length === 0 || index.awaits.length * index.calls.length > maxPairs) return;
   const calls = index.calls.map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
   const handles = new Set(index.awaits.map(({ handle }) => handle));
-  const candidates = calls.filter(({ method }) => releases.test(method) || discards.test(method) || handles.has(method));
+  const candidates = calls.filter(({ method }) => releases(method, walk) || discards.test(method) || handles.has(method));
   for (const awaited of index.awaits) {
     if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
     const call = describeCall(awaited.call, walk);
     const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
     const isHandedOver = awaited.handle === '' && handedOver.has(ownerOf(call));
-    if (usesPool.test(call.text)) planUse(call, walk);
-    else if (!isHandedOver && areReleasesKnown(call, awaited, own, index)) planAcquisition(call, awaited, own, walk);
+    if (usesPool.test(call.method) && (isPool(call) || pools.has(ownerOf(call)))) planUse(call, walk);
+    else if (!isHandedOver && areReleasesKnown(call, awaited, own, index, walk)) planAcquisition(call, awaited, own, walk);
     else planLease(call, call.node, awaited.node, walk);
   }
 }
 
-function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: string, { source }: Walk): boolean {
-  if (receiver === null && method === handle) return handle !== '' && (releases.test(handle) || acquires.test(acquire.method));
-  if (!releases.test(method) && !discards.test(method)) return false;
+function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: string, walk: Walk): boolean {
+  const { source } = walk;
+  if (receiver === null && method === handle) return handle !== '' && (node.arguments.length === 0 || releases(handle, walk) || acquires(acquire.method, walk));
+  if (!releases(method, walk) && !discards.test(method)) return false;
   const textOf = (part: Node | null | undefined): string => (part ? source.slice(unwrap(part).start, unwrap(part).end) : '');
   const argument = textOf(node.arguments[0]);
   if (handle !== '' && (textOf(receiver) === handle || argument === handle)) return true;
   const key = textOf(acquire.node.arguments[0]);
   const isSameLock = textOf(receiver) === textOf(acquire.receiver) && (argument === '' || key === '' || argument === key);
-  return isSameLock && acquires.test(acquire.method) && releases.test(method);
+  return isSameLock && acquires(acquire.method, walk) && releases(method, walk);
 }
 
 /** A release that has no probe would look like a leak. A probe inside an optional chain would end that chain. */
-function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: readonly Call[], index: FunctionIndex): boolean {
+function areReleasesKnown(call: LockCall, { handle, isLocal }: Awaited, own: readonly Call[], index: FunctionIndex, walk: Walk): boolean {
   if (index.escaped.has(handle) || own.some(({ node }) => index.chained.has(node))) return false;
   const isPassed = index.passed.has(handle);
   if (own.some(({ method, receiver }) => receiver === null && method === handle)) return !isPassed;
-  if (own.some(({ method }) => releases.test(method))) return true;
-  return alwaysNeedsRelease.test(call.text) && handle !== '' && isLocal && !isPassed;
+  if (own.some(({ method }) => releases(method, walk))) return true;
+  return (call.method === 'acquire' || (call.method !== 'lock' && needsRelease(call))) && handle !== '' && isLocal && !isPassed;
 }
 
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {

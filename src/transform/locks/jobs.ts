@@ -1,19 +1,22 @@
 // Recognizes calls that pass a job to a lock or a limiter, such as `mutex.runExclusive(async () => …)` and `limit(() => load(page))`.
 
-import { namesMutex, namesSharedLock } from '../../model/lockNames.ts';
+import { startOf } from './leases.ts';
+import { hasWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
+import { cluesOf, describeCall, isLimiter, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
 const runsJob = /^(?:run|add|use|with|acquire|schedule|enqueue|submit|exec|execute|dispatch)$/;
 
 export function planJob(node: CallNode, walk: Walk): void {
   const job = node.arguments.find((each) => is(each, 'ArrowFunctionExpression'));
-  if (job === undefined || node.type !== 'CallExpression') return;
+  const named = job === undefined ? namedJobOf(node, walk) : undefined;
+  if ((job ?? named) === undefined || node.type !== 'CallExpression') return;
   const call = describeCall(node, walk);
-  if (!takesJob(call) || walk.isLibrary(node)) return;
+  if (!takesJob(call, walk) || walk.isLibrary(node)) return;
+  if (job === undefined) return planNamedJob(call, named!, walk);
   const start = probedPart(job);
   const path = pathToLock(call, node.arguments[0] !== job, walk);
   // The job evaluates the path again, so its variables must mean the same there.
@@ -24,9 +27,36 @@ export function planJob(node: CallNode, walk: Walk): void {
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);
 }
 
-function takesJob({ method, text }: LockCall): boolean {
-  if (runsJob.test(method)) return method === 'enqueue' || namesMutex(text) || namesSharedLock(text);
-  return namesMutex(method) || /(?:^#?l|L)imit(?:er|ed)?$/.test(method) || (method.startsWith('with') && namesSharedLock(method));
+interface NamedJob {
+  /** Unique in the file. */
+  readonly name: string;
+  readonly start: Node;
+}
+
+/** An async function of this file that is the first argument, as in `limit(load, page)` and `limit(async function () {…})`. */
+function namedJobOf({ arguments: [first] }: CallNode, { bindings, isLibrary }: Walk): NamedJob | undefined {
+  const values = is(first, 'Identifier') && !bindings.parameters.has(first.name) ? bindings.values.get(first.name) : [first];
+  // `{ load }` is a further binding of the name.
+  const [job, other] = values?.filter((each) => !is(each, 'Identifier')) ?? [];
+  if (other !== undefined || job === undefined || !isFunction(job) || !job.async || job.generator || isLibrary(job)) return undefined;
+  const start = is(job.body, 'BlockStatement') ? startOf(job.body) : job.body;
+  return start ? { name: is(first, 'Identifier') ? first.name : `function at ${job.start}`, start } : undefined;
+}
+
+/** The function does not know its lock, and other code may call it too. The reader of the trace pairs requests and calls by `callback`. */
+function planNamedJob(call: LockCall, { name, start }: NamedJob, walk: Walk): void {
+  const path = pathToLock(call, false, walk);
+  if (path === null) return;
+  const site = walk.edits.site('lock', siteNameOf(call), call.node, { callback: name });
+  planProbe(call.node, 'jobQueued', site, path, walk);
+  if (!walk.lockProbes.get(start)?.some(({ kind }) => kind === 'jobStarted')) planProbe(start, 'jobStarted', site, '', walk);
+}
+
+function takesJob(call: LockCall, walk: Walk): boolean {
+  const { method, origins } = call;
+  if (!runsJob.test(method)) return namesMutex(method) || isLimiter(call, walk) || (method.startsWith('with') && hasWord(method, 'sharedLock'));
+  const isSized = origins.some(({ arguments: [first] }) => is(first, 'NumericLiteral'));
+  return method === 'enqueue' || isSized || (['mutex', 'sharedLock', 'limiter'] as const).some((list) => hasWord(cluesOf(call), list));
 }
 
 /** The result of a function that is not async, if it has one; otherwise its start. */

@@ -1,19 +1,30 @@
 // Recognizes leases: requests for a mutex or a pooled connection whose release can't be followed, because it is in another function.
 
-import { namesMutex } from '../../model/lockNames.ts';
+import { calleeName } from '../names.ts';
+import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, is, isErased, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
+import { cluesOf, describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
-const takesFromPool = /pool\.(?:acquire|connect|getConnection)$/i;
+/** Whether a call takes something that must be given back. */
+export function needsRelease(call: LockCall): boolean {
+  const { method, receiver, origins } = call;
+  if (receiver === null || !/^(?:acquire|lock|connect|getConnection)$/.test(method)) return false;
+  if (method === 'getConnection' || isPool(call)) return true;
+  // A semaphore may count items, and then its consumer is meant to wait.
+  const startsEmpty = origins.some(({ arguments: [first] }) => is(first, 'NumericLiteral') && first.value === 0);
+  return method !== 'connect' && (namesMutex(cluesOf(call)) || !(startsEmpty || hasWord(call.text, 'counter')));
+}
+
+export function isPool({ text, method, origins }: LockCall): boolean {
+  return [text.slice(0, -method.length), ...origins.map(({ callee }) => calleeName(callee))].some((name) => endsWithWord(name, 'pool'));
+}
 
 /** `request` returns the promise, if there is one. `grant` is the `await`, or the start of the callback. */
 export function planLease(call: LockCall, request: Node, grant: Node, walk: Walk): void {
-  // A semaphore may count items, and then its consumer is meant to wait.
-  const needsRelease = takesFromPool.test(call.text) || (/\.(?:acquire|lock)$/.test(call.text) && namesMutex(call.text));
-  const path = needsRelease ? pathToLock(call, true, walk) : null;
+  const path = needsRelease(call) ? pathToLock(call, true, walk) : null;
   if (path === null || walk.isLibrary(request)) return;
   const site = walk.edits.site('lock', siteNameOf(call), call.node);
   planProbe(request, 'leaseRequested', site, path, walk);

@@ -1,8 +1,9 @@
 // Describes a call that may use a lock: its name, and an expression without side effects that identifies the lock.
 
-import { namesMutex } from '../../model/lockNames.ts';
+import { originsOf } from '../bindings.ts';
+import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
 import { escapeNonAscii } from '../editList.ts';
-import { lastSegment } from '../names.ts';
+import { calleeName, lastSegment } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 
@@ -13,18 +14,27 @@ export interface LockCall {
   readonly receiver: Node | null;
   /** `this.pool.acquire`. It can contain literals, so traces get {@link siteNameOf} instead. */
   readonly text: string;
+  /** The calls in this file that create the receiver or the function, such as `new PQueue()`. */
+  readonly origins: readonly CallNode[];
 }
 
 const maxTextLength = 80;
+const maxOrigins = 4;
 
-export function describeCall(node: CallNode, { source }: Walk): LockCall {
+export function describeCall(node: CallNode, { source, bindings }: Walk): LockCall {
   const outer = unwrap(node.callee);
   // Compilers turn the call of an imported function into `(0, module.name)(…)`.
   const callee = is(outer, 'SequenceExpression') ? outer.expressions.at(-1)! : outer;
   const method = lastSegment(callee)?.name ?? '';
   const receiver = is(outer, 'MemberExpression', 'OptionalMemberExpression') ? unwrap(outer.object) : null;
   const isShort = receiver !== null && callee.end - callee.start <= maxTextLength;
-  return { node, method, receiver, text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method };
+  const origins = originsOf(bindings, lastSegment(receiver ?? callee)?.name ?? '');
+  return { node, method, receiver, origins, text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method };
+}
+
+/** The text of a call, after the names of the classes and factories that its lock comes from. */
+export function cluesOf({ text, origins }: LockCall): string {
+  return [...origins.slice(0, maxOrigins).map(({ callee }) => calleeName(callee)), text].join(' ');
 }
 
 /** `locks.get(id).acquire()`. Consists only of names, because a literal or a comment can be a secret. */
@@ -41,13 +51,23 @@ function namesIn(wrapped: Node): string {
 }
 
 /** The `Path` of tracer/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */
-export function pathToLock({ node, receiver, method, text }: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
+export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
+  const { node, receiver, text } = call;
   // `this.limit(job)` calls the lock itself.
-  const lock = pathOf(receiver === null || /limit/i.test(method) ? node.callee : receiver, walk);
+  const lock = pathOf(receiver === null || isLimiter(call, walk) ? node.callee : receiver, walk);
   const key = node.arguments[0];
-  const hasKey = mayHaveKey && key !== undefined && key.type !== 'ObjectExpression' && (namesMutex(text) || text === 'acquire');
+  const hasKey = mayHaveKey && key !== undefined && key.type !== 'ObjectExpression' && (namesMutex(cluesOf(call)) || text === 'acquire');
   const path = hasKey ? append(lock, pathOf(key, walk)) : lock;
   return path === null ? null : escapeNonAscii(`[${path}]`);
+}
+
+/** Whether the called function is named like a limiter, or is created like one: `pLimit(size)`, `create(2)`, `create({ concurrency })`. */
+export function isLimiter({ method }: LockCall, { bindings }: Walk): boolean {
+  if (endsWithWord(method, 'limiter')) return true;
+  return originsOf(bindings, method).some(({ callee, arguments: [first, second] }) => {
+    if (hasWord(calleeName(callee), 'limiter') || (is(first, 'NumericLiteral') && second === undefined)) return true;
+    return is(first, 'ObjectExpression') && first.properties.some((each) => is(each, 'ObjectProperty') && calleeName(each.key) === 'concurrency');
+  });
 }
 
 /** Without the outer brackets. */

@@ -8,11 +8,7 @@ import { planJob } from './jobs.ts';
 import { planCallbackLease } from './leases.ts';
 import { planWorkerQueues } from './workerQueues.ts';
 
-const mayUseLocks =
-  /acquire|release|(?<!b|c)lock|mutex|exclusive|synchronized|\bsem|permit|pool|limit|queue|fastq|withConn|\.(?:give|leave|signal)\(/i;
-
 export function planLockProbes(program: Node, walk: Walk): void {
-  if (!mayUseLocks.test(walk.source)) return;
   const functions = indexFunctions(program);
   planAcquisitions(functions, walk);
   // Inner calls first, because one can be the whole body of an outer job.
@@ -20,5 +16,5 @@ export function planLockProbes(program: Node, walk: Walk): void {
     planJob(node, walk);
     planCallbackLease(node, walk);
   }
-  planWorkerQueues(program, walk);
+  planWorkerQueues(walk);
 }

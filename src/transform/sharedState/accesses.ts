@@ -1,5 +1,6 @@
 // Recognizes the expressions that read or write a place: a variable, a field, or an entry of a collection or a store.
 
+import { startsWithWord, wordsOf } from '../../model/words.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { lastName, receiverOf } from './flows.ts';
 import { consumerOf, type Path } from './paths.ts';
@@ -9,7 +10,7 @@ export interface Access {
   readonly path: Path;
   /** Undefined for a variable, and for a call of a function without a receiver. */
   readonly owner: Node | undefined;
-  /** The variable or field. `()Balance` for `getBalance` and `setBalance`. Empty for a computed member. */
+  /** The variable or field. `()balance` for `getBalance` and `setBalance`. Empty for a computed member. */
   readonly name: string;
   readonly keys: readonly Node[];
 }
@@ -24,16 +25,27 @@ export interface Write extends Access {
   readonly column?: string | undefined;
 }
 
-const reader = /^(?:get|has|includes|some|exists|read|load|find|fetch)([A-Z]\w*?)??(?:By\w+|One)?(?:Sync)?$/;
-const writer = /^(set|put|write|save|update|insert|create|add$|delete$|push$)([A-Z]\w*?)??(?:Sync)?$/;
+const meanings = new Map<string, readonly [string | undefined, string]>();
+const verbs = ['get', 'set', 'write', 'save', 'update', 'insert', 'create'] as const;
+
+/** `['get', 'balance']` for `findBalanceById`. Nothing but its verb shows that a method reads or writes a store. */
+function meaningOf(method: string): readonly [verb: string | undefined, noun: string] {
+  if (/^(?:add|delete|push)$/.test(method)) return [method, ''];
+  if (!meanings.has(method)) {
+    const verb = /^[a-z]/.test(method) ? verbs.find((each) => startsWithWord(method, each)) : undefined;
+    const rest = wordsOf(method).slice(1).join(' ').replace(/ ?\bsync$/, '');
+    meanings.set(method, [verb, verb === 'get' ? rest.replace(/ ?\b(?:(?:by|por) .+|one)$/, '') : rest]);
+  }
+  return meanings.get(method)!;
+}
 
 export function readAt(path: Path): Access | undefined {
   const { node, parent } = path;
   if (is(node, 'CallExpression')) {
     const row = rowAt(node, path);
     if (row !== undefined) return row.operator === 'select' ? row : undefined;
-    const match = reader.exec(lastName(node.callee));
-    return match ? { path, owner: receiverOf(node.callee), name: `()${match[1] ?? ''}`, keys: searchKeys(node) } : undefined;
+    const [verb, noun] = meaningOf(lastName(node.callee));
+    return verb === 'get' ? { path, owner: receiverOf(node.callee), name: `()${noun}`, keys: searchKeys(node) } : undefined;
   }
   if (is(node, 'BinaryExpression')) return { path, owner: node.right, name: '', keys: [node.left] };
   const declarator = parent?.parent?.node;
@@ -61,9 +73,9 @@ export function writeAt(path: Path): Write | undefined {
 function writingCall(node: NodeOf<'CallExpression'>, path: Path): Write | undefined {
   const row = rowAt(node, path);
   if (row !== undefined) return row.operator === 'select' ? undefined : row;
-  const [name, operator, noun = ''] = writer.exec(lastName(node.callee)) ?? [];
-  const args = operator === undefined ? [] : dataArguments(node);
-  if (operator === undefined || args.length === 0 || (name === 'write' && args.length === 1)) return undefined;
+  const [operator, noun] = meaningOf(lastName(node.callee));
+  const args = operator === undefined || operator === 'get' ? [] : dataArguments(node);
+  if (operator === undefined || args.length === 0 || (operator === 'write' && noun === '' && args.length === 1)) return undefined;
   const hasValue = !/add|delete|push|insert|create/.test(operator);
   const keys = inserts({ operator }) || (hasValue && args.length === 1) ? [] : args.slice(0, 1);
   const value = hasValue ? unwrap(args[keys.length]!) : undefined;

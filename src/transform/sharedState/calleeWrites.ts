@@ -1,11 +1,12 @@
 // Treats the call of a function from the same file as the assignment that the function makes.
 
+import { hasWord } from '../../model/words.ts';
 import { is } from '../syntax.ts';
 import { isCall, readAt, type Write, writeAt } from './accesses.ts';
 import { startsWork } from './classify.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
-import { type FlowsByName, findLateResult, lastWinsName } from './overwrites.ts';
+import { type FlowsByName, findLateResult } from './overwrites.ts';
 import { type Path, scopeOf } from './paths.ts';
 import { isSamePlace } from './places.ts';
 import { checksSharedState, findStaleRead, type Hazard, stepsBefore } from './staleReads.ts';
@@ -57,6 +58,6 @@ function followsWork({ path }: Write, { steps }: Flow): boolean {
 }
 
 function isSetter(write: Write, { root, steps }: Flow): boolean {
-  if (lastWinsName.test(write.name) || steps.some((step) => suspends(step) || isSamePlace(readAt(step), write))) return false;
+  if (hasWord(write.name, 'lastWins') || steps.some((step) => suspends(step) || isSamePlace(readAt(step), write))) return false;
   return isAnyIn(usesOfParameters(root, steps), write.value);
 }

@@ -67,5 +67,5 @@ function isFlag(write: Write): boolean {
 export function startsWork({ node }: Path): boolean {
   if (!is(node, 'AwaitExpression')) return true;
   const call = unwrap(node.argument);
-  return is(call, 'CallExpression', 'NewExpression') && !/import/i.test(lastName(call.callee) || call.callee.type);
+  return is(call, 'CallExpression', 'NewExpression') && !/^Import$|^__.*[iI]mport/.test(lastName(call.callee) || call.callee.type);
 }

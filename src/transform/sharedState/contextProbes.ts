@@ -1,10 +1,12 @@
 // Probes that compare the store of an `AsyncLocalStorage` where work is handed over with the store where it runs.
 
+import { declaredNames } from '../declarations.ts';
+import { hasWord } from '../../model/words.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
 import { visitCall } from '../calls.ts';
-import { type CallNode, is, isFunction, type Node } from '../syntax.ts';
+import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
 import { type Flow, lastName, receiverOf } from './flows.ts';
 import { operandOf } from './operands.ts';
@@ -14,15 +16,13 @@ import type { Code } from './statementProbes.ts';
 import { type Call, findPossibleReads, findStoreReads } from './storeReads.ts';
 
 /** Functions that run a callback in the context of their caller. */
-const keepingCallee = /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|forEach)$/;
-/** Functions that choose another context on purpose. */
-const choosingCallee = /exit|without|outside|detach|runIn|snapshot|restore/i;
+const keepingCallee = /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|flatMap|forEach|filter|find|some|every|reduce|sort)$/;
 
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));
   const probed = new Set<Path>();
   if (walk.source.includes('getStore')) probeKnownReads(calls, probed, walk);
-  for (const call of findPossibleReads(calls, flows)) {
+  for (const call of findPossibleReads(calls, walk.bindings)) {
     const callback = callbackAround(call);
     if (callback === undefined || probed.has(callback)) continue;
     probeCallback(callback, undefined, walk);
@@ -79,7 +79,7 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
   const creator = closest(call, (node) => isFunction(node) || is(node, 'ClassBody'));
   const operand = storage ? operandOf(storage, call) : '[]';
   if (!is(call.node, 'CallExpression') || creator === undefined || !isFunction(creator.node) || operand === undefined) return;
-  if (choosingCallee.test(lastName(call.node.callee)) || operandOf(receiverOf(call.node.callee), call) === operand) return;
+  if (hasWord(lastName(call.node.callee), 'otherContext') || operandOf(receiverOf(call.node.callee), call) === operand) return;
   const site = walk.edits.site('access', describeExpression(call.node.callee), call.node);
   const variable = `${G}t${site}`;
   const { statements } = walk;
@@ -89,14 +89,26 @@ function probeCallback(callback: Path, storage: Node | undefined, walk: Walk): v
 
 /** A loop is a batch if it answers each job. `calls`: sorted by their start. */
 function probeBatch(loop: Path, read: Call, storage: Node, calls: readonly Call[], walk: Walk): boolean {
-  if (!is(loop.node, 'ForOfStatement')) return false;
-  const [operand, jobs] = [operandOf(storage, loop), operandOf(withoutCopy(loop.node.right), loop)];
+  const { node } = loop;
+  if (!is(node, 'ForOfStatement')) return false;
+  const [operand, jobs] = [operandOf(storage, loop), operandOf(withoutCopy(node.right), loop)];
   const indexAt = (offset: number): number => countBefore(calls.length, (at) => calls[at]!.node.start < offset);
-  const names = calls.slice(indexAt(loop.node.start), indexAt(loop.node.end)).map(({ node }) => lastName(node.callee));
-  if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => /^(?:resolve|done|callback|cb)$/.test(name))) return false;
-  const site = walk.edits.site('access', describeExpression(loop.node.right), read.node);
+  const names = calls.slice(indexAt(node.start), indexAt(node.end)).map((call) => lastName(call.node.callee));
+  if (!operand || !jobs || names.includes('enterWith') || !names.some((name) => answersJob(name, node, calls))) return false;
+  const site = walk.edits.site('access', describeExpression(node.right), read.node);
   walk.statements.add('before', loop, walk.statements.statement(probe('batch', site, operand, jobs, walk)));
   return true;
+}
+
+/** Whether a function comes with the job: it is a part of what the file pushes, or a job that the loop takes out of its list. */
+function answersJob(name: string, { left, right }: NodeOf<'ForOfStatement'>, calls: readonly Call[]): boolean {
+  const isTaken = is(right, 'CallExpression') && lastName(right.callee) === 'splice';
+  if (name === 'resolve' || (isTaken && declaredNames(left).includes(name))) return true;
+  return calls.some(({ node: { callee, arguments: args } }) => {
+    const job = lastName(callee) === 'push' ? args[0] : undefined;
+    if (is(job, 'ArrayExpression')) return job.elements.some((each) => each && lastName(each) === name);
+    return is(job, 'ObjectExpression') && job.properties.some((each) => is(each, 'ObjectProperty') && lastName(each.key) === name);
+  });
 }
 
 function withoutCopy(jobs: Node): Node | undefined {

@@ -1,5 +1,6 @@
 // Splits a file into flows: a function together with the callbacks that continue it, such as those of `then` and `setTimeout`.
 
+import { isErrorFirst } from '../parameters.ts';
 import { forEachChild, is, isErased, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { Path } from './paths.ts';
 
@@ -46,9 +47,9 @@ export function findFlows(program: Node, isLibrary: (node: Node) => boolean): re
 function continuesCaller({ node, parent }: Path): boolean {
   const call = parent?.node;
   if (!isFunction(node) || !is(call, 'CallExpression', 'NewExpression')) return false;
-  const isErrorFirst = /^_?(?:e|err|error)$/.test(lastName(node.params[0])) && node.params.length > 1;
   const name = lastName(call.callee);
-  return /^(?:then|setTimeout|setImmediate|nextTick|Promise)$/.test(name) || (isErrorFirst && !/^(?:on|use|map|forEach)$/.test(name));
+  if (/^(?:then|setTimeout|setImmediate|nextTick|Promise)$/.test(name)) return true;
+  return node.params.length > 1 && isErrorFirst(node, name) && !/^(?:on|use|map|forEach)$/.test(name);
 }
 
 /** Whether other code can run at a step. */

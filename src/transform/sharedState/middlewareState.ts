@@ -1,21 +1,26 @@
 // Finds data of a request that a middleware puts into a module-level variable, and that other functions read after an `await`.
 
-import { is, isFunction } from '../syntax.ts';
+import { usersOf } from '../parameters.ts';
+import { hasWord } from '../../model/words.ts';
+import { type FunctionParts, is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
-import { type FlowsByName, findReadBack, lastWinsName, perCallName } from './overwrites.ts';
-import { scopeOf } from './paths.ts';
+import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
+import { closest, scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { type Hazard, maxSteps } from './staleReads.ts';
 
 /** Each one costs a search of the whole file. */
 const maxWrites = 4;
-/** Of a middleware without `next`, or of the method that registers it. A route may change a variable for all requests on purpose. */
-const hookName = /^\.?(?:use|ext|onRequest|pre(?:Handler|Validation)|auth(?:enticate|orize)?|canActivate)$|(?:Hook|[mM]iddleware)$/;
+/** In frameworks: a middleware without `next`, the method that registers it, or its event. A route may change a variable on purpose. */
+const hookName = /^\.?(?:use|ext|addHook|onRequest|pre(?:Handler|Validation)|canActivate)$/;
 
 export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByName): readonly Hazard[] {
-  const writes = flows.filter(isMiddleware).flatMap(requestWrites).slice(0, maxWrites);
+  const writes = flows
+    .map((flow) => ({ flow, writes: globalWrites(flow) }))
+    .flatMap(({ flow, writes }) => (writes.length > 0 && isMiddleware(flow) ? writes : []))
+    .slice(0, maxWrites);
   return writes.flatMap((write): Hazard[] => {
     const uses = flows.flatMap((flow) => {
       const since = flow.steps.find(suspends);
@@ -27,21 +32,32 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
 }
 
 function isMiddleware({ root, steps }: Flow): boolean {
-  if (!isFunction(root.node) || steps.length > maxSteps) return false;
-  const parameters = root.node.params.map(lastName).join();
-  const name = calledAs(root) || (root.parent ? calleeName(root.parent.node) : '');
-  return /^(?:req|request|ctx|context|c)\b/.test(parameters) && (/,(?:next|done)$/.test(parameters) || hookName.test(name));
+  const { params } = root.node as Node & FunctionParts;
+  const next = params.length > 1 ? lastName(params.at(-1)) : '';
+  // A callback, as opposed to `next`, gets a result.
+  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && calleeName(node) === next && node.arguments.length === 0)) return true;
+  const name = calledAs(root);
+  if (name === '') return registersHook(root.parent!.node);
+  const program = closest(root, (_, { parent }) => parent === undefined)!.node;
+  return hookName.test(name) || usersOf(name, { body: program }).some(registersHook);
 }
 
-function requestWrites({ root, steps }: Flow): readonly Write[] {
+function registersHook(call: Node): boolean {
+  if (!is(call, 'CallExpression')) return false;
+  const [event] = call.arguments;
+  return hookName.test(calleeName(call)) || (is(event, 'StringLiteral') && hookName.test(event.value));
+}
+
+/** The assignments of data from the parameters to module-level variables. */
+function globalWrites({ root, steps }: Flow): readonly Write[] {
+  if (steps.length > maxSteps || !steps.some(({ node }) => is(node, 'AssignmentExpression'))) return [];
   const uses = usesOfParameters(root, steps);
   return steps
     .flatMap((step) => (is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
     .filter(({ operator, keys, target, path, value }) => {
       const name = describeExpression(target);
       const isGlobal = is(scopeOf(name.split('.')[0]!, path)?.node, 'Program');
-      return (
-        operator === '=' && keys.length === 0 && isGlobal && perCallName.test(name) && !lastWinsName.test(name) && isAnyIn(uses, value)
-      );
+      const isPerCall = !hasWord(name, 'lastWins') && !holdsNewest(name, calledAs(root));
+      return operator === '=' && keys.length === 0 && isGlobal && isPerCall && isAnyIn(uses, value);
     });
 }

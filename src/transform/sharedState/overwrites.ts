@@ -1,10 +1,12 @@
 // Finds assignments that put the data of one call into shared state, regardless of what is there.
 
-import { is } from '../syntax.ts';
+import { onlyExpression } from '../awaits/pauses.ts';
+import { hasWord } from '../../model/words.ts';
+import { forEachChild, is, isFunction, type Node } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
-import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
+import { calledAs, calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
 import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
@@ -13,18 +15,12 @@ import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads
 /** See `calledAs`. */
 export type FlowsByName = ReadonlyMap<string, Flow>;
 
-/** Only its name shows whether a place is meant to belong to one call, or to hold whatever came last. */
-export const perCallName: RegExp = /current|active|context|ctx|user|tenant|req|session|transaction/i;
-export const lastWinsName: RegExp = /last|prev|recent|err|time|elapsed|duration|latency/i;
-/** Of a place or its function: it is meant to continue with the newest value. */
-const newestName = /pending|latest|next|new|stat|value|config|target|desired|wanted|set|update|change|schedule|debounce|save/i;
-
 /** `steps`: those before the write. */
 export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, functions: FlowsByName): readonly Hazard[] {
   const { operator, target, value, keys } = write;
   const root = steps.find(({ node }) => contains(target, node));
   const isReplaced = operator === '=' || (operator === 'set' && keys.length > 0 && handlesMessages(flow));
-  if (!isReplaced || root === undefined || !isShared(root, flow) || lastWinsName.test(describeExpression(target))) return [];
+  if (!isReplaced || root === undefined || !isShared(root, flow) || hasWord(describeExpression(target), 'lastWins')) return [];
   const uses = usesOfParameters(flow.root, steps);
   if (!(isAnyIn(uses, value) || empties(write)) || steps.some((step) => isSamePlace(readAt(step), write))) return [];
   const use = belongsToCall(write, flow) ? findReadBack(write, flow, functions) : undefined;
@@ -36,13 +32,17 @@ export function findOverwrite(write: Write, steps: readonly Path[], flow: Flow, 
 
 /** `currentUser = …`, `this.recipient = to`, or a list that the call starts and then fills. */
 function belongsToCall(write: Write, { root, steps }: Flow): boolean {
-  const { name, value, keys, path } = write;
+  const { name, keys, path } = write;
   if (empties(write)) {
     const index = steps.indexOf(path);
     return steps.slice(index, index + maxSteps).some((step) => lastName(step.parent?.node) === 'push' && isSamePlace(readAt(step), write));
   }
-  const isArgument = is(value, 'Identifier', 'MemberExpression') && (steps.find(suspends)?.node.start ?? 0) >= path.node.end;
-  return perCallName.test(name) || (keys.length === 0 && isArgument && !newestName.test(`${name} ${calledAs(root)}`));
+  return keys.length === 0 && !holdsNewest(name, calledAs(root));
+}
+
+/** Only the name of a place or of its function shows that the code is meant to continue with the newest value. */
+export function holdsNewest(place: string, writer: string): boolean {
+  return hasWord(`${place} ${writer}`, 'newest') && !hasWord(place, 'perCall');
 }
 
 /** A write of an awaited result that depends on the arguments of the call. */
@@ -71,10 +71,35 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
   return { kind: 'use', access: { ...write, path }, since: write.path };
 }
 
+/** Some frameworks call the methods `onMessage` and `handleMessage`. */
 export function handlesMessages({ root }: Flow): boolean {
-  const node = root.parent?.node;
-  if (is(root.node, 'FunctionDeclaration', 'ClassMethod')) return /^(?:on|handle)Message$/.test(lastName(root.node.id ?? root.node.key));
-  if (is(node, 'AssignmentExpression')) return lastName(node.left) === 'onmessage';
-  const event = is(node, 'CallExpression') ? node.arguments[0] : undefined;
-  return is(event, 'StringLiteral') && event.value === 'message';
+  const name = calledAs(root).replace('.', '');
+  if (/^(?:on|handle)Message$/.test(name) || (root.parent !== undefined && listenerIn(root.parent.node) === root.node)) return true;
+  return name !== '' && listenerNamesOf(closest(root, (_, { parent }) => parent === undefined)!.node).has(name);
+}
+
+function listenerIn(node: Node): Node | undefined {
+  if (is(node, 'AssignmentExpression')) return lastName(node.left) === 'onmessage' ? node.right : undefined;
+  if (!is(node, 'CallExpression')) return undefined;
+  const [event, listener] = node.arguments;
+  return is(event, 'StringLiteral') && event.value === 'message' ? listener : undefined;
+}
+
+const listenerNames = new WeakMap<Node, ReadonlySet<string>>();
+
+/** `receive` for the listeners `receive`, `this.receive.bind(this)` and `(message) => receive(message)`. */
+function listenerNamesOf(program: Node): ReadonlySet<string> {
+  const names = new Set<string>();
+  const visit = (node: Node): void => {
+    const listener = listenerIn(node);
+    const target = listener && isFunction(listener) && listener.body ? onlyExpression(listener.body) : listener;
+    if (is(target, 'CallExpression')) names.add(lastName(lastName(target.callee) === 'bind' ? receiverOf(target.callee) : target.callee));
+    else if (target) names.add(lastName(target));
+    forEachChild(node, visit);
+  };
+  if (!listenerNames.has(program)) {
+    visit(program);
+    listenerNames.set(program, names);
+  }
+  return listenerNames.get(program)!;
 }

@@ -1,8 +1,8 @@
 // Finds the calls that read an `AsyncLocalStorage`, directly or through other functions.
 
-import { wordsOf } from '../../model/wordsOf.ts';
-import { is, isFunction, type Node, type NodeOf } from '../syntax.ts';
-import { calledAs, calleeName, type Flow, lastName, receiverOf } from './flows.ts';
+import { type Bindings, originsOf } from '../bindings.ts';
+import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { calledAs, calleeName, lastName, receiverOf } from './flows.ts';
 import { closest, type Path, scopeOf } from './paths.ts';
 
 export interface Call extends Path {
@@ -27,15 +27,22 @@ export function findStoreReads(calls: readonly Call[]): ReadonlyMap<Call, Node> 
   return reads;
 }
 
-const contextWords = /\b(?:log|logger|audit|context|ctx|current|tenant|(?:request|req|trace|correlation|user) id)\b/;
+/** Relative paths, and the usual forms of path aliases and workspace packages. */
+const ownModule = /^[./~#@]/;
 
-/** The calls of functions from other files whose names suggest that they read a store. */
-export function findPossibleReads(calls: readonly Call[], flows: readonly Flow[]): readonly Call[] {
-  const own = new Set(flows.map(({ root }) => calledAs(root)));
+/** The calls of what the file imports from other files of the project, or creates with such an import. */
+export function findPossibleReads(calls: readonly Call[], bindings: Bindings): readonly Call[] {
+  const isImported = (name: string): boolean => ownModule.test(bindings.imports.get(name)?.module ?? '');
   return calls.filter((call) => {
-    const { callee } = call.node;
-    const owner = lastName(receiverOf(callee) ?? callee);
-    if (own.has(calleeName(call.node)) || !contextWords.test(wordsOf(`${owner}.${lastName(callee)}`))) return false;
-    return is(scopeOf(owner, call)?.node, 'Program');
+    const owner = ownerOf(call.node);
+    const isOwn = isImported(owner) || originsOf(bindings, owner).some((origin) => isImported(ownerOf(origin)));
+    return isOwn && is(scopeOf(owner, call)?.node, 'Program');
   });
+}
+
+/** `a` for `a.b.c()` and for `a()`. */
+function ownerOf({ callee }: CallNode): string {
+  let owner = callee;
+  for (let receiver = receiverOf(owner); receiver !== undefined; receiver = receiverOf(owner)) owner = receiver;
+  return lastName(owner);
 }

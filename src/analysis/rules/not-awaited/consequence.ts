@@ -1,11 +1,12 @@
 // Decides whether it mattered that a call was not awaited, or whether it was meant to run in the background.
 
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { hasWord, type Purpose } from '../../../model/words.ts';
 import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
-import { announcesEnd, type Purpose } from '../../awaits/purpose.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { outlivedInput } from './listeners.ts';
@@ -27,6 +28,7 @@ export const consequences = [
   'testEnded',
   'overtaken',
   'inconsistent',
+  'outlived',
 ] as const;
 export type Consequence = (typeof consequences)[number];
 
@@ -42,6 +44,13 @@ const iterating = oncePerTrace(({ waits }) => {
   const found = new Set<number>();
   for (let wait = 0; wait < waits.count; wait++) if (waitReasons[waits.reason[wait]] === 'for await') found.add(waits.task[wait]);
   return found;
+});
+
+/** By the task that has started them: the slices of the timers of functions such as `sleep`. */
+const pauseTimers = oncePerTrace(({ sources, tasks, slices }) => {
+  const found: number[] = [];
+  for (let slice = 0; slice < slices.count; slice++) if (sources.facts[tasks.source[slices.task[slice]]].role === 'pause') found.push(slice);
+  return Map.groupBy(found, (slice) => tasks.parent[slices.task[slice]]);
 });
 
 /** Null if nothing shows that the call should have been awaited. */
@@ -66,8 +75,12 @@ function consequenceOfIgnoring(trace: Trace, call: UnawaitedCall, purpose: Purpo
   if (isCutOff(trace, call) && (purpose !== 'background' || !hasWaitedSince(trace, call))) return 'cutOff';
   if (purpose === 'background' && use !== 'iteration') return null;
   if (use === 'not returned') return 'notReturned';
-  if (purpose === 'setup' && call.name.includes('.') && missedValueMeanwhile(trace, call)) return 'overtaken';
-  return testOf(trace, call) < 0 ? consequenceForCaller(trace, call, purpose) : consequenceForTest(trace, call, purpose);
+  const hasCrashed = call.name.includes('.') && missedValueMeanwhile(trace, call);
+  if (hasCrashed && purpose === 'setup') return 'overtaken';
+  const isInTest = testOf(trace, call) >= 0;
+  const consequence = isInTest ? consequenceForTest(trace, call, purpose) : consequenceForCaller(trace, call, purpose);
+  if (consequence !== 'overtaken' && !isInTest && isPause(trace, call)) return 'noPause';
+  return consequence ?? (hasCrashed ? 'outlived' : null);
 }
 
 /** A test that passes shows that the error is meant to reach the caller. */
@@ -103,10 +116,22 @@ function consequenceForCaller(trace: Trace, call: UnawaitedCall, purpose: Purpos
   if (call.use === 'iteration' || purpose === 'change') return hasReturned || output !== null ? 'overtaken' : null;
   if (purpose === 'setup' && hasReturned && outcomes[tasks.outcome[call.caller]] === 'rejected') return 'overtaken';
   if (hasMisled && outcomes[tasks.outcome[call.task]] === 'rejected') return 'overtaken';
-  if (hasReturned && announcesEnd(output ?? '') && !hasWaitedSince(trace, call)) return 'overtaken';
+  if (hasReturned && hasWord(output ?? '', 'end') && !hasWaitedSince(trace, call)) return 'overtaken';
   const isAwaitedElsewhere =
     taskKinds[tasks.kind[call.task]] === 'async function' && awaitedFunctions(trace)[tasks.source[call.task]] === 1;
-  return hasMisled && isAwaitedElsewhere && tasks.source[call.task] !== tasks.source[call.caller] ? 'inconsistent' : null;
+  // A function that calls itself without `await` schedules its next round.
+  if (callersOf(trace, call.caller).some((task) => tasks.source[task] === tasks.source[call.task])) return null;
+  if (hasMisled && isAwaitedElsewhere) return 'inconsistent';
+  return hasReturned || output !== null ? 'outlived' : null;
+}
+
+/** The function may be in another file than its call. */
+function isPause(trace: Trace, { source, caller, task, settledNs }: UnawaitedCall): boolean {
+  const { tasks, waits, slices } = trace;
+  if ([source, waits.source[tasks.lastWait[task]]].some((each) => factsAt(trace, each).role === 'pause')) return true;
+  const timers = task < 0 ? (pauseTimers(trace).get(caller) ?? []) : [];
+  const slice = timers[countBefore(timers.length, (at) => slices.endNs.at(timers[at]) < settledNs)];
+  return slice !== undefined && slices.startNs.at(slice) <= settledNs;
 }
 
 function endedFirst({ tasks }: Trace, { caller, settledNs }: UnawaitedCall): boolean {

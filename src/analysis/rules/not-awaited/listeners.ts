@@ -1,10 +1,10 @@
 // Decides whether a program took the end of its input for the end of its async listeners.
 
+import { hasWord } from '../../../model/words.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { announcesEnd } from '../../awaits/purpose.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { marksOf } from './milestones.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';
@@ -23,7 +23,7 @@ const announcements = oncePerTrace((trace) => {
   const { events, strings } = trace;
   const byText = Map.groupBy([...marksOf(trace).prints.values()].flat(), (event) => strings[events.name[event]].replace(/\d+/g, ''));
   return [...byText]
-    .flatMap(([text, prints]) => (prints.length === 1 && announcesEnd(text) ? prints : []))
+    .flatMap(([text, prints]) => (prints.length === 1 && hasWord(text, 'end') ? prints : []))
     .sort((a, b) => events.timeNs.at(a) - events.timeNs.at(b));
 });
 

@@ -1,9 +1,9 @@
 // The rule `not-awaited`: promises that nothing waited for, although it mattered.
 
+import { purposeOf } from '../../../model/words.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { purposeOf } from '../../awaits/purpose.ts';
 import { findingId } from '../../findings/finding.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
@@ -33,6 +33,8 @@ export const notAwaited: Rule = {
       .map(({ rank, calls }) => findingOf(trace, consequences[rank], calls)),
 };
 
+const overtaken = (name: string, caller: TranslatableText | string): TranslatableText =>
+  translatableText('{0} is not awaited: {1} continued before it had finished.', name, caller);
 const messages: Record<Consequence, (name: string, caller: TranslatableText | string) => TranslatableText> = {
   predicate: (name) => translatableText('{0} does not await its callback: it tests the promise instead of the result.', name),
   value: (name) => translatableText('{0} is not awaited: its promise is used instead of its result.', name),
@@ -46,7 +48,8 @@ const messages: Record<Consequence, (name: string, caller: TranslatableText | st
   notCaught: (name) => translatableText('{0} is not awaited, so the try block did not catch its error.', name),
   cutOff: (name) => translatableText('{0} is not awaited: process.exit ended the program before it had finished.', name),
   testEnded: (name) => translatableText('{0} is not awaited: the test ended before it had finished.', name),
-  overtaken: (name, caller) => translatableText('{0} is not awaited: {1} continued before it had finished.', name, caller),
+  overtaken,
+  outlived: overtaken,
   inconsistent: (name, caller) => translatableText('{0} is awaited elsewhere, but {1} returned without waiting for it.', name, caller),
 };
 
@@ -76,7 +79,7 @@ function findingOf(trace: Trace, consequence: Consequence, calls: readonly Unawa
   const isCallback = factsAt(trace, source).passedTo !== undefined;
   return {
     id: findingId('notAwaited', location, name),
-    severity: consequence === 'inconsistent' ? 'information' : 'warning',
+    severity: consequence === 'inconsistent' || consequence === 'outlived' ? 'information' : 'warning',
     name,
     location,
     count: calls.length,

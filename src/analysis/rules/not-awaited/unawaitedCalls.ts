@@ -1,12 +1,12 @@
 // Lists the calls whose promise nothing has observed, with what happened to it.
 
+import { hasWord, purposeOf } from '../../../model/words.ts';
 import type { SiteFacts, SiteUse } from '../../../model/facts/sites.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
-import { purposeOf } from '../../awaits/purpose.ts';
 import { threadHas } from '../../coverage.ts';
 import { awaitedCallbackApis } from './callbackApis.ts';
 import { destructuredCalls } from './destructuredCalls.ts';
@@ -22,7 +22,7 @@ const predicates = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 
 const iterations = ['forEach', 'map', 'flatMap'];
 const inputEvents = ['data', 'line', 'row', 'entry'];
 /** Its data has no end that the program waits for. */
-const connection = /sock|conn|client|^\w\.|^ws\./i;
+const isConnection = (name: string): boolean => hasWord(name, 'connection') || /^\w\./.test(name);
 
 /** O(sources + tasks + waits). */
 export function unawaitedCalls(trace: Trace): readonly UnawaitedCall[] {
@@ -75,7 +75,7 @@ function unawaitedCallbacks(trace: Trace): UnawaitedCall[] {
 function useOfCallback({ passedTo = '', event }: SiteFacts): UnawaitedCall['use'] | null {
   const method = lastName(passedTo);
   if (event !== undefined) {
-    const isInput = method === 'on' && inputEvents.includes(event) && !connection.test(passedTo);
+    const isInput = method === 'on' && inputEvents.includes(event) && !isConnection(passedTo);
     return isInput || (event === 'exit' && (passedTo === 'process.on' || passedTo === 'process.once')) ? 'listener' : null;
   }
   if (method === 'reduce') return 'reducer';

@@ -1,6 +1,6 @@
 // Finds series of steps: awaits that ran one after another, although the transformer found no dependency between them.
 
-import type { AwaitStep } from '../../../model/facts/sites.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
@@ -31,25 +31,34 @@ const maxInnerSteps = 32;
 /** Those that are worth changing. O(waits + steps log slices). */
 export function findSeries(trace: Trace): readonly Series[] {
   const { sources, waits } = trace;
-  const isRepeated = sources.facts.map(({ step }) => step === 'next step' || step === 'loop step' || step === 'possible loop step');
+  const isRepeated = sources.facts.map(({ step }) => /(?:next|loop) step/.test(step ?? ''));
   const tasks = new Set<TaskIndex>();
   for (let wait = 0; wait < waits.count; wait++)
     if (isRepeated[waits.source[wait]] && waits.endNs.at(wait) - waits.startNs.at(wait) >= minMedianIdleNs) tasks.add(waits.task[wait]);
   return [...tasks].flatMap((task) => seriesOf(trace, task).flatMap((steps) => measure(trace, task, steps)));
 }
 
-/** A function that awaits only queries is a query too. */
-function roleOfWait(trace: Trace, wait: WaitIndex): AwaitStep | undefined {
-  const { waits } = trace;
-  const stepOf = (each: WaitIndex): AwaitStep | undefined => factsAt(trace, waits.source[each]).step;
-  const role = stepOf(wait);
-  if (role !== 'possible loop step') return role;
-  let inner = trace.tasks.lastWait[waits.awaited[wait]] ?? -1;
-  for (let count = 0; count < maxInnerSteps && (stepOf(inner) ?? role) !== role; count++) {
-    inner = waits.previous[inner];
-    if (inner < 0) return 'loop step';
+function roleOfWait(trace: Trace, wait: WaitIndex): string | undefined {
+  const { step } = factsAt(trace, trace.waits.source[wait]);
+  if (!step?.startsWith('possible ')) return step;
+  return onlyReads(trace, wait) ? step.slice('possible '.length) : undefined;
+}
+
+/** Whether a wait, and each one in the functions that it waits for, is for a known query or for a timer of its own. */
+function onlyReads(trace: Trace, outer: WaitIndex): boolean {
+  const { waits, tasks, events } = trace;
+  const open = [outer];
+  for (const wait of open) {
+    const { step } = factsAt(trace, waits.source[wait]);
+    if (step !== undefined && !step.startsWith('possible ')) continue;
+    const [awaited, waker] = [waits.awaited[wait], events.task[waits.wokenBy[wait]]];
+    if (taskKinds[tasks.kind[awaited]] === 'async function') {
+      let inner = tasks.lastWait[awaited];
+      if (inner < 0) return false;
+      for (; inner >= 0; inner = waits.previous[inner]) if (open.push(inner) > maxInnerSteps) return false;
+    } else if (taskKinds[tasks.kind[waker]] !== 'timer' || tasks.parent[waker] !== waits.task[wait]) return false;
   }
-  return undefined;
+  return true;
 }
 
 function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[])[] {
@@ -63,7 +72,7 @@ function seriesOf(trace: Trace, task: TaskIndex): readonly (readonly SeriesStep[
     if (last !== undefined && role === 'rest of step') last.endNs = endNs;
     else if (last !== undefined && (role === 'next step' || (role === 'loop step' && waits.source[last.wait] === waits.source[wait]))) {
       if (steps.push({ wait, endNs }) === 2) all.push(steps);
-    } else steps = role === 'first step' || role === 'loop step' ? [{ wait, endNs }] : [];
+    } else steps = role !== undefined && role !== 'rest of step' ? [{ wait, endNs }] : [];
   }
   return all;
 }

@@ -6,7 +6,7 @@ import type { WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
-import { purposeOf } from '../../awaits/purpose.ts';
+import { purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
@@ -65,7 +65,8 @@ function waitsDuring(trace: Trace, hold: LockUse): readonly HeldWait[] {
 function isPause(trace: Trace, wait: WaitIndex): boolean {
   const { waits, events, tasks } = trace;
   const awaited = waits.awaited[wait];
-  if (taskKinds[tasks.kind[awaited]] === 'async function') return purposeOf(nameOfTask(trace, awaited)) === 'pause';
+  if (taskKinds[tasks.kind[awaited]] === 'async function')
+    return trace.sources.facts[waits.source[tasks.lastWait[awaited]]]?.role === 'pause' || purposeOf(nameOfTask(trace, awaited)) === 'pause';
   return taskKinds[tasks.kind[events.task[waits.wokenBy[wait]]]] === 'timer';
 }
 

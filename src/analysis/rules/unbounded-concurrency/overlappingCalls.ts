@@ -1,14 +1,12 @@
 // Finds periodic jobs that an interval starts again while they still run.
 
+import { hasWord } from '../../../model/words.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
-import { wordsOf } from '../../../model/wordsOf.ts';
 
 const asyncFunction = codeOf(taskKinds, 'async function');
-/** Such a job takes whatever work is left. Other calls, such as those of a load generator, are meant to overlap. */
-const jobWords = /\b(?:poll|sync|sweep|reconcile|pending|due|outbox|unsent|unprocessed|jobs)\b/;
 /** A single one can be due to a busy machine. */
 const minOverlaps = 2;
 
@@ -33,10 +31,12 @@ function countTicks({ tasks, slices }: Trace, interval: TaskIndex, max: number):
   return count;
 }
 
+/** The calls of a load generator are meant to overlap, and only a name shows that. */
 function isJob(trace: Trace, task: TaskIndex): boolean {
   const { tasks, waits, strings } = trace;
   const [first] = waitsOf(trace, task);
-  return [task, waits.awaited[first]].some((each) => each >= 0 && jobWords.test(wordsOf(strings[tasks.name[each]])));
+  const names = [task, waits.awaited[first]].flatMap((each) => (each < 0 ? [] : strings[tasks.name[each]]));
+  return names.some((name) => hasWord(name, 'job')) || !names.some((name) => hasWord(name, 'load'));
 }
 
 /** A call that waits for a lock, or finds nothing to do, does not get to a second wait in that time. */

@@ -1,0 +1,46 @@
+// Recognizes the functions that only let time pass, such as `(ms) => new Promise((resolve) => setTimeout(resolve, ms))`.
+
+import { bindingsOf } from '../bindings.ts';
+import { calleeName } from '../names.ts';
+import { is, isFunction, type Node, unwrap } from '../syntax.ts';
+
+export interface Pauses {
+  readonly names: ReadonlySet<string>;
+  /** The `await` and the call of `setTimeout` in these functions. */
+  readonly nodes: ReadonlySet<Node>;
+}
+
+/** The duration must be a parameter. A function with a fixed one may stand for work. */
+export function findPauses(program: Node, source: string): Pauses {
+  const [names, nodes] = [new Set<string>(), new Set<Node>()];
+  if (!source.includes('setTimeout')) return { names, nodes };
+  const { imports, values } = bindingsOf(program);
+  for (const [local, { module, name }] of imports) if (module.endsWith('timers/promises') && name === 'setTimeout') names.add(local);
+  for (const [name, [value, other]] of values) {
+    if (other !== undefined || !isFunction(value!) || !value.body || !is(value.params[0], 'Identifier', 'AssignmentPattern')) continue;
+    const result = onlyExpression(value.body);
+    const call = is(result, 'AwaitExpression') ? unwrap(result.argument) : result;
+    const timer = timerOf(call);
+    const isAlias = is(call, 'CallExpression') && names.has(calleeName(call.callee)) && call.arguments.length === 1;
+    const duration = isAlias ? call.arguments[0] : is(timer, 'CallExpression') ? timer.arguments[1] : undefined;
+    const [parameter] = value.params;
+    if (!is(duration, 'Identifier') || duration.name !== calleeName(is(parameter, 'AssignmentPattern') ? parameter.left : parameter)) continue;
+    names.add(name);
+    nodes.add(result).add(timer ?? result);
+  }
+  return { names, nodes };
+}
+
+/** The call of `setTimeout` in `new Promise((resolve) => setTimeout(resolve, ms))`. */
+function timerOf(promise: Node): Node | undefined {
+  const executor = is(promise, 'NewExpression') ? promise.arguments[0] : undefined;
+  const call = executor && isFunction(executor) && executor.body ? onlyExpression(executor.body) : undefined;
+  const isTimer = is(call, 'CallExpression') && calleeName(call.callee) === 'setTimeout' && call.arguments.length === 2;
+  return isTimer && is(call.arguments[0], 'Identifier') ? call : undefined;
+}
+
+/** `X` for `{ return X; }` and `{ X; }`; any other body stays as it is. */
+export function onlyExpression(body: Node): Node {
+  const only = is(body, 'BlockStatement') && body.body.length === 1 ? body.body[0] : undefined;
+  return unwrap((is(only, 'ReturnStatement') && only.argument) || (is(only, 'ExpressionStatement') && only.expression) || body);
+}

@@ -1,0 +1,73 @@
+// What the variables and fields of a file stand for, by name: their values, and the modules that they come from.
+
+import { boundNames } from './declarations.ts';
+import { calleeName, lastSegment } from './names.ts';
+import { type CallNode, forEachChild, is, isFunction, type Node, unwrap } from './syntax.ts';
+
+export interface Bindings {
+  /** Declarations and assignments, in the order of the source. */
+  readonly all: readonly (readonly [target: Node, value: Node])[];
+  /** By the last name of the target. Includes methods. Scopes are ignored. */
+  readonly values: ReadonlyMap<string, readonly Node[]>;
+  /** `name` is empty for the whole module and its default export. */
+  readonly imports: ReadonlyMap<string, { readonly module: string; readonly name: string }>;
+  readonly parameters: ReadonlySet<string>;
+}
+
+const bindingsByProgram = new WeakMap<Node, Bindings>();
+
+/** O(program) for the first call. */
+export function bindingsOf(program: Node): Bindings {
+  if (!bindingsByProgram.has(program)) bindingsByProgram.set(program, findBindings(program));
+  return bindingsByProgram.get(program)!;
+}
+
+function findBindings(program: Node): Bindings {
+  const all: [Node, Node][] = [];
+  const imports = new Map<string, { module: string; name: string }>();
+  const parameters = new Set<string>();
+  const visit = (node: Node): void => {
+    if (isFunction(node)) {
+      const name = is(node, 'FunctionDeclaration') ? node.id : node.key;
+      if (name) all.push([name, node]);
+      for (const each of node.params.flatMap(boundNames)) parameters.add(each);
+    } else if (is(node, 'VariableDeclarator') && node.init) all.push([node.id, unwrap(node.init)]);
+    else if (is(node, 'AssignmentExpression')) all.push([node.left, unwrap(node.right)]);
+    else if (is(node, 'ClassProperty', 'ClassPrivateProperty', 'ObjectProperty') && node.value) all.push([node.key, unwrap(node.value)]);
+    else if (is(node, 'ImportDeclaration'))
+      for (const each of node.specifiers)
+        imports.set(each.local.name, { module: node.source.value, name: is(each, 'ImportSpecifier') ? nameOfTarget(each.imported) : '' });
+    forEachChild(node, visit);
+  };
+  visit(program);
+  const values = new Map<string, Node[]>();
+  for (const [target, value] of all) {
+    const [name, module] = [nameOfTarget(target), requiredModule(value)];
+    if (name !== '' && !values.get(name)?.push(value)) values.set(name, [value]);
+    if (module === undefined) continue;
+    if (!is(target, 'ObjectPattern')) imports.set(name, { module, name: is(value, 'MemberExpression') ? nameOfTarget(value) : '' });
+    else
+      for (const each of target.properties)
+        if (is(each, 'ObjectProperty')) imports.set(nameOfTarget(each.value), { module, name: nameOfTarget(each.key) });
+  }
+  return { all, values, imports, parameters };
+}
+
+function nameOfTarget(target: Node): string {
+  return is(target, 'PrivateName') ? `#${target.id.name}` : (lastSegment(target)?.name ?? '');
+}
+
+/** Also for `require('a').b`, and for what compilers and Vitest make of an import. */
+function requiredModule(value: Node | undefined): string | undefined {
+  if (is(value, 'MemberExpression')) return requiredModule(value.object);
+  if (is(value, 'AwaitExpression')) return requiredModule(value.argument);
+  if (!is(value, 'CallExpression')) return undefined;
+  const [name, [first]] = [calleeName(value.callee), value.arguments];
+  if (is(first, 'StringLiteral')) return name === 'require' || name === '__vite_ssr_import__' ? first.value : undefined;
+  return name.startsWith('_') ? requiredModule(first) : undefined;
+}
+
+/** The calls whose results a variable or field gets, such as `new Pool()`. */
+export function originsOf({ values }: Bindings, name: string): readonly CallNode[] {
+  return (values.get(name) ?? []).filter((value) => is(value, 'CallExpression', 'NewExpression'));
+}

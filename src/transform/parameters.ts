@@ -1,0 +1,49 @@
+// Recognizes the role of a function by what it does with its parameters: a request handler, or a callback that gets an error first.
+
+import { hasWord, wordsOf } from '../model/words.ts';
+import { lastSegment } from './names.ts';
+import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
+
+/** As the documentation of Node.js, Express and Fastify writes them. */
+const handlerParameters = /^(?:_?e\w*,)?(?:_|_?req(?:uest)?),(_?(?:res|response|reply))(?:,\w+)?$/;
+const takesHandler = /^(?:get|post|put|patch|delete|all|use|create(?:Secure)?Server)$/;
+const responseMember = /^(?:writeHead|setHeader|statusCode|status|sendStatus|json|redirect|end)$/;
+const takesNodeCallback =
+  /^(?:(?:read|write|append|copy)File|readdir|l?stat|access|mkdir|rm|unlink|rename|exec(?:File)?|pbkdf2|scrypt|randomBytes|g(?:un)?zip|lookup|pipeline)$/;
+
+/** The parameter that may be the response to a request. */
+export function responseOf(node: Node & FunctionParts, parent: Node): string | undefined {
+  if (node.params.length < 2 || node.params.length > 4) return undefined;
+  const names = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
+  const response = handlerParameters.exec(names.join())?.[1];
+  const name = names[names.length === 4 ? 2 : 1]!;
+  if (response !== undefined || name === '?') return response;
+  const answers = (user: Node): boolean => is(user, 'MemberExpression') && responseMember.test(lastSegment(user)?.name ?? '');
+  return isRoute(node, parent) || usersOf(name, node).some(answers) ? name : undefined;
+}
+
+function isRoute(node: Node, parent: Node): boolean {
+  if (!is(parent, 'CallExpression') || parent.callee === node) return false;
+  const [first] = parent.arguments;
+  return (is(first, 'StringLiteral') && first.value === 'request') || takesHandler.test(lastSegment(parent.callee)?.name ?? '');
+}
+
+/** `callee`: the function that gets the callback. */
+export function isErrorFirst({ params: [first], body }: FunctionParts, callee: string): boolean {
+  if (!is(first, 'Identifier')) return false;
+  if (takesNodeCallback.test(callee) || (hasWord(first.name, 'error') && wordsOf(first.name).length === 1)) return true;
+  // `if (problem) return reject(problem);`
+  const check = is(body, 'BlockStatement') ? body.body[0] : undefined;
+  if (!is(check, 'IfStatement') || !is(check.test, 'Identifier') || check.test.name !== first.name) return false;
+  const passesOn = (user: Node): boolean => user.type === 'ThrowStatement' || (is(user, 'CallExpression') && is(user.callee, 'Identifier'));
+  return usersOf(first.name, { body: check.consequent }).some(passesOn);
+}
+
+/** The parents of the identifiers with a name in a body. */
+export function usersOf(name: string, { body }: Pick<FunctionParts, 'body'>): readonly Node[] {
+  const users: Node[] = [];
+  const visit = (parent: Node): void =>
+    forEachChild(parent, (node) => (is(node, 'Identifier') ? node.name === name && users.push(parent) : visit(node)));
+  if (body) visit(body);
+  return users;
+}
