@@ -67,6 +67,7 @@ const lists = {
 
 export type WordList = keyof typeof lists;
 
+const maxWordsPerEntry = 3;
 const maxRemembered = 5000;
 const wordsByName = new Map<string, readonly string[]>();
 const entriesByList = new Map<WordList, ReadonlySet<string>>();
@@ -91,7 +92,12 @@ function splitAnyScript(name: string): readonly string[] | null {
 
 function isListedAt(words: readonly string[], at: number, list: WordList): boolean {
   if (!entriesByList.has(list)) entriesByList.set(list, new Set(lists[list].split(/\s+/)));
-  return [1, 2, 3].some((length) => entriesByList.get(list)!.has(words.slice(at, at + length).join('_')));
+  const entries = entriesByList.get(list)!;
+  for (let end = at, entry = ''; end < words.length && end < at + maxWordsPerEntry; end++) {
+    entry = end === at ? words[end]! : `${entry}_${words[end]}`;
+    if (entries.has(entry)) return true;
+  }
+  return false;
 }
 
 export function hasWord(name: string, list: WordList): boolean {

@@ -12,8 +12,11 @@ export interface Bindings {
   /** `name` is empty for the whole module and its default export. */
   readonly imports: ReadonlyMap<string, { readonly module: string; readonly name: string }>;
   readonly parameters: ReadonlySet<string>;
+  /** What is passed to `on('message', …)` or assigned to `onmessage`. */
+  readonly messageListeners: readonly Node[];
 }
 
+const leaves: ReadonlySet<string> = new Set(['Identifier', 'StringLiteral', 'NumericLiteral', 'ThisExpression']);
 const bindingsByProgram = new WeakMap<Node, Bindings>();
 
 /** O(program) for the first call. */
@@ -26,8 +29,13 @@ function findBindings(program: Node): Bindings {
   const all: [Node, Node][] = [];
   const imports = new Map<string, { module: string; name: string }>();
   const parameters = new Set<string>();
+  const messageListeners: Node[] = [];
   const visit = (node: Node): void => {
-    if (isFunction(node)) {
+    if (leaves.has(node.type)) return;
+    if (is(node, 'CallExpression')) {
+      const [event, listener] = node.arguments;
+      if (listener && is(event, 'StringLiteral') && event.value === 'message') messageListeners.push(listener);
+    } else if (isFunction(node)) {
       const name = is(node, 'FunctionDeclaration') ? node.id : node.key;
       if (name) all.push([name, node]);
       for (const each of node.params.flatMap(boundNames)) parameters.add(each);
@@ -44,13 +52,14 @@ function findBindings(program: Node): Bindings {
   for (const [target, value] of all) {
     const [name, module] = [nameOfTarget(target), requiredModule(value)];
     if (name !== '' && !values.get(name)?.push(value)) values.set(name, [value]);
+    if (name === 'onmessage') messageListeners.push(value);
     if (module === undefined) continue;
     if (!is(target, 'ObjectPattern')) imports.set(name, { module, name: is(value, 'MemberExpression') ? nameOfTarget(value) : '' });
     else
       for (const each of target.properties)
         if (is(each, 'ObjectProperty')) imports.set(nameOfTarget(each.value), { module, name: nameOfTarget(each.key) });
   }
-  return { all, values, imports, parameters };
+  return { all, values, imports, parameters, messageListeners };
 }
 
 function nameOfTarget(target: Node): string {

@@ -1,11 +1,11 @@
 // Probes the functions that must finish something: request handlers, and the `write` and `transform` methods of streams.
 
-import { boundNames } from './declarations.ts';
-import { responseOf } from './parameters.ts';
 import type { FactProbe } from '../model/source/factProbes.ts';
+import { boundNames } from './declarations.ts';
 import { startOf } from './locks/leases.ts';
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
+import { responseOf } from './parameters.ts';
 import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
@@ -16,7 +16,7 @@ const stores = /^(?:push|unshift|add|set|on|once|subscribe|then|setTimeout|setIn
 
 export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk): void {
   if (node.params.length < 2) return;
-  const response = responseOf(node, parent);
+  const response = responseOf(node, parent, walk.source);
   const key = is(parent, 'ObjectProperty') && is(node, 'FunctionExpression') ? parent.key : node.key;
   const name = is(key, 'Identifier') ? key.name : '';
   const plan = (kind: FactProbe, subject: string): void => {
@@ -24,7 +24,10 @@ export function planObstacleProbe(node: FunctionNode, parent: Node, walk: Walk):
     if (start) planProbe(start, kind, walk.edits.site('call', name, node), `[${subject}]`, walk);
   };
   const second = node.params[1];
-  const ownNames = node.params.slice(0, -1).flatMap(boundNames).concat(response ?? []);
+  const ownNames = node.params
+    .slice(0, -1)
+    .flatMap(boundNames)
+    .concat(response ?? []);
   // The probe ignores a value that is not a response.
   if (response !== undefined) plan(isKept(node, response, ownNames, false) ? 'responseKept' : 'unansweredRequest', response);
   else if (node.params.length === 3 && streamMethod.test(name)) plan('unfinishedWrite', 'this');

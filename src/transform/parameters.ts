@@ -7,19 +7,19 @@ import { type FunctionParts, forEachChild, is, type Node } from './syntax.ts';
 /** As the documentation of Node.js, Express and Fastify writes them. */
 const handlerParameters = /^(?:_?e\w*,)?(?:_|_?req(?:uest)?),(_?(?:res|response|reply))(?:,\w+)?$/;
 const takesHandler = /^(?:get|post|put|patch|delete|all|use|create(?:Secure)?Server)$/;
-const responseMember = /^(?:writeHead|setHeader|statusCode|status|sendStatus|json|redirect|end)$/;
+const responseMember = /(?<![\w$.])([\w$]+)\.(?:writeHead|setHeader|statusCode|sendStatus|(?:status|json|redirect|end)(?=\())\b/g;
 const takesNodeCallback =
   /^(?:(?:read|write|append|copy)File|readdir|l?stat|access|mkdir|rm|unlink|rename|exec(?:File)?|pbkdf2|scrypt|randomBytes|g(?:un)?zip|lookup|pipeline)$/;
 
 /** The parameter that may be the response to a request. */
-export function responseOf(node: Node & FunctionParts, parent: Node): string | undefined {
+export function responseOf(node: Node & FunctionParts, parent: Node, source: string): string | undefined {
   if (node.params.length < 2 || node.params.length > 4) return undefined;
   const names = node.params.map((each) => (is(each, 'Identifier') ? each.name : '?'));
   const response = handlerParameters.exec(names.join())?.[1];
   const name = names[names.length === 4 ? 2 : 1]!;
   if (response !== undefined || name === '?') return response;
-  const answers = (user: Node): boolean => is(user, 'MemberExpression') && responseMember.test(lastSegment(user)?.name ?? '');
-  return isRoute(node, parent) || usersOf(name, node).some(answers) ? name : undefined;
+  const answers = (): boolean => [...source.slice(node.start, node.end).matchAll(responseMember)].some(([, owner]) => owner === name);
+  return isRoute(node, parent) || answers() ? name : undefined;
 }
 
 function isRoute(node: Node, parent: Node): boolean {

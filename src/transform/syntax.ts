@@ -95,7 +95,11 @@ interface Syntax {
   FunctionExpression: FunctionParts;
   Identifier: { readonly name: string; readonly typeAnnotation?: Maybe<Node> };
   IfStatement: { readonly test: Node; readonly consequent: Node; readonly alternate: Maybe<Node> };
-  ImportDeclaration: { readonly source: NodeOf<'StringLiteral'>; readonly specifiers: readonly NodeOf<ImportSpecifierType>[]; readonly importKind?: Maybe<string> };
+  ImportDeclaration: {
+    readonly source: NodeOf<'StringLiteral'>;
+    readonly specifiers: readonly NodeOf<ImportSpecifierType>[];
+    readonly importKind?: Maybe<string>;
+  };
   ImportDefaultSpecifier: { readonly local: NodeOf<'Identifier'> };
   ImportNamespaceSpecifier: { readonly local: NodeOf<'Identifier'> };
   ImportSpecifier: { readonly local: NodeOf<'Identifier'>; readonly imported: Node; readonly importKind?: Maybe<string> };

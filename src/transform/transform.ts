@@ -1,12 +1,12 @@
 // Parses a source file and returns the edits that instrument it. The entry point of the transformer's bundle.
 
-import { findPauses } from './awaits/pauses.ts';
-import { bindingsOf } from './bindings.ts';
 import type { Instrumentation } from '../model/source/edits.ts';
 import { needsTransform } from '../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
+import { findPauses } from './awaits/pauses.ts';
+import { bindingsOf } from './bindings.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers } from './compilerHelpers.ts';
 import { hideCompilerWrappers } from './compilerWrappers.ts';

@@ -1,13 +1,13 @@
 // The state of the walk through one file, and the scopes that are passed to every visitor.
 
-import { type Pauses } from './awaits/pauses.ts';
-import { type Bindings } from './bindings.ts';
 import { taskVariable } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import type { SiteUse } from '../model/facts/sites.ts';
 import type { FactProbe } from '../model/source/factProbes.ts';
 import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
+import type { Pauses } from './awaits/pauses.ts';
+import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
 import type { StatementProbes } from './sharedState/statementProbes.ts';

@@ -14,7 +14,23 @@ interface Visit {
 const require = createRequire(import.meta.url);
 const builtins = [Object, Function, Array, String, Map, Set, Promise, Error, Date, Buffer, Atomics, AbortController, AbortSignal, Response];
 /** Properties that the platform reads or sets, but that no prototype has. */
-const protocols = ['value', 'done', 'next', 'code', 'signal', 'agent', 'host', 'port', 'url', 'method', 'headers', 'log', 'error', 'exit', 'env'];
+const protocols = [
+  'value',
+  'done',
+  'next',
+  'code',
+  'signal',
+  'agent',
+  'host',
+  'port',
+  'url',
+  'method',
+  'headers',
+  'log',
+  'error',
+  'exit',
+  'env',
+];
 
 /**
  * Lines stay where they are. The files share their new names.
@@ -66,7 +82,8 @@ function declaredVariables({ node }: Visit): readonly string[] {
 
 /** An alias is the user's own name. What a neighboring file exports is renamed there. */
 function importedVariables({ node, parent }: Visit): readonly string[] {
-  if (is(node, 'VariableDeclarator')) return (node.init as { callee?: { name?: string } })?.callee?.name === 'require' ? imported(node.id) : [];
+  if (is(node, 'VariableDeclarator'))
+    return (node.init as { callee?: { name?: string } })?.callee?.name === 'require' ? imported(node.id) : [];
   if (!is(node, 'ImportSpecifier') || (parent!.node.source as { value: string }).value.startsWith('./')) return [];
   return (node.imported as Node).start === node.local.start ? [node.local.name] : [];
 }

@@ -67,7 +67,7 @@ export async function checkRenamed(program: string, node = process.execPath, isE
 }
 
 /** Returns the folder of the copied corpus. The locks outside of it stand for libraries, and keep their names. */
-export function copyRenamed(program: string, folder: string): string {
+function copyRenamed(program: string, folder: string): string {
   const copy = join(folder, 'rules');
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   for (const part of ['locks', join('rules', dirname(program))]) cpSync(join(programs, part), join(folder, part), { recursive: true });
@@ -94,7 +94,12 @@ function matches(text: string, pattern: string): boolean {
   return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
 }
 
-export async function findingsOf(program: string, node: string, level: LevelOption = 'full', folder = corpusFolder): Promise<readonly Finding[]> {
+export async function findingsOf(
+  program: string,
+  node: string,
+  level: LevelOption = 'full',
+  folder = corpusFolder,
+): Promise<readonly Finding[]> {
   const [cwd, file] = [makeFolder(), join(folder, program)];
   const source = readFileSync(file, 'utf8');
   const isStopped = source.includes(stopRequest);

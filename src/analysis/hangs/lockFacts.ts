@@ -1,11 +1,11 @@
 // Facts about a lock that follow from its uses.
 
-import { hasWord } from '../../model/words.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { hasWord } from '../../model/words.ts';
 import { nameOfSource } from './describeWaits.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 

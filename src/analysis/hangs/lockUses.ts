@@ -1,8 +1,8 @@
 // Reconstructs from observations who requested, held and released each lock.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
 import { entryOf } from '../entryOf.ts';

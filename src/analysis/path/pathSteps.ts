@@ -1,12 +1,12 @@
 // The steps of a critical path, named after the code that users know.
 
-import { namesPause } from '../../model/words.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, taskKinds } from '../../model/vocabulary.ts';
+import { namesPause } from '../../model/words.ts';
 import { threadName } from '../threadNames.ts';
 
 /** `started`: until the code of a new process or thread ran. `ready`: the task could run, but its thread was busy. */

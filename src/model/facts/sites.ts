@@ -36,7 +36,16 @@ export const siteUses = [
 export type SiteUse = (typeof siteUses)[number];
 
 /** Awaits that could run at the same time. A `possible` one counts if the trace shows that its call only waited or read. */
-export const awaitSteps = ['first step', 'next step', 'loop step', 'rest of step', 'possible loop step', 'possible first step', 'possible next step', 'possible rest of step'] as const;
+export const awaitSteps = [
+  'first step',
+  'next step',
+  'loop step',
+  'rest of step',
+  'possible loop step',
+  'possible first step',
+  'possible next step',
+  'possible rest of step',
+] as const;
 export type AwaitStep = (typeof awaitSteps)[number];
 
 /** The functions of JavaScript and Node.js whose calls have a site. */

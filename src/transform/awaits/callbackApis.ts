@@ -1,9 +1,9 @@
 // Recognizes awaited calls that seem to report their end by a callback or an event, instead of a promise.
 
-import { type Bindings } from '../bindings.ts';
-import { isErrorFirst } from '../parameters.ts';
 import { endsWithWord } from '../../model/words.ts';
+import type { Bindings } from '../bindings.ts';
 import { calleeName } from '../names.ts';
+import { isErrorFirst } from '../parameters.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 const startsProcess = /^(?:exec|execFile|spawn)$/;

@@ -1,7 +1,7 @@
 // Recognizes the callbacks of array methods, servers and test runners.
 
-import { responseOf, usersOf } from '../parameters.ts';
 import { calleeName } from '../names.ts';
+import { responseOf, usersOf } from '../parameters.ts';
 import { type CallNode, type FunctionParts, is, type Node } from '../syntax.ts';
 
 export function takesPredicate({ callee }: CallNode): boolean {
@@ -30,8 +30,8 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
 }
 
 /** A request handler, a test or a hook. A test with `done` waits in its own way. */
-export function isEntryPoint(node: Node & FunctionParts, parent: Node): boolean {
-  if (responseOf(node, parent) !== undefined) return true;
+export function isEntryPoint(node: Node & FunctionParts, parent: Node, source: string): boolean {
+  if (responseOf(node, parent, source) !== undefined) return true;
   if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
   return node.params.length < 2 && usersOf(node.params.map(calleeName).join(), node).every((user) => is(user, 'MemberExpression'));
 }

@@ -41,7 +41,7 @@ export function findIgnoredCalls(program: Node, source: string): ReadonlyMap<Nod
         node,
         result,
         result === 'passed'
-          ? enter(node.async || isEntryPoint(node, parent), node.async && !node.generator)
+          ? enter(node.async || isEntryPoint(node, parent, source), node.async && !node.generator)
           : { ...context, isAsync: false, isQuoted: false },
       );
       const tested = result === 'value' ? resultCall(node.body) : undefined;

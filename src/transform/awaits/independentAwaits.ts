@@ -1,7 +1,7 @@
 // Finds awaits that need nothing from those before them: in the iterations of a loop, and in consecutive statements.
 
-import { bindingsOf } from '../bindings.ts';
 import type { AwaitStep } from '../../model/facts/sites.ts';
+import { bindingsOf } from '../bindings.ts';
 import { forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { type Effects, effectsOf } from './effects.ts';
 import { type Query, type QueryFile, queryOf, readsBody } from './queries.ts';
@@ -79,7 +79,8 @@ function markStatements(statements: readonly Node[], file: QueryFile, roles: Rol
       }
       const query = queryOf(node.argument, file);
       const needs = effectsOf(node.argument);
-      if (query === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results)) calls.clear();
+      if (query === null || calls.has(textOf(node, source)) || needs.awaits.length > 0 || !needs.read.isDisjointFrom(results))
+        calls.clear();
       if (calls.size === 0) results.clear();
       if (query === null) continue;
       mark(node, calls.size === 0 ? 'first step' : 'next step', query, roles);

@@ -24,7 +24,8 @@ export function findPauses(program: Node, source: string): Pauses {
     const isAlias = is(call, 'CallExpression') && names.has(calleeName(call.callee)) && call.arguments.length === 1;
     const duration = isAlias ? call.arguments[0] : is(timer, 'CallExpression') ? timer.arguments[1] : undefined;
     const [parameter] = value.params;
-    if (!is(duration, 'Identifier') || duration.name !== calleeName(is(parameter, 'AssignmentPattern') ? parameter.left : parameter)) continue;
+    if (!is(duration, 'Identifier') || duration.name !== calleeName(is(parameter, 'AssignmentPattern') ? parameter.left : parameter))
+      continue;
     names.add(name);
     nodes.add(result).add(timer ?? result);
   }

@@ -1,12 +1,12 @@
 // Decides whether an awaited call may only read data, so that it may run at the same time as others.
 
-import { onlyExpression } from './pauses.ts';
-import { effectsOf } from './effects.ts';
 import { lastName } from '../../model/facts/sites.ts';
-import { type Bindings } from '../bindings.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
+import type { Bindings } from '../bindings.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, type FunctionParts, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { effectsOf } from './effects.ts';
+import { onlyExpression } from './pauses.ts';
 
 /** In the arguments: HTTP methods and SQL. */
 const changingText =

@@ -1,14 +1,17 @@
 // Finds the calls whose promise leaves a `try` block too early, or is missing from the result of a callback.
 
-import { isHarmless } from './bodies.ts';
-import { hasWord, startsWithWord } from '../../model/words.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
+import { hasWord, startsWithWord } from '../../model/words.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, forEachChild, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { isHarmless } from './bodies.ts';
 import { effectsOf } from './effects.ts';
 
 /** The calls that its block returns, except from nested `try` statements. `held`: see `Body`. */
-export function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, held: ReadonlySet<string>): readonly [CallNode, SiteUse][] {
+export function returnedFromTry(
+  { block, handler, finalizer }: NodeOf<'TryStatement'>,
+  held: ReadonlySet<string>,
+): readonly [CallNode, SiteUse][] {
   const cleanups = finalizer ? ownNodes(finalizer).flatMap((node) => (is(node, 'CallExpression') && isCleanup(node) ? node : [])) : [];
   const unlocks = cleanups.some((call) => isUnlock(call, held));
   const released = new Set(cleanups.flatMap((call) => [...effectsOf(call.arguments[0] ?? call.callee).read]));

@@ -1,12 +1,11 @@
 // Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
 
-import { acquires, releases } from './lockMethods.ts';
-import { lastSegment } from '../names.ts';
 import { is, type Node, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import type { Awaited, FunctionIndex } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
-import { describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
+import { describeCall, type LockCall, methodOf, pathToLock, siteNameOf } from './lockCall.ts';
+import { acquires, releases } from './lockMethods.ts';
 import { planProbe } from './lockProbes.ts';
 
 interface Call extends LockCall {
@@ -27,10 +26,8 @@ export function planAcquisitions(functions: readonly FunctionIndex[], walk: Walk
 
 /** The locks that some function releases without acquiring them, as `commit` does after `begin`. */
 function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
-  const calls = functions[0]!.calls.map(({ node }) => describeCall(node, walk));
-  const unpaired = new Map(
-    calls.filter(({ method, receiver }) => receiver !== null && releases(method, walk)).map((call) => [call.node, ownerOf(call)]),
-  );
+  const calls = functions[0]!.calls.flatMap(({ node }) => (releases(methodOf(node), walk) ? describeCall(node, walk) : []));
+  const unpaired = new Map(calls.filter(({ receiver }) => receiver !== null).map((call) => [call.node, ownerOf(call)]));
   for (const index of unpaired.size === 0 ? [] : functions) {
     const awaited = new Set(index.awaits.map(({ call }) => ownerOf(describeCall(call, walk))));
     for (const { node } of index.calls) if (awaited.has(unpaired.get(node)!)) unpaired.delete(node);
@@ -42,7 +39,7 @@ function findHandedOver(functions: readonly FunctionIndex[], walk: Walk): Readon
 function findPools(functions: readonly FunctionIndex[], walk: Walk): ReadonlySet<string> {
   const taken = functions.flatMap(({ awaits }) => awaits.filter(({ handle }) => handle !== ''));
   const lends = ({ call, handle }: Awaited): boolean => {
-    const method = lastSegment(call.callee)?.name ?? '';
+    const method = methodOf(call);
     return /^(?:acquire|getConnection)$/.test(method) || (method === 'connect' && walk.source.includes(`${handle}.release(`));
   };
   return new Set(taken.filter(lends).map(({ call }) => ownerOf(describeCall(call, walk))));
@@ -54,9 +51,11 @@ function ownerOf({ text, method }: LockCall): string {
 
 function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, pools: ReadonlySet<string>, walk: Walk): void {
   if (index.awaits.length === 0 || index.awaits.length * index.calls.length > maxPairs) return;
-  const calls = index.calls.map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
   const handles = new Set(index.awaits.map(({ handle }) => handle));
-  const candidates = calls.filter(({ method }) => releases(method, walk) || discards.test(method) || handles.has(method));
+  const mayRelease = (method: string): boolean => releases(method, walk) || discards.test(method) || handles.has(method);
+  const candidates = index.calls
+    .filter(({ node }) => mayRelease(methodOf(node)))
+    .map(({ node, isNested }) => ({ ...describeCall(node, walk), isNested }));
   for (const awaited of index.awaits) {
     if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
     const call = describeCall(awaited.call, walk);
@@ -70,7 +69,9 @@ function planFunction(index: FunctionIndex, handedOver: ReadonlySet<string>, poo
 
 function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: string, walk: Walk): boolean {
   const { source } = walk;
-  if (receiver === null && method === handle) return handle !== '' && (node.arguments.length === 0 || releases(handle, walk) || acquires(acquire.method, walk));
+  // `const leave = await enter(); leave();`
+  const isBare = node.arguments.length + acquire.node.arguments.length === 0;
+  if (receiver === null && method === handle) return handle !== '' && (isBare || releases(handle, walk) || acquires(acquire.method, walk));
   if (!releases(method, walk) && !discards.test(method)) return false;
   const textOf = (part: Node | null | undefined): string => (part ? source.slice(unwrap(part).start, unwrap(part).end) : '');
   const argument = textOf(node.arguments[0]);

@@ -1,10 +1,10 @@
 // Recognizes calls that pass a job to a lock or a limiter, such as `mutex.runExclusive(async () => …)` and `limit(() => load(page))`.
 
-import { startOf } from './leases.ts';
 import { hasWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, forEachChild, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
+import { startOf } from './leases.ts';
 import { cluesOf, describeCall, isLimiter, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 
@@ -54,7 +54,8 @@ function planNamedJob(call: LockCall, { name, start }: NamedJob, walk: Walk): vo
 
 function takesJob(call: LockCall, walk: Walk): boolean {
   const { method, origins } = call;
-  if (!runsJob.test(method)) return namesMutex(method) || isLimiter(call, walk) || (method.startsWith('with') && hasWord(method, 'sharedLock'));
+  if (!runsJob.test(method))
+    return namesMutex(method) || isLimiter(call, walk) || (method.startsWith('with') && hasWord(method, 'sharedLock'));
   const isSized = origins.some(({ arguments: [first] }) => is(first, 'NumericLiteral'));
   return method === 'enqueue' || isSized || (['mutex', 'sharedLock', 'limiter'] as const).some((list) => hasWord(cluesOf(call), list));
 }

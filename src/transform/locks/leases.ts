@@ -1,8 +1,8 @@
 // Recognizes leases: requests for a mutex or a pooled connection whose release can't be followed, because it is in another function.
 
-import { calleeName } from '../names.ts';
 import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
 import { canBeBlock } from '../declarations.ts';
+import { calleeName } from '../names.ts';
 import { type CallNode, is, isErased, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { cluesOf, describeCall, type LockCall, pathToLock, siteNameOf } from './lockCall.ts';

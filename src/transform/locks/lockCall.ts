@@ -1,7 +1,7 @@
 // Describes a call that may use a lock: its name, and an expression without side effects that identifies the lock.
 
-import { originsOf } from '../bindings.ts';
 import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
+import { originsOf } from '../bindings.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName, lastSegment } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
@@ -21,15 +21,25 @@ export interface LockCall {
 const maxTextLength = 80;
 const maxOrigins = 4;
 
+export function methodOf({ callee }: CallNode): string {
+  return lastSegment(unwrap(callee))?.name ?? '';
+}
+
 export function describeCall(node: CallNode, { source, bindings }: Walk): LockCall {
   const outer = unwrap(node.callee);
   // Compilers turn the call of an imported function into `(0, module.name)(…)`.
   const callee = is(outer, 'SequenceExpression') ? outer.expressions.at(-1)! : outer;
-  const method = lastSegment(callee)?.name ?? '';
+  const method = methodOf(node);
   const receiver = is(outer, 'MemberExpression', 'OptionalMemberExpression') ? unwrap(outer.object) : null;
   const isShort = receiver !== null && callee.end - callee.start <= maxTextLength;
   const origins = originsOf(bindings, lastSegment(receiver ?? callee)?.name ?? '');
-  return { node, method, receiver, origins, text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method };
+  return {
+    node,
+    method,
+    receiver,
+    origins,
+    text: isShort ? source.slice(callee.start, callee.end).replace(/\s+|__vi\w+__\./g, '') : method,
+  };
 }
 
 /** The text of a call, after the names of the classes and factories that its lock comes from. */
@@ -66,7 +76,9 @@ export function isLimiter({ method }: LockCall, { bindings }: Walk): boolean {
   if (endsWithWord(method, 'limiter')) return true;
   return originsOf(bindings, method).some(({ callee, arguments: [first, second] }) => {
     if (hasWord(calleeName(callee), 'limiter') || (is(first, 'NumericLiteral') && second === undefined)) return true;
-    return is(first, 'ObjectExpression') && first.properties.some((each) => is(each, 'ObjectProperty') && calleeName(each.key) === 'concurrency');
+    return (
+      is(first, 'ObjectExpression') && first.properties.some((each) => is(each, 'ObjectProperty') && calleeName(each.key) === 'concurrency')
+    );
   });
 }
 

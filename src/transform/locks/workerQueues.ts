@@ -16,7 +16,9 @@ export function planWorkerQueues(walk: Walk): void {
     // A worker function comes with the number of its slots.
     const isQueue = value.arguments.some((each) => is(each, 'NumericLiteral')) || hasWord(pathOf(value.callee, walk) ?? '', 'queue');
     const queue = isQueue ? pathOf(name, walk) : null;
-    const worker = value.arguments.map((each) => (is(each, 'Identifier') ? (values.get(each.name)?.at(-1) ?? each) : each)).find(isFunction);
+    const worker = value.arguments
+      .map((each) => (is(each, 'Identifier') ? (values.get(each.name)?.at(-1) ?? each) : each))
+      .find(isFunction);
     if (queue !== null && worker?.async && !walk.isLibrary(worker)) planNestedJobs(worker, false, queue, walk);
   }
 }

@@ -33,7 +33,10 @@ function meaningOf(method: string): readonly [verb: string | undefined, noun: st
   if (/^(?:add|delete|push)$/.test(method)) return [method, ''];
   if (!meanings.has(method)) {
     const verb = /^[a-z]/.test(method) ? verbs.find((each) => startsWithWord(method, each)) : undefined;
-    const rest = wordsOf(method).slice(1).join(' ').replace(/ ?\bsync$/, '');
+    const rest = wordsOf(method)
+      .slice(1)
+      .join(' ')
+      .replace(/ ?\bsync$/, '');
     meanings.set(method, [verb, verb === 'get' ? rest.replace(/ ?\b(?:(?:by|por) .+|one)$/, '') : rest]);
   }
   return meanings.get(method)!;

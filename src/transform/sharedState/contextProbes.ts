@@ -1,11 +1,11 @@
 // Probes that compare the store of an `AsyncLocalStorage` where work is handed over with the store where it runs.
 
-import { declaredNames } from '../declarations.ts';
-import { hasWord } from '../../model/words.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { type ContextStep, contextSteps } from '../../model/kinds/accessKinds.ts';
+import { hasWord } from '../../model/words.ts';
 import { visitCall } from '../calls.ts';
+import { declaredNames } from '../declarations.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Scope, Walk } from '../walk.ts';
 import { type Flow, lastName, receiverOf } from './flows.ts';
@@ -16,7 +16,8 @@ import type { Code } from './statementProbes.ts';
 import { type Call, findPossibleReads, findStoreReads } from './storeReads.ts';
 
 /** Functions that run a callback in the context of their caller. */
-const keepingCallee = /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|flatMap|forEach|filter|find|some|every|reduce|sort)$/;
+const keepingCallee =
+  /^(?:setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|then|catch|finally|Promise|map|flatMap|forEach|filter|find|some|every|reduce|sort)$/;
 
 export function addContextProbes(flows: readonly Flow[], walk: Walk): void {
   const calls = flows.flatMap(({ steps }) => steps.filter((step): step is Call => is(step.node, 'CallExpression')));

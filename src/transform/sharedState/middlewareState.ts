@@ -1,13 +1,13 @@
 // Finds data of a request that a middleware puts into a module-level variable, and that other functions read after an `await`.
 
-import { usersOf } from '../parameters.ts';
 import { hasWord } from '../../model/words.ts';
+import { usersOf } from '../parameters.ts';
 import { type FunctionParts, is, type Node } from '../syntax.ts';
 import { type Write, writeAt } from './accesses.ts';
 import { isAnyIn, usesOfParameters } from './dataFlow.ts';
 import { calledAs, calleeName, type Flow, lastName, suspends } from './flows.ts';
 import { type FlowsByName, findReadBack, holdsNewest } from './overwrites.ts';
-import { closest, scopeOf } from './paths.ts';
+import { programOf, scopeOf } from './paths.ts';
 import { describeExpression } from './places.ts';
 import { type Hazard, maxSteps } from './staleReads.ts';
 
@@ -17,10 +17,7 @@ const maxWrites = 4;
 const hookName = /^\.?(?:use|ext|addHook|onRequest|pre(?:Handler|Validation)|canActivate)$/;
 
 export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByName): readonly Hazard[] {
-  const writes = flows
-    .map((flow) => ({ flow, writes: globalWrites(flow) }))
-    .flatMap(({ flow, writes }) => (writes.length > 0 && isMiddleware(flow) ? writes : []))
-    .slice(0, maxWrites);
+  const writes = flows.flatMap((flow) => globalWrites(flow).filter(() => isMiddleware(flow))).slice(0, maxWrites);
   return writes.flatMap((write): Hazard[] => {
     const uses = flows.flatMap((flow) => {
       const since = flow.steps.find(suspends);
@@ -35,11 +32,11 @@ function isMiddleware({ root, steps }: Flow): boolean {
   const { params } = root.node as Node & FunctionParts;
   const next = params.length > 1 ? lastName(params.at(-1)) : '';
   // A callback, as opposed to `next`, gets a result.
-  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && calleeName(node) === next && node.arguments.length === 0)) return true;
+  if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && calleeName(node) === next && node.arguments.length === 0))
+    return true;
   const name = calledAs(root);
   if (name === '') return registersHook(root.parent!.node);
-  const program = closest(root, (_, { parent }) => parent === undefined)!.node;
-  return hookName.test(name) || usersOf(name, { body: program }).some(registersHook);
+  return hookName.test(name) || usersOf(name, { body: programOf(root) }).some(registersHook);
 }
 
 function registersHook(call: Node): boolean {
@@ -50,14 +47,13 @@ function registersHook(call: Node): boolean {
 
 /** The assignments of data from the parameters to module-level variables. */
 function globalWrites({ root, steps }: Flow): readonly Write[] {
-  if (steps.length > maxSteps || !steps.some(({ node }) => is(node, 'AssignmentExpression'))) return [];
-  const uses = usesOfParameters(root, steps);
+  if (steps.length > maxSteps) return [];
   return steps
-    .flatMap((step) => (is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
+    .flatMap((step) => (step.node.type === 'AssignmentExpression' && is(step.parent?.node, 'ExpressionStatement') && writeAt(step)) || [])
     .filter(({ operator, keys, target, path, value }) => {
-      const name = describeExpression(target);
-      const isGlobal = is(scopeOf(name.split('.')[0]!, path)?.node, 'Program');
-      const isPerCall = !hasWord(name, 'lastWins') && !holdsNewest(name, calledAs(root));
-      return operator === '=' && keys.length === 0 && isGlobal && isPerCall && isAnyIn(uses, value);
+      const name = operator === '=' && keys.length === 0 ? describeExpression(target) : 'this';
+      const [variable] = name.split('.');
+      if (variable === 'this' || hasWord(name, 'lastWins') || holdsNewest(name, calledAs(root))) return false;
+      return is(scopeOf(variable!, path)?.node, 'Program') && isAnyIn(usesOfParameters(root, steps), value);
     });
 }

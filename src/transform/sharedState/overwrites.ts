@@ -1,14 +1,15 @@
 // Finds assignments that put the data of one call into shared state, regardless of what is there.
 
-import { onlyExpression } from '../awaits/pauses.ts';
 import { hasWord } from '../../model/words.ts';
-import { forEachChild, is, isFunction, type Node } from '../syntax.ts';
+import { onlyExpression } from '../awaits/pauses.ts';
+import { bindingsOf } from '../bindings.ts';
+import { is, isFunction, type Node } from '../syntax.ts';
 import { readAt, type Write } from './accesses.ts';
 import { empties } from './classify.ts';
 import { isAnyIn, usesOf, usesOfParameters } from './dataFlow.ts';
 import { calledAs, calleeName, type Flow, lastName, receiverOf, suspends } from './flows.ts';
 import { isInCondition } from './guards.ts';
-import { closest, consumerOf, contains, isLoop, type Path, scopeOf, statementOf } from './paths.ts';
+import { closest, consumerOf, contains, isLoop, type Path, programOf, scopeOf, statementOf } from './paths.ts';
 import { describeExpression, isSamePlace } from './places.ts';
 import { checksSharedState, type Hazard, isShared, maxSteps } from './staleReads.ts';
 
@@ -74,32 +75,15 @@ export function findReadBack(write: Write, { steps }: Flow, functions: FlowsByNa
 /** Some frameworks call the methods `onMessage` and `handleMessage`. */
 export function handlesMessages({ root }: Flow): boolean {
   const name = calledAs(root).replace('.', '');
-  if (/^(?:on|handle)Message$/.test(name) || (root.parent !== undefined && listenerIn(root.parent.node) === root.node)) return true;
-  return name !== '' && listenerNamesOf(closest(root, (_, { parent }) => parent === undefined)!.node).has(name);
+  const { messageListeners } = bindingsOf(programOf(root));
+  return (
+    /^(?:on|handle)Message$/.test(name) || messageListeners.some((each) => each === root.node || (name !== '' && calledBy(each) === name))
+  );
 }
-
-function listenerIn(node: Node): Node | undefined {
-  if (is(node, 'AssignmentExpression')) return lastName(node.left) === 'onmessage' ? node.right : undefined;
-  if (!is(node, 'CallExpression')) return undefined;
-  const [event, listener] = node.arguments;
-  return is(event, 'StringLiteral') && event.value === 'message' ? listener : undefined;
-}
-
-const listenerNames = new WeakMap<Node, ReadonlySet<string>>();
 
 /** `receive` for the listeners `receive`, `this.receive.bind(this)` and `(message) => receive(message)`. */
-function listenerNamesOf(program: Node): ReadonlySet<string> {
-  const names = new Set<string>();
-  const visit = (node: Node): void => {
-    const listener = listenerIn(node);
-    const target = listener && isFunction(listener) && listener.body ? onlyExpression(listener.body) : listener;
-    if (is(target, 'CallExpression')) names.add(lastName(lastName(target.callee) === 'bind' ? receiverOf(target.callee) : target.callee));
-    else if (target) names.add(lastName(target));
-    forEachChild(node, visit);
-  };
-  if (!listenerNames.has(program)) {
-    visit(program);
-    listenerNames.set(program, names);
-  }
-  return listenerNames.get(program)!;
+function calledBy(listener: Node): string {
+  const target = isFunction(listener) && listener.body ? onlyExpression(listener.body) : listener;
+  if (!is(target, 'CallExpression')) return lastName(target);
+  return lastName(lastName(target.callee) === 'bind' ? receiverOf(target.callee) : target.callee);
 }

@@ -14,6 +14,10 @@ export function closest(path: Path | undefined, matches: (node: Node, path: Path
   return at;
 }
 
+export function programOf(path: Path): Node {
+  return closest(path, (_, { parent }) => parent === undefined)!.node;
+}
+
 export function contains(outer: Node | null | undefined, inner: Node): boolean {
   return outer !== null && outer !== undefined && outer.start <= inner.start && inner.end <= outer.end;
 }

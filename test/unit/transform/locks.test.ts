@@ -15,6 +15,10 @@ it.each([
   ['const client = await pool.connect(); await client.query();', 'pool.connect()'],
   ['const [, done] = await locks.get(id).acquire(); done();', 'locks.get(id).acquire()'],
   ['queue.add(() => load());', 'queue.add()'],
+  ['const turno = pLimit(size); turno(() => load());', 'turno()'],
+  ['const q = new PQueue(); async function save() {} q.add(save);', 'q.add()'],
+  ['const base = new pg.Pool(); await base.query();', 'base.query()'],
+  ['const salir = await entrar(); salir();', 'entrar()'],
 ])('%s uses a lock', (body, name) => expect(locksIn(body)).toEqual([name]));
 
 it.each([
@@ -30,10 +34,14 @@ it.each([
   expect(Array.from(codes, ([, code]) => factProbes[Number(code)]).sort()).toEqual(['leaseGranted', 'leaseRequested']);
 });
 
-it.each(['items.acquire().then(() => consume());', 'limit(async () => { const limit = 1; });', 'queue.map(async () => load());'])(
-  '%s gets no lock probes',
-  (body) => expect(locksIn(body)).toEqual([]),
-);
+it.each([
+  'items.acquire().then(() => consume());',
+  'const libres = new Semaphore(0); await libres.acquire();',
+  'const stop = await serve(port); stop();',
+  'unblock(() => load());',
+  'limit(async () => { const limit = 1; });',
+  'queue.map(async () => load());',
+])('%s gets no lock probes', (body) => expect(locksIn(body)).toEqual([]));
 
 it.each([
   ['await open("pg://me:secret@host", options).pool.query();', 'open(…,options).pool.query()'],

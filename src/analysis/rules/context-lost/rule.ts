@@ -13,7 +13,7 @@ export const contextLost: Rule = {
   help: [
     'An `AsyncLocalStorage` follows promises and timers, but not callbacks that wait in a queue, a pool or an event emitter. These run in the context of the code that calls them, so `getStore()` returns nothing, or the store of another request. The same happens to the jobs of a batch.',
     'Wrap the callback in `AsyncResource.bind`, or read the store first and pass it on with the job.',
-    'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. Callbacks can also call it through functions of your other files with names such as `log` or `getContext`, for the storage that was created last. It is silent if the callback gets a new store, or if there was none to lose.',
+    'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. Callbacks can also call it through what they import from your other files, for the storage that was created last. It is silent if the callback gets a new store, if there was none to lose, or if it is passed to a function with a name such as `detach`.',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: translatableText('Wrap the callback in AsyncResource.bind, or pass the store on with the job.'),

@@ -29,7 +29,7 @@ export const deadlock: Rule = {
   help: [
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. The related locations list it in order.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
-    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or an arrow function that is passed to something named like a lock, queue or limiter. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, or an async function of the same file. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
   ].join('\n\n'),
   severity: 'error',
   suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),

@@ -1,12 +1,12 @@
 // Decides whether it mattered that a call was not awaited, or whether it was meant to run in the background.
 
-import { countBefore } from '../../../model/columns/binarySearch.ts';
-import { hasWord, type Purpose } from '../../../model/words.ts';
 import { maxWaitsPerRound } from '../../../model/backgroundTask.ts';
+import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, outcomes, taskKinds, waitReasons } from '../../../model/vocabulary.ts';
+import { hasWord, type Purpose } from '../../../model/words.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { outlivedInput } from './listeners.ts';
@@ -49,7 +49,8 @@ const iterating = oncePerTrace(({ waits }) => {
 /** By the task that has started them: the slices of the timers of functions such as `sleep`. */
 const pauseTimers = oncePerTrace(({ sources, tasks, slices }) => {
   const found: number[] = [];
-  for (let slice = 0; slice < slices.count; slice++) if (sources.facts[tasks.source[slices.task[slice]]].role === 'pause') found.push(slice);
+  for (let slice = 0; slice < slices.count; slice++)
+    if (sources.facts[tasks.source[slices.task[slice]]].role === 'pause') found.push(slice);
   return Map.groupBy(found, (slice) => tasks.parent[slices.task[slice]]);
 });
 

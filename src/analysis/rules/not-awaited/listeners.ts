@@ -1,10 +1,10 @@
 // Decides whether a program took the end of its input for the end of its async listeners.
 
-import { hasWord } from '../../../model/words.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { hasWord } from '../../../model/words.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { marksOf } from './milestones.ts';
 import type { UnawaitedCall } from './unawaitedCalls.ts';

@@ -1,9 +1,9 @@
 // The rule `not-awaited`: promises that nothing waited for, although it mattered.
 
-import { purposeOf } from '../../../model/words.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { purposeOf } from '../../../model/words.ts';
 import { findingId } from '../../findings/finding.ts';
 import { relatedAt } from '../../findings/relatedAt.ts';
 import { type Found, functionName, type Rule } from '../../findings/rule.ts';
@@ -16,7 +16,9 @@ export const notAwaited: Rule = {
   help: [
     'A call returned a promise that nothing awaited, and that had a consequence: the promise was used instead of its result, an error bypassed a `try` block, or the caller, its test or the process ended before the work was done. `forEach`, `filter` and event emitters never wait for an async callback. `return` without `await` leaves a `try` block at once, and `await` does not wait for `pipe` or for a function that takes a callback.',
     'Add `await`. For an array, use `for … of` or `await Promise.all(items.map(…))`. If the call is meant to run in the background, write `void` before it or add a `catch` handler.',
-    'That a call outlives its caller is reported only for array callbacks, for names that suggest a change (such as `save`), if the caller prints that it is done or fails before a setup (such as `connect`) has finished, and for functions that are awaited elsewhere. The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
+    'If the caller only returned or printed before the call had finished, the finding is information. It is a warning for array callbacks, if the call failed, if the caller prints that it is done, and for names that suggest a change (such as `save`) or a setup that was missed (such as `connect`).',
+    'Names silence the rule for background work (such as `track` or `start`), for the data of a `socket`, and for a flag in `finally` that is about the synchronous part of a call (such as `isBatching`). In a test that passes, a pending call counts only if it is an assertion or is named like a change.',
+    'The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',

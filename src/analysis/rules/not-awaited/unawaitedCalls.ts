@@ -1,12 +1,12 @@
 // Lists the calls whose promise nothing has observed, with what happened to it.
 
-import { hasWord, purposeOf } from '../../../model/words.ts';
 import type { SiteFacts, SiteUse } from '../../../model/facts/sites.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { IgnoredPromise } from '../../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
+import { hasWord, purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
 import { awaitedCallbackApis } from './callbackApis.ts';
 import { destructuredCalls } from './destructuredCalls.ts';

@@ -19,7 +19,7 @@ export const possibleDeadlock: Rule = {
   help: [
     'One call acquired lock A and then B, and another one B and then A. This run was lucky. With other timing, each gets its first lock and waits forever for the second.',
     'Acquire the locks in the same order everywhere, for example sorted by an id, or protect both places with one lock.',
-    'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks.',
+    'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks. A function of your own that runs a job under a lock needs a name such as `withLock`.',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'level full',

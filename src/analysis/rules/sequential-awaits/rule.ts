@@ -17,7 +17,7 @@ export const sequentialAwaits: Rule = {
   help: [
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
     'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run at once.',
-    'The rule reports only calls whose results are used and whose names suggest reading, such as `get`, `fetch` or `query` (or functions of the same file that only return such a call, and in loops any function that awaits only such calls), and only if at least 25 ms can be saved. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
+    'The rule reports only calls whose results are used, and only if at least 25 ms can be saved. A call counts if it waited only for timers and for reading calls, such as `fetch`, `readFile` or `query`. A name such as `getUser` is taken at its word, and one that suggests a change, such as `createUser`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.',
   ].join('\n\n'),
   severity: 'information',
   needs: 'level full',

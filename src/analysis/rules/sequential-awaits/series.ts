@@ -1,11 +1,11 @@
 // Finds series of steps: awaits that ran one after another, although the transformer found no dependency between them.
 
-import { taskKinds } from '../../../model/vocabulary.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { taskKinds } from '../../../model/vocabulary.ts';
 import { idleTime } from '../../awaits/idleTime.ts';
 
 export interface Series {

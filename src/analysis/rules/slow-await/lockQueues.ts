@@ -66,7 +66,9 @@ function isPause(trace: Trace, wait: WaitIndex): boolean {
   const { waits, events, tasks } = trace;
   const awaited = waits.awaited[wait];
   if (taskKinds[tasks.kind[awaited]] === 'async function')
-    return trace.sources.facts[waits.source[tasks.lastWait[awaited]]]?.role === 'pause' || purposeOf(nameOfTask(trace, awaited)) === 'pause';
+    return (
+      trace.sources.facts[waits.source[tasks.lastWait[awaited]]]?.role === 'pause' || purposeOf(nameOfTask(trace, awaited)) === 'pause'
+    );
   return taskKinds[tasks.kind[events.task[waits.wokenBy[wait]]]] === 'timer';
 }
 

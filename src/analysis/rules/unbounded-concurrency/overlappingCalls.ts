@@ -1,10 +1,10 @@
 // Finds periodic jobs that an interval starts again while they still run.
 
-import { hasWord } from '../../../model/words.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, taskKinds } from '../../../model/vocabulary.ts';
+import { hasWord } from '../../../model/words.ts';
 
 const asyncFunction = codeOf(taskKinds, 'async function');
 /** A single one can be due to a busy machine. */

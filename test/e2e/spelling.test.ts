@@ -1,0 +1,49 @@
+// The programs in test/programs/rules have the same findings if their identifiers get meaningless names.
+
+import { dirname } from 'node:path';
+import { expect, it } from 'vitest';
+import { rules } from '../../src/analysis/rules/allRules.ts';
+import { checkRenamed, corpus } from '../support/ruleCorpus.ts';
+import { isCausedBySlowMachine } from '../support/slowMachine.ts';
+import { byEffort } from '../support/thorough.ts';
+
+interface Exception {
+  /** The kind of name that matters, which the help of the rule must mention. */
+  readonly name: string;
+  readonly missed?: readonly string[];
+  readonly unexpected?: readonly string[];
+}
+
+/** Where nothing but a name shows what the code is meant to do. */
+const exceptions: Readonly<Record<string, Exception>> = {
+  'message-race/numbered.ts': { name: 'lastResult', unexpected: ['18: message-race'] },
+  'not-awaited/background.ts': { name: 'track', unexpected: ['13: not-awaited'] },
+  'not-awaited/resetFlags.mjs': { name: 'isBatching', unexpected: ['29: not-awaited'] },
+  'possible-deadlock/keyedLocks.ts': { name: 'withLock', missed: ['15: possible-deadlock'] },
+  'read-await-write/duplicates.ts': { name: 'insert', missed: ['14: read-await-write'] },
+  'read-await-write/indirectHarmless.mjs': { name: 'update', unexpected: ['13: read-await-write'] },
+  'read-await-write/sharedState.ts': { name: 'save', missed: ['27: read-await-write'] },
+  'resource-exhausted/disposableGuard.ts': { name: 'lock', missed: ['18: resource-exhausted'], unexpected: ['13: exited-early'] },
+  'resource-exhausted/drainedPool.ts': { name: 'acquire', missed: ['10: resource-exhausted'], unexpected: ['16: exited-early'] },
+  'unbounded-concurrency/interval.mjs': { name: 'request', unexpected: ['24: unbounded-concurrency'] },
+};
+
+const usual = [
+  'context-lost/otherFile.mjs',
+  'deadlock/nestedLimit.ts',
+  'not-awaited/background.ts',
+  'not-awaited/exit.ts',
+  'read-await-write/hooks.mjs',
+  'resource-exhausted/leakedPermit.ts',
+  'sequential-awaits/anyName.mjs',
+];
+
+it.each(byEffort<readonly string[]>(usual, corpus))('%s has the same rules at the same lines with other names', async (program) => {
+  const { missed = [], unexpected = [] } = exceptions[program] ?? {};
+  expect(await checkRenamed(program, process.execPath, isCausedBySlowMachine)).toMatchObject({ missed, unexpected });
+});
+
+it.each(Object.entries(exceptions))('the help of its rule names the exception of %s', (program, { name }) => {
+  expect(corpus).toContain(program);
+  expect(rules.find((each) => each.name === dirname(program))?.help).toContain(`\`${name}\``);
+});
