@@ -8,8 +8,8 @@ const lists = {
   assertion: 'rejects does_not_reject throws_async to_be to_equal to_throw to_match to_have',
   backgroundVerb: `main start run listen serve watch poll monitor pump drain consume schedule prefetch preload warm refresh
     principal iniciar arrancar ejecutar executar escuchar escutar vigilar consumir programar agendar refrescar`,
-  background: `background loop next queue later heartbeat worker cache log logger audit track metric metrics analytics telemetry
-    segundo_plano bucle siguiente proximo cola fila latido auditar metricas`,
+  background: `background loop next queue enqueue defer later heartbeat worker cache log logger audit track metric metrics analytics telemetry
+    segundo_plano bucle siguiente proximo cola fila encolar enfileirar latido auditar metricas`,
   setup: 'connect init initialize load open setup set_up prepare seed login conectar inicializar cargar carregar abrir preparar',
   change: `save insert update upsert create persist store commit rollback remove delete migrate upload validate verify query authorize
     authenticate require charge deposit withdraw transfer reserve write_file copy_file mkdir rename guardar salvar gravar insertar inserir

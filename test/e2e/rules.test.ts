@@ -37,6 +37,7 @@ const soakOnly = byEffort(
     'pool-size/freeThread.ts',
     'possible-deadlock/keyedLocks.ts',
     'read-await-write/duplicates.ts',
+    'read-await-write/initialized.mjs',
     'read-await-write/limits.ts',
     'resource-exhausted/chained.ts',
     'resource-exhausted/middleware.ts',

@@ -15,6 +15,8 @@ interface Access {
   readonly timeNs: number;
   /** See {@link nameValue}. */
   readonly value: string;
+  /** The first write of a place only initializes it. */
+  readonly isFirst: boolean;
 }
 
 const firstPlaceOperand = 4;
@@ -33,7 +35,7 @@ const isConflict: Readonly<Record<AccessKind, (last: Access, next: Access) => bo
   clear: (last, next) => last.kind === 'append' && isBetween(last, next),
   append: () => false,
   lend: () => false,
-  use: (last, next) => last.kind === 'lend' && isBetween(last, next),
+  use: (last, next) => last.kind === 'lend' && !last.isFirst && isBetween(last, next),
   response: (last, next) => last.site === next.site && last.sinceNs > next.sinceNs && !isSameValue(last, next),
   message: (last, next) => last.kind === 'message' && !isSameValue(last, next),
 };
@@ -54,8 +56,9 @@ export class Conflicts {
     const place = namePlace(report);
     if (place === '') return;
     const kind = accessKinds[report[0]]!;
-    const access = { kind, site, sinceNs: report[2], timeNs: this.#recorder.now(), value: nameValue(evaluate(report[3])) };
     const last = this.#lastWrites.get(place);
+    const [timeNs, value] = [this.#recorder.now(), nameValue(evaluate(report[3]))];
+    const access = { kind, site, sinceNs: report[2], timeNs, value, isFirst: last === undefined };
     const isUnchanged = kind === 'use' || (kind === 'lend' && last !== undefined && isSameValue(last, access));
     if (!isUnchanged) this.#lastWrites.set(place, access);
     const other = last !== undefined && isConflict[kind](last, access) ? last : undefined;

@@ -1,5 +1,6 @@
 // Collects how the code of one function uses the results of its calls, and selects the suspect ones.
 
+import { startsWithWord } from '../../model/words.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
@@ -17,7 +18,7 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
-  /** What may be a lock: `name()` for a variable that gets the result of an await, and the receivers of awaited calls whose result is dropped. */
+  /** What may be a lock: `name()` for a variable that gets the result of an await, and the receivers of `acquire`. */
   readonly held: Set<string>;
   /** Of the calls that are neither awaited nor destructured. */
   readonly otherNames: Set<string>;
@@ -54,7 +55,8 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
     else if (use === 'value' && !isQuoted) body.calls.set(node, 'used as value');
   } else if (is(node, 'AwaitExpression')) {
     body.isSuspect = true;
-    if (use === 'dropped') body.held.add(calleeName(node.argument).split('.')[0]!);
+    const name = calleeName(node.argument);
+    if (startsWithWord(name, 'acquire')) body.held.add(name.split('.')[0]!);
     if (is(node.argument, 'Identifier')) body.awaited.add(node.argument.name);
     if (!is(node.argument, 'CallExpression')) body.awaitsItems = true;
     else if (mappedCall(node.argument)) body.calls.set(node.argument, 'used as value');

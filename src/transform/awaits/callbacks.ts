@@ -33,5 +33,6 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
 export function isEntryPoint(node: Node & FunctionParts, parent: Node, source: string): boolean {
   if (responseOf(node, parent, source) !== undefined) return true;
   if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
-  return node.params.length < 2 && usersOf(node.params.map(calleeName).join(), node).every((user) => is(user, 'MemberExpression'));
+  const context = node.params.map(calleeName).join();
+  return context === 't' || (node.params.length < 2 && usersOf(context, node).every((user) => is(user, 'MemberExpression')));
 }

@@ -35,7 +35,9 @@ interface NamedJob {
 
 /** An async function of this file that is the first argument, as in `limit(load, page)` and `limit(async function () {…})`. */
 function namedJobOf({ arguments: [first] }: CallNode, { bindings, isLibrary }: Walk): NamedJob | undefined {
-  const values = is(first, 'Identifier') && !bindings.parameters.has(first.name) ? bindings.values.get(first.name) : [first];
+  const { parameters, imports } = bindings;
+  const isOwn = is(first, 'Identifier') && !parameters.has(first.name) && !imports.has(first.name);
+  const values = isOwn ? bindings.values.get(first.name) : [first];
   // `{ load }` is a further binding of the name.
   const [job, other] = values?.filter((each) => !is(each, 'Identifier')) ?? [];
   if (other !== undefined || job === undefined || !isFunction(job) || !job.async || job.generator || isLibrary(job)) return undefined;

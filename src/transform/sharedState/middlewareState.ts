@@ -30,11 +30,11 @@ export function findMiddlewareState(flows: readonly Flow[], functions: FlowsByNa
 
 function isMiddleware({ root, steps }: Flow): boolean {
   const { params } = root.node as Node & FunctionParts;
-  const next = params.length > 1 ? lastName(params.at(-1)) : '';
-  // A callback, as opposed to `next`, gets a result.
+  const name = calledAs(root);
+  const next = params.length > 1 && !/^\._?(?:write|transform)$/.test(name) ? lastName(params.at(-1)) : '';
+  // A callback, as opposed to `next`, gets a result or belongs to a stream.
   if (next !== '' && steps.some(({ node }) => is(node, 'CallExpression') && calleeName(node) === next && node.arguments.length === 0))
     return true;
-  const name = calledAs(root);
   if (name === '') return registersHook(root.parent!.node);
   return hookName.test(name) || usersOf(name, { body: programOf(root) }).some(registersHook);
 }

@@ -16,7 +16,7 @@ it.each([
   ['const [, done] = await locks.get(id).acquire(); done();', 'locks.get(id).acquire()'],
   ['queue.add(() => load());', 'queue.add()'],
   ['const turno = pLimit(size); turno(() => load());', 'turno()'],
-  ['const q = new PQueue(); async function save() {} q.add(save);', 'q.add()'],
+  ['const q = new PQueue(); async function save() { await put(); } q.add(save);', 'q.add()'],
   ['const base = new pg.Pool(); await base.query();', 'base.query()'],
   ['const salir = await entrar(); salir();', 'entrar()'],
 ])('%s uses a lock', (body, name) => expect(locksIn(body)).toEqual([name]));
