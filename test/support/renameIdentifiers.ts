@@ -39,10 +39,10 @@ const protocols = [
 export function renameIdentifiers(sources: readonly string[], libraries: readonly string[]): readonly string[] {
   const files = sources.map(nodesOf);
   const all = files.flat();
-  const variables = new Set(all.flatMap(declaredVariables)).difference(new Set(all.flatMap(importedVariables)));
+  const variables = without(all.flatMap(declaredVariables), all.flatMap(importedVariables));
   const foreign = [...protocols, ...platformNames(sources), ...libraries.flatMap(nodesOf).flatMap(declaredProperties)];
-  const properties = new Set(all.flatMap(declaredProperties)).difference(new Set([...foreign, ...all.flatMap(quotedNames)]));
-  const numbers = [...variables.union(properties)];
+  const properties = without(all.flatMap(declaredProperties), [...foreign, ...all.flatMap(quotedNames)]);
+  const numbers = [...variables, ...properties];
   const rename = (name: string, own: ReadonlySet<string>): string =>
     own.has(name) ? `${/^[A-Z]/.test(name) ? 'Z' : 'z'}q${numbers.indexOf(name)}` : name;
   return files.map((visits, at) => {
@@ -61,6 +61,10 @@ export function renameIdentifiers(sources: readonly string[], libraries: readonl
       .sort(([a], [b]) => b - a)
       .reduce((source, [start, { end, text }]) => source.slice(0, start) + text + source.slice(end), sources[at]!);
   });
+}
+
+function without(names: readonly string[], kept: readonly string[]): ReadonlySet<string> {
+  return new Set(names.filter((name) => !kept.includes(name)));
 }
 
 /** Includes types, because they name classes. */

@@ -1,7 +1,7 @@
 // Collects how the code of one function uses the results of its calls, and selects the suspect ones.
 
-import { startsWithWord } from '../../model/words.ts';
 import type { SiteUse } from '../../model/facts/sites.ts';
+import { startsWithWord } from '../../model/words.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import { mappedCall } from './callbacks.ts';
