@@ -5,6 +5,8 @@ import { needsTransform } from '../model/source/needsTransform.ts';
 import { callSyntax, debugSyntax } from '../model/source/probeSyntax.ts';
 import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
+import { findPauses } from './awaits/pauses.ts';
+import { bindingsOf } from './bindings.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers } from './compilerHelpers.ts';
 import { hideCompilerWrappers } from './compilerWrappers.ts';
@@ -104,6 +106,8 @@ function createWalk(program: NodeOf<'Program'>, settings: Settings): Walk {
     plainFunctions: findPlainFunctions(program, settings.source),
     ignoredCalls: settings.isDebugged ? new Map() : findIgnoredCalls(program, settings.source),
     awaitRoles: findIndependentAwaits(program, settings.source),
+    bindings: bindingsOf(program),
+    pauses: findPauses(program, settings.source),
     instantProbes: new Set(),
     lockProbes: new Map(),
     imports: [],

@@ -6,6 +6,8 @@ import type { SiteUse } from '../model/facts/sites.ts';
 import type { FactProbe } from '../model/source/factProbes.ts';
 import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
+import type { Pauses } from './awaits/pauses.ts';
+import type { Bindings } from './bindings.ts';
 import type { CompiledFunctions } from './compiledAsync.ts';
 import type { EditList } from './editList.ts';
 import type { StatementProbes } from './sharedState/statementProbes.ts';
@@ -71,6 +73,8 @@ export interface Walk {
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;
+  readonly bindings: Bindings;
+  readonly pauses: Pauses;
   /** Functions and `await` expressions with an instant probe: see instantProbes.ts. */
   readonly instantProbes: Set<Node>;
   /** By the node that they surround, the innermost first: see locks/. */

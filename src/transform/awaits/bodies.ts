@@ -1,6 +1,7 @@
 // Collects how the code of one function uses the results of its calls, and selects the suspect ones.
 
 import type { SiteUse } from '../../model/facts/sites.ts';
+import { startsWithWord } from '../../model/words.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
 import { mappedCall } from './callbacks.ts';
@@ -17,6 +18,8 @@ export interface Body {
   readonly variables: Map<string, CallNode>;
   readonly values: Set<string>;
   readonly awaited: Set<string>;
+  /** What may be a lock: `name()` for a variable that gets the result of an await, and the receivers of `acquire`. */
+  readonly held: Set<string>;
   /** Of the calls that are neither awaited nor destructured. */
   readonly otherNames: Set<string>;
 }
@@ -52,6 +55,8 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
     else if (use === 'value' && !isQuoted) body.calls.set(node, 'used as value');
   } else if (is(node, 'AwaitExpression')) {
     body.isSuspect = true;
+    const name = calleeName(node.argument);
+    if (startsWithWord(name, 'acquire')) body.held.add(name.split('.')[0]!);
     if (is(node.argument, 'Identifier')) body.awaited.add(node.argument.name);
     if (!is(node.argument, 'CallExpression')) body.awaitsItems = true;
     else if (mappedCall(node.argument)) body.calls.set(node.argument, 'used as value');
@@ -60,6 +65,7 @@ export function noteUse(node: Node, use: ResultUse, { body, isQuoted, isInTry }:
   } else if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) {
     const call = unwrap(node.init);
     if (is(call, 'CallExpression')) body.variables.set(node.id.name, call);
+    else if (is(call, 'AwaitExpression')) body.held.add(`${node.id.name}()`);
   }
 }
 

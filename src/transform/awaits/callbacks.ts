@@ -1,6 +1,7 @@
 // Recognizes the callbacks of array methods, servers and test runners.
 
 import { calleeName } from '../names.ts';
+import { responseOf, usersOf } from '../parameters.ts';
 import { type CallNode, type FunctionParts, is, type Node } from '../syntax.ts';
 
 export function takesPredicate({ callee }: CallNode): boolean {
@@ -29,8 +30,9 @@ export function namedCallback(call: CallNode, isDropped: boolean): string | null
 }
 
 /** A request handler, a test or a hook. A test with `done` waits in its own way. */
-export function isEntryPoint({ params }: FunctionParts, parent: Node): boolean {
-  const names = params.map(calleeName).join();
-  if (/^_?req(?:uest)?,_?(?:res|response|reply)\b/.test(names)) return true;
-  return /^t?$/.test(names) && is(parent, 'CallExpression') && /^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee));
+export function isEntryPoint(node: Node & FunctionParts, parent: Node, source: string): boolean {
+  if (responseOf(node, parent, source) !== undefined) return true;
+  if (!is(parent, 'CallExpression') || !/^(?:test|it|before(?:Each|All)?)$/.test(calleeName(parent.callee))) return false;
+  const context = node.params.map(calleeName).join();
+  return context === 't' || (node.params.length < 2 && usersOf(context, node).every((user) => is(user, 'MemberExpression')));
 }
